@@ -1165,8 +1165,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	\`list\` shows the unanswered requests and their deadlines. A bureau uses \`ask\`, which opens a dispute, flags
 	the tradeline and starts the deadline of 15 USC 1681s-2(b). The furnisher uses \`answer\` with the outcome
-	verified, modified (with --corrected), delete or delete\_fraud. To send the correction, run: tally metro2
-	export --aud --only CASE.
+	verified, modified (with --corrected), delete or delete\_fraud. It exits with status 6 if no such dispute is
+	open. To send the correction, run: tally metro2 export --aud --only CASE.
 
 *tally metro2 answers* FILE --date DATE [--map FILE]
 	Record a bureau's responses to furnished tradelines.

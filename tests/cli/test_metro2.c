@@ -1,5 +1,6 @@
 /* Metro 2 files on disk: streamed in windows, accounts found again. */
 #include "metro2/metro2_file.h"
+#include "metro2/metro2_months.h"
 #include "metro2/metro2_side.h"
 #include "metro2/metro2_words.h"
 
@@ -353,6 +354,46 @@ static void a_wrong_row_is_kept_as_wrong(void **state)
     (void)unlink(path);
 }
 
+static void months_of_the_history_are_corrected(void **state)
+{
+    enum { APRIL_2026 = 20560 };
+    static const struct {
+        const char *corrections;
+        const char *result; /* how the history begins, or words of the refusal */
+        uint32_t late;      /* from January on */
+    } rows[] = {{"", "32100DB", 202601},
+                {"202601=0", "32000DB", 202602},
+                {" 202603=1;202602=d, 202601=1 ", "1D100DB", 0},
+                {"202604=0 202001=0", "32100DB", 202601},
+                {"202512=1", "further past due", 0},
+                {"202510=1", "further past due", 0},
+                {"202509=0", "no history", 0},
+                {"202605=0", "not begun", 0},
+                {"202601=0 202601=1", "twice", 0},
+                {"202613=0", "such as", 0},
+                {"202601=00", "such as", 0},
+                {"2026-01=0", "such as", 0}};
+    uint8_t base[TL_METRO2_MAIN_BYTES];
+    uint8_t *history = base + tl_metro2_place(TL_METRO2_BASE_PAYMENT_HISTORY_PROFILE)->start - 1;
+
+    (void)state;
+    tl_metro2_blank(base, TL_METRO2_BASE);
+    assert_true(tl_metro2_set_date(base, TL_METRO2_BASE_DATE_ACCOUNT_INFORMATION, APRIL_2026));
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        const struct tl_bytes corrections = tl_bytes_str(rows[i].corrections);
+        const char *wrong;
+
+        memcpy(history, "32100DBBBBBBBBBBBBBBBBBB", TL_METRO2_PHP_MONTHS);
+        wrong = tl_metro2_months_correct(base, corrections, APRIL_2026);
+        if (wrong != NULL) {
+            assert_non_null(strstr(wrong, rows[i].result));
+            continue;
+        }
+        assert_memory_equal(history, rows[i].result, strlen(rows[i].result));
+        assert_int_equal(tl_metro2_late_month(base, corrections, APRIL_2026 - 90), rows[i].late);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -365,6 +406,7 @@ int main(void)
         cmocka_unit_test(words_become_what_bureaus_take),
         cmocka_unit_test(zip_codes_get_their_zeros_back),
         cmocka_unit_test(a_wrong_row_is_kept_as_wrong),
+        cmocka_unit_test(months_of_the_history_are_corrected),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

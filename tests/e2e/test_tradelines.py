@@ -8,9 +8,9 @@ from test_furnisher import EXAMPLES, MAP, Office, own_keys
 
 MEMBERS = (("creditor", "creditor,servicer"), ("agency-a", "agency"), ("bureau", "bureau,debt_buyer"))
 PLACED = ("RECALLED", "PAID", "LOST", "FRAUD", "CLEARED", "USER", "BOUNCED", "RESTORED", "CREDITED")
-OWN = ("DROPPED", "KEPT", "CLOSED", "SOLD", "FIRST", "SECOND")
+OWN = ("DROPPED", "KEPT", "CLOSED", "SOLD", "FIRST", "SECOND", "LATE")
 HEAD = "number,first,last,street,city,state,zip,born,product,day,due,amount,person,joint,joint_born\n"
-FIELDS = {"payment": (114, 123), "status": (123, 125), "code": (152, 154), "as_of": (181, 189), "closed": (197, 205),
+FIELDS = {"payment": (114, 123), "status": (123, 125), "march": (126, 127), "code": (152, 154), "as_of": (181, 189), "closed": (197, 205),
           "paid_on": (205, 213), "joint": (429, 434), "joint_ecoa": (522, 523), "joint_indicator": (523, 524)}
 
 
@@ -19,14 +19,15 @@ class File:
 
     def __init__(self, office, node, name, numbers, more="", **options):
         self.path = office.base / name
-        side = office.write("side.csv", "case,segment,ConsumerAccountNumber,ConsumerInformationIndicator\n"
-                            + "".join(f"{case},base,{number},\n" for case, number in numbers.items()) + more)
+        side = office.write("side.csv", "case,segment,ConsumerAccountNumber,ConsumerInformationIndicator,HistoryCorrections\n"
+                            + "".join(f"{case},base,{number},,\n" for case, number in numbers.items()) + more)
         profile = EXAMPLES / "metro2" / "agency.yaml" if node is office.agency else office.base / "own.yaml"
         done = node.run("metro2", "export", self.path, profile=profile, vault=True, side=side, map=office.map, json=True,
                         check=False, **options)
         expect(done.returncode in (0, 8), f"{name}: {done.stdout}{done.stderr}")
         self.lines = [line for line in self.path.read_text().split("\n") if line[4:5] == "1"]
         self.skipped = {row.get("number"): row["left_out"] for row in json.loads(done.stdout) if "left_out" in row}
+        self.doubts = {row["number"]: row["check_history"] for row in json.loads(done.stdout) if "check_history" in row}
         self.said = done.stderr
 
     def has(self, number, **wanted):
@@ -74,6 +75,7 @@ def march(office):
     placed.has("USER", joint="BAKER", joint_ecoa="3")
     own = File(office, office.owner, "own-march.txt", numbers_of(OWN), only="SOLD", record=True)
     own.has("SOLD", status="84")
+    File(office, office.owner, "late-march.txt", numbers_of(OWN), only="LATE", record=True)
     return placed.path, File(office, office.owner, "all-march.txt", numbers_of(OWN)).path
 
 
@@ -95,6 +97,7 @@ def april(office):
     office.post(agency, "PROTECTION_ENDED", "CLEARED", day, "protection=identity_theft", "reason=error")
     for name in ("RECALLED", "LOST", "FRAUD", "CLEARED"):
         office.post(owner, "PLACEMENT_RECALL", name, day)
+    office.post(owner, "PAYMENT", "LATE", "2026-03-20", "payment=p", "amount_minor=3000")
     office.post(owner, "ACCOUNT_CLOSED", "CLOSED", day)
     office.post(owner, "DEBT_SALE", "SOLD", day, "buyer=bureau")
     office.post(office.bureau, "DEBT_SALE_ACCEPT", "SOLD", day)
@@ -110,7 +113,7 @@ def april(office):
 
 def agency_files(office, previous):
     numbers = numbers_of(set(PLACED) - {"LOST"})
-    first = File(office, office.agency, "april.txt", numbers, "USER,J1,,A\n", previous=previous, record=True)
+    first = File(office, office.agency, "april.txt", numbers, "USER,J1,,A,\n", previous=previous, record=True)
     first.has("USER", payment="000000030", joint="BAKER", joint_ecoa="3", joint_indicator="A")
     first.has("BOUNCED", payment="000000040")
     first.has("RESTORED", payment="000000000")
@@ -132,6 +135,14 @@ def own_files(office, previous):
     file.has("CLOSED", code="XA")
     for name in ("FIRST", "SECOND"):
         file.skips(name, "same account number")
+    file.has("LATE", march="6")
+    expect(file.doubts == {"LATE": "202603"} and "backdated" in file.said, f"doubtful histories: {file.doubts}, {file.said}")
+    rows = "LATE,base,LATE,,202603=0\nKEPT,base,KEPT,,202603=0\nCLOSED,base,CLOSED,,\n"
+    file = File(office, office.owner, "corrected.txt", numbers_of(set(OWN) - {"LATE"}), rows, previous=previous)
+    file.has("LATE", march="0")
+    file.has("CLOSED", march="6")
+    file.skips("KEPT", "two base rows")
+    expect(not file.doubts, f"doubtful histories after the correction: {file.doubts}")
     file = File(office, office.owner, "own-may.txt", numbers_of(OWN))
     file.skips("DROPPED", "bureau's dispute")
     file.has("SOLD", status="84")

@@ -357,7 +357,8 @@ const struct tl_cmd tl_cmd_metro2_acdv = {
         "`list` shows the unanswered requests and their deadlines. A bureau uses `ask`, which "
         "opens a dispute, flags the tradeline and starts the deadline of 15 USC 1681s-2(b). The "
         "furnisher uses `answer` with the outcome verified, modified (with --corrected), delete or "
-        "delete_fraud. To send the correction, run: tally metro2 export --aud --only CASE.",
+        "delete_fraud. It exits with status 6 if no such dispute is open. To send the correction, "
+        "run: tally metro2 export --aud --only CASE.",
     .example =
         "tally metro2 acdv ask 4711 --control 990017 --reason paid --date 2026-03-02\ntally metro2 "
         "acdv answer 4711 --control 990017 --outcome verified \\\n    --date 2026-03-20",

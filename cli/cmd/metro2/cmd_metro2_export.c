@@ -27,6 +27,7 @@ static const struct tl_opt options[] = {
     TL_OPT_END};
 
 static const struct tl_hint hints[] = {
+    {"check_history", "correct or confirm each month in the side file's column HistoryCorrections"},
     {"file", "give the name of a new file"},
     {"negative_notice", "list them with: tally work --kind negative_notice"},
     {"previous", "see: tally metro2 check"},

@@ -18,6 +18,7 @@
 #include "workspace/unrecorded.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 static const struct tl_column columns[] = {
@@ -34,6 +35,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("deleted", "deleted because", TEXT, .rank = 2),
     TL_COLUMN("number", "number", TEXT, .personal = true, .in = TL_IN_DATA),
     TL_COLUMN("customer", "customer", TEXT, .personal = true, .in = TL_IN_DATA),
+    TL_COLUMN("check_history", "check history from", TEXT, .rank = 2),
     TL_COLUMN_END};
 const struct tl_shape tl_bureau_export_shape = {
     "metro2.export", "Tradelines", {{.list = true, .columns = columns}}};
@@ -291,6 +293,10 @@ static struct tl_json *row_of(const struct tl_metro2_export *export,
         tl_json_set_str(row, "changed", line->changed);
     if (line->deleted != NULL)
         tl_json_set_str(row, "deleted", line->deleted);
+    if (line->doubtful != 0) {
+        (void)snprintf(date, sizeof date, "%" PRIu32, line->doubtful);
+        tl_json_set_str(row, "check_history", date);
+    }
     return row;
 }
 
@@ -353,6 +359,21 @@ static void warn_of_restarts(const struct cycle *cycle)
                 restarts);
 }
 
+/* 15 USC 1681s-2(a)(2).  The case's record does not say how late it was in earlier months. */
+static void warn_of_doubts(const struct cycle *cycle)
+{
+    const struct tl_metro2_export *export = &cycle->export;
+    size_t doubts = 0;
+
+    for (size_t i = 0; i < export->lines; i++)
+        doubts += export->line[i].left_out == NULL && export->line[i].doubtful != 0;
+    if (doubts > 0)
+        tl_warn(tl_workspace_listener(cycle->ws), "check_history",
+                "payment histories that may show a month as late wrongly, because of a backdated "
+                "payment or adjustment: %zu",
+                doubts);
+}
+
 /* Rule FC-07.  The export skips an account whose notice is overdue. */
 static void warn_of_notices(const struct cycle *cycle)
 {
@@ -384,6 +405,7 @@ static void sum_up(const struct cycle *cycle, size_t left_out)
     warn_of_dropped(cycle);
     warn_of_waived(cycle);
     warn_of_restarts(cycle);
+    warn_of_doubts(cycle);
     warn_of_notices(cycle);
     if (!cycle->request->record && cycle->book != NULL && tl_metro2_is_agency(export) &&
         export->lines > left_out)

@@ -1,6 +1,7 @@
 /* Keeps the leaves that tradelines rest on, and writes the file. */
 #include "metro2_export.h"
 #include "metro2_history.h"
+#include "metro2_months.h"
 #include "metro2_words.h"
 
 #include "tl/hash.h"
@@ -51,8 +52,9 @@ static uint64_t reversed_by(const struct tl_decision *decision)
 static bool voids_answer(uint16_t type, const union tl_body *body)
 {
     const bool voids = type == TL_DECISION_DENIED || type == TL_DECISION_DUPLICATE ||
-                       type == TL_DECISION_DEFERRED || tl_metro2_is_unasked(type, body) ||
-                       (type == TL_DECISION_VIOLATION && tl_finding_voids(body->finding.why));
+                       type == TL_DECISION_DEFERRED ||
+                       ((type == TL_DECISION_VIOLATION || type == TL_DECISION_ALERT) &&
+                        tl_finding_voids(body->finding.why));
 
     return voids && body->finding.about == TL_ENTRY_ACDV_RESPONSE;
 }
@@ -146,9 +148,26 @@ static bool put_stamp(const struct tl_metro2_export *export, struct tl_metro2_li
                                 export->correction ? 1 : 0);
 }
 
-bool tl_metro2_export_finish(const struct tl_metro2_export *export, struct tl_metro2_line *line)
+static void put_corrections(const struct tl_metro2_export *export, struct tl_metro2_line *line)
 {
-    return put_received(export, line) && put_stamp(export, line);
+    const struct tl_metro2_side_row *row =
+        tl_metro2_side_row(export->side, &line->case_id, TL_METRO2_BASE);
+    const struct tl_bytes corrections = row != NULL ? row->corrections : TL_BYTES_NONE;
+    const char *wrong = tl_metro2_months_correct(line->base, corrections, line->as_of);
+    const int32_t backdated_on = tl_metro2_backdated_on(export, &line->case_id);
+
+    if (wrong != NULL)
+        tl_metro2_leave_out(line, "its " TL_METRO2_CORRECTIONS " in the side file %s", wrong);
+    else if (backdated_on != TL_DATE_NONE)
+        line->doubtful = tl_metro2_late_month(line->base, corrections, backdated_on);
+}
+
+void tl_metro2_export_finish(const struct tl_metro2_export *export, struct tl_metro2_line *line)
+{
+    if (!put_received(export, line) || !put_stamp(export, line))
+        line->left_out = "an amount does not fit";
+    else if (line->deleted == NULL)
+        put_corrections(export, line);
 }
 
 enum tl_status tl_metro2_export_at(struct tl_metro2_export *export,

@@ -64,6 +64,7 @@ struct tl_metro2_line {
     bool transferred;  /* the debt has left the reporter */
     bool waived;       /* in the file only because the profile reports all accounts */
     bool restarts;     /* a creditor reported it before, and the previous file lacks its history */
+    uint32_t doubtful; /* yyyymm: a late month that a backdated entry may have made wrong */
     bool unrecordable; /* the contract would refuse its FURNISHED entry */
     char buyer[TL_MEMBER_ID_MAX + 1]; /* of a debt that was sold; else empty */
     const char *left_out;             /* why it is not in the file; NULL: it is */
@@ -107,10 +108,9 @@ TL_MUST_USE enum tl_status tl_metro2_export_at(struct tl_metro2_export *export,
  * `first` on, which must come before tl_metro2_export_leaves. */
 void tl_metro2_leaf_add(struct tl_metro2_export *export, const struct tl_past_leaf *leaf);
 void tl_metro2_leaves_sort(struct tl_metro2_export *export, size_t first);
-/* tl_metro2_export_finish sets what nobody else may: the period's receipts, the
- * stamp.  False: an amount does not fit. */
-TL_MUST_USE bool tl_metro2_export_finish(const struct tl_metro2_export *export,
-                                         struct tl_metro2_line *line);
+/* tl_metro2_export_finish sets the period's receipts and the stamp, and corrects the history.  It
+ * leaves the line out if one of them does not fit. */
+void tl_metro2_export_finish(const struct tl_metro2_export *export, struct tl_metro2_line *line);
 /* tl_metro2_export_write gives the whole file, record by record, to `put`. */
 struct tl_metro2_sink {
     enum tl_status (*put)(void *host, struct tl_bytes bytes);

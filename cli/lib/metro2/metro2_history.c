@@ -86,6 +86,25 @@ int64_t tl_metro2_received(const struct tl_metro2_export *export, const struct t
     return sum;
 }
 
+int32_t tl_metro2_backdated_on(const struct tl_metro2_export *export, const struct tl_id *id)
+{
+    size_t count;
+    const struct tl_metro2_leaf *leaf = tl_metro2_export_leaves(export, id, &count);
+    int32_t earliest = TL_DATE_MAX;
+
+    for (size_t i = count; i-- > 0;) {
+        const struct tl_metro2_leaf *entry = leaf[i].type == TL_ENTRY_ADJUSTMENT ? &leaf[i] : NULL;
+
+        if (leaf[i].type == TL_ENTRY_FURNISHED && leaf[i].cycle <= export->before_cycle)
+            return earliest <= leaf[i].date ? earliest : TL_DATE_NONE;
+        if (leaf[i].received_minor > 0)
+            entry = entry_before(leaf, i);
+        if (entry != NULL && entry->date < earliest && !came_back(leaf, count, entry->index))
+            earliest = entry->date;
+    }
+    return TL_DATE_NONE;
+}
+
 bool tl_metro2_ended_by_credit(const struct tl_metro2_export *export, const struct tl_id *id)
 {
     size_t count;

@@ -21,6 +21,9 @@ const struct tl_metro2_leaf *tl_metro2_last_report(const struct tl_metro2_export
 /* tl_metro2_reported_in: a report was recorded for that cycle (yyyymm). */
 bool tl_metro2_reported_in(const struct tl_metro2_export *export, const struct tl_id *id,
                            uint32_t cycle);
+/* tl_metro2_backdated_on finds the earliest payment or adjustment that is dated no later than the
+ * previous file's report, but was recorded after it.  TL_DATE_NONE: there is none. */
+int32_t tl_metro2_backdated_on(const struct tl_metro2_export *export, const struct tl_id *id);
 /* tl_metro2_ended_by_credit: the last change of stage did not come from a payment. */
 bool tl_metro2_ended_by_credit(const struct tl_metro2_export *export, const struct tl_id *id);
 

@@ -200,14 +200,28 @@ static bool put_row(struct tl_metro2_line *line, const struct tl_metro2_side *si
 }
 
 /* A row that cannot be written, of whichever segment. */
+static bool rows_agree(const struct tl_metro2_side *side, const struct tl_metro2_side_row *a,
+                       const struct tl_metro2_side_row *b)
+{
+    bool agree = a->pairs == b->pairs && tl_bytes_eq(a->corrections, b->corrections);
+
+    for (size_t i = 0; agree && i < a->pairs; i++)
+        agree = side->pair[a->first + i].field == side->pair[b->first + i].field &&
+                tl_bytes_eq(side->pair[a->first + i].text, side->pair[b->first + i].text);
+    return agree;
+}
+
 static const char *wrong_row(const struct tl_metro2_export *export, const struct tl_id *id)
 {
     size_t count;
     const struct tl_metro2_side_row *row = tl_metro2_side_find(export->side, id, &count);
 
-    for (size_t i = 0; i < count; i++)
+    for (size_t i = 0; i < count; i++) {
         if (row[i].wrong != NULL)
             return row[i].wrong;
+        if (row[i].kind == TL_METRO2_BASE && !rows_agree(export->side, &row[0], &row[i]))
+            return "the side file has two base rows for it that differ; make them one";
+    }
     return NULL;
 }
 
@@ -248,7 +262,7 @@ void tl_metro2_people_fill(struct tl_metro2_export *export)
 
         if (line->left_out == NULL)
             fill_person(export, line);
-        if (line->left_out == NULL && !tl_metro2_export_finish(export, line))
-            line->left_out = "an amount does not fit";
+        if (line->left_out == NULL)
+            tl_metro2_export_finish(export, line);
     }
 }

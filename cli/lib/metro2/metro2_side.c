@@ -1,5 +1,6 @@
 /* Reads a furnisher's profile (YAML) and side file (CSV) by the table of Metro 2 fields. */
 #include "metro2_side.h"
+#include "metro2_months.h"
 #include "metro2_words.h"
 #include "workspace/map.h"
 
@@ -297,6 +298,7 @@ struct reading {
     size_t columns;
     size_t case_at;
     size_t segment_at;
+    int corrections_at; /* negative: there is no such column */
     struct tl_why *why;
 };
 
@@ -311,6 +313,7 @@ static enum tl_status header_read(struct reading *r, const struct tl_csv_row *ro
         r->column[i] = tl_mem_copy((const char *)row->field[i].ptr, row->field[i].len);
     r->case_at = (size_t)case_at;
     r->segment_at = (size_t)segment_at;
+    r->corrections_at = tl_column_find(row, tl_bytes_str(TL_METRO2_CORRECTIONS));
     if (case_at < 0 || segment_at < 0)
         return tl_why_set(r->why, TL_ERR_ENCODING,
                           "no header row has the columns case and segment");
@@ -337,6 +340,11 @@ static enum tl_status cell_add(struct reading *r, const struct tl_csv_row *row, 
     enum tl_metro2_field field = field_named(kind, tl_bytes_str(r->column[index]));
     const char *misfit;
 
+    if (kind == TL_METRO2_BASE && (int)index == r->corrections_at) {
+        r->side->row[r->side->rows - 1u].corrections =
+            tl_bytes_str(keep_text(r->side, row->field[index]));
+        return TL_OK;
+    }
     if (field == TL_METRO2_FIELD_COUNT || derived(field))
         return tl_why_set(r->why, TL_ERR_ENCODING,
                           "line %zu: segment %s has no field \"%.60s\" that can be set", row->line,

@@ -63,7 +63,8 @@ struct tl_metro2_side_row {
     size_t order;
     size_t first; /* pair */
     size_t pairs;
-    const char *wrong; /* a cell of it cannot be written, and why; NULL: all can */
+    struct tl_bytes corrections; /* of a base row: metro2_months.h */
+    const char *wrong;           /* a cell of it cannot be written, and why; NULL: all can */
 };
 
 struct tl_metro2_side {

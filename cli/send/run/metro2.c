@@ -65,6 +65,9 @@ static void see(void *host, const char *list, const struct tl_json *row)
     struct counts *counts = host;
 
     (void)list;
+    if (tl_json_get(row, "check_history") != NULL)
+        (void)fprintf(counts->notes, "case %s: check its payment history from %s on\n",
+                      tl_run_text(row, "case"), tl_run_text(row, "check_history"));
     if (tl_json_get(row, "left_out") == NULL) {
         counts->written++;
         return;
