@@ -1,10 +1,11 @@
 """A saved card is charged as its authorization says: not for another arrangement, not for what is paid, and not a day late."""
 import subprocess
 
+from alone import back_up, lose, make_key
 from carding import hosted, page_for, shop
 from consortium import expect
 
-DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "B1", "C1", "D1", "D2", "E1", "F1", "G1", "H1", "I1")]
+DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "B1", "C1", "D1", "D2", "E1", "F1", "G1", "H1", "I1", "J1", "K1", "L1")]
 
 
 def consent(s, number):
@@ -62,6 +63,30 @@ def counts_a_debit_in_a_file(s):
     charged(s, G1=[])
 
 
+def waits_after_a_restore(s):
+    """After the backup, J1 is charged and K1 pays by itself.  L1 falls due after the restore."""
+    for number, days in (("J1", 1), ("K1", 2), ("L1", 3)):
+        s.node.run("plan", number, installments=4, first=str(s.date(s.day + days)))
+        authorize(s, number)
+    key, backup = make_key(s.lender), str(s.lender.home / "backup")
+    back_up(s.lender, s.node, backup, key)
+    s.go(s.day + 1)
+    s.processor.pay(page_for(s, K1="100"))
+    charged(s, J1=[("paid", 100)])
+    s.portal.stop()
+    settings = s.portal.settings.read_text()
+    lose(s.node)
+    s.go(s.day + 1)
+    s.lender.tool("restore", backup, s.node.dir, "--secret", key, "--alone")
+    s.portal.settings.write_text(settings)
+    s.lender.start()
+    s.go(s.day + 1)
+    s.portal.start(s.portal.port)
+    charged(s, J1=[], K1=[], L1=[("paid", 100)])
+    asked = {reply["number"] for reply in s.node.ask("send", "replies")}
+    expect(asked >= {"J1", "K1"} and s.node.run("card", "list").stderr.count("no checkout") == 2, f"lost payments go unnoticed: {asked}")
+
+
 def is_on_time_in_new_zealand(s):
     """At UTC+13, the day is over when it begins in Samoa."""
     s.node.run("plan", "H1", installments=4, first=str(s.date(s.day + 2)))
@@ -107,4 +132,5 @@ def portal_card_charges(build, rng):
         asked = [reply["number"] for reply in s.node.ask("send", "replies")]
         expect(sorted(asked) == ["D1", "F1"], f"the installment that was not charged goes unnoticed: {asked}")
         counts_a_debit_in_a_file(s)
+        waits_after_a_restore(s)
         is_on_time_in_new_zealand(s)

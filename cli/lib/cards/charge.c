@@ -10,6 +10,7 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "records/labels.h"
+#include "work/restores.h"
 
 #include <string.h>
 
@@ -38,11 +39,11 @@ static int64_t lesser(int64_t a, int64_t b)
     return a < b ? a : b;
 }
 
-static int64_t day_begun(const struct tl_carding *k, uint16_t currency)
+static int64_t day_begun(int64_t at_s, uint16_t currency)
 {
     const int32_t hour = currency == USD || currency == CAD ? LATEST_AMERICAN_HOUR : LATEST_HOUR;
-    const int32_t here = tl_moment_of(k->now_s, tl_local_offset_min(k->now_s) - hour * 60).date;
-    const int32_t everywhere = tl_moment_of(k->now_s, LAST_ZONE_MIN).date;
+    const int32_t here = tl_moment_of(at_s, tl_local_offset_min(at_s) - hour * 60).date;
+    const int32_t everywhere = tl_moment_of(at_s, LAST_ZONE_MIN).date;
 
     return lesser(tl_today(), here > everywhere ? here : everywhere);
 }
@@ -161,26 +162,46 @@ static bool is_to_send(struct tl_carding *k, const struct tl_mandate *m,
                         TL_CELLS(tl_cell_text(checkout->id), tl_cell_text(m->id)), 0) == 1;
 }
 
-/* A pause, a hold or an outage outlasted the days that the authorization allows.  The debtor counts
- * on the charge, and nothing excuses the installment. */
+/* Restored records lack the later charges and payments, and the processor forgets an idempotency
+ * key after a day.  A machine's image leaves no mark of a restore, so there only the facts tell. */
+static bool may_be_lost(struct tl_carding *k, const struct tl_mandate *m, const char *id,
+                        int32_t due_on)
+{
+    int64_t restored_s = 0;
+
+    k->status = tl_restores_last(&k->ws->records, &restored_s, k->why);
+    return k->status != TL_OK ||
+           (restored_s != 0 && due_on <= day_begun(restored_s, m->currency)) ||
+           tl_db_number(k->db,
+                        "SELECT count(*) FROM card_fact f WHERE ours = ? AND NOT EXISTS (SELECT 1"
+                        " FROM card_checkout c WHERE c.id = f.ours)",
+                        TL_CELLS(tl_cell_text(id)), 0) > 0;
+}
+
+/* A pause, a hold or an outage outlasted the days that the authorization allows. */
+static const char too_late[] = "was not charged to the card, and it is too late to charge it. Ask "
+                               "the debtor to pay it, or move it";
+static const char in_doubt[] =
+    "is not charged, because a restore may have lost its payment. If the "
+    "processor has one, record it. If not, move the installment";
+
+/* The debtor counts on the charge, and nothing excuses the installment. */
 static void tell_uncharged(struct tl_carding *k, const struct tl_mandate *m, const char *id,
-                           int32_t due_on)
+                           int32_t due_on, const char *cause)
 {
     char text[TL_CARD_NOTE];
     char day[11];
 
     tl_date_text(day, due_on);
-    (void)snprintf(text, sizeof text,
-                   "The installment of %s was not charged to the card, and it is too late to "
-                   "charge it. Ask the debtor to pay it, or move it.",
-                   day);
-    tl_card_ask(k, &m->case_id, m->message, id, text, TL_URGENCY_TODAY);
+    (void)snprintf(text, sizeof text, "The installment of %s %s.", day, cause);
+    if (tl_carding_ok(k))
+        tl_card_ask(k, &m->case_id, m->message, id, text, TL_URGENCY_TODAY);
 }
 
 static void charge(struct tl_carding *k, const struct charging *ch)
 {
     const struct tl_mandate *m = ch->m;
-    const int64_t today = day_begun(k, m->currency);
+    const int64_t today = day_begun(k->now_s, m->currency);
     const struct tl_arranged_payment *part = due_of(m, &ch->debt->plan, today);
     struct tl_checkout checkout;
     char id[TL_CARD_ID];
@@ -195,10 +216,12 @@ static void charge(struct tl_carding *k, const struct charging *ch)
     in_time = part->due_on + TL_MANDATE_LATE_DAYS >= today;
     find_try(k, ch, part->due_on, id);
     if (!tl_checkout_load(k, id, &checkout) && tl_carding_ok(k) && amount >= TL_CARD_LEAST_MINOR) {
-        if (in_time)
+        if (may_be_lost(k, m, id, part->due_on))
+            tell_uncharged(k, m, id, part->due_on, in_doubt);
+        else if (in_time)
             intend(k, ch, id, amount);
         else
-            tell_uncharged(k, m, id, part->due_on);
+            tell_uncharged(k, m, id, part->due_on, too_late);
         (void)tl_checkout_load(k, id, &checkout);
     }
     if (in_time && checkout.id[0] != '\0' && tl_carding_ok(k) && is_to_send(k, m, &checkout, open))
