@@ -2,7 +2,7 @@
 import pathlib
 import subprocess
 
-from alone import back_up, lose, make_key
+from alone import back_up, lose, make_key, refused
 from consortium import expect
 from receivables import creditor
 from test_pruned_backup import check, import_list
@@ -25,6 +25,8 @@ def damaged_backup(build, _rng):
 
         node.stop()
         subprocess.run([f"{build}/tests/node/store_flip", f"{node.dir}/data", "c"], check=True, stdout=subprocess.DEVNULL, timeout=60)
+        # After an orderly stop the ledger opens without reading its state.
+        refused(consortium, ("backup", "make", node.dir, str(folder), "--keep", "1", "--for", key + ".pub"), 11, "damaged")
         consortium.start()
         # A block that does not touch the damaged case.
         node.run("submit", "PAYMENT", "--set", "amount_minor=100", case="7" * 32, date="2020-03-01", ref="other", check=False)

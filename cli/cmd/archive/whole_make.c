@@ -2,6 +2,7 @@
 #include "whole_make.h"
 
 #include "whole_books.h"
+#include "whole_check.h"
 #include "whole_settings.h"
 
 #include "base/moment.h"
@@ -93,21 +94,31 @@ static enum tl_status stage_running(struct making *m, struct tl_why *why)
 
 /* A node can run on for months with a damaged value that it never reads.  A backup of that would
  * verify, replace the good ones, and fail at the restore. */
+static enum tl_status open_staged(struct tl_stopped *ledger, const char *dir, const char *stage,
+                                  struct tl_why *why)
+{
+    const enum tl_status status = tl_stopped_open_at(ledger, dir, stage, TL_STORE_READ_ONLY, why);
+
+    if (status != TL_ERR_CORRUPT)
+        return tl_why_wrap(why, status, "cannot check the copy of its ledger");
+    return tl_why_set(why, status,
+                      "its ledger is damaged, so this backup could not be restored; keep the "
+                      "earlier backups, and see docs/operating/repair.md");
+}
+
 static enum tl_status check_staged(const struct making *m, const char *stage, struct tl_why *why)
 {
     struct tl_stopped ledger;
     enum tl_status status = tl_owner_begin(&m->owner, why);
 
     if (status == TL_OK)
-        status = tl_stopped_open_at(&ledger, m->config.dir, stage, TL_STORE_READ_ONLY, why);
-    if (status == TL_OK)
+        status = open_staged(&ledger, m->config.dir, stage, why);
+    if (status == TL_OK) {
+        status = tl_whole_check(&ledger, why);
         tl_stopped_close(&ledger);
+    }
     tl_owner_end(&m->owner);
-    if (status != TL_ERR_CORRUPT)
-        return tl_why_wrap(why, status, "cannot check the copy of its ledger");
-    return tl_why_set(why, status,
-                      "its ledger is damaged, so this backup could not be restored; keep the "
-                      "earlier backups, and see docs/operating/repair.md");
+    return status;
 }
 
 /* A node that starts without its data folder creates an empty ledger. */
@@ -128,18 +139,19 @@ static enum tl_status check_stopped(const struct making *m, struct tl_why *why)
     const struct tl_vault_places vault = {c->dir, c->vault.text, c->vault_keys_a.text,
                                           c->vault_keys_b.text};
     struct tl_stopped ledger;
-    const enum tl_status status = tl_stopped_open(&ledger, c->dir, TL_STORE_READ_ONLY, why);
+    enum tl_status status = tl_stopped_open(&ledger, c->dir, TL_STORE_READ_ONLY, why);
     bool emptied;
 
     if (status != TL_OK)
         return status;
     emptied = was_emptied(&ledger, vault.dir);
+    status = tl_whole_check(&ledger, why);
     tl_stopped_close(&ledger);
     if (emptied)
         return tl_why_set(
             why, TL_ERR_STORE,
             "its ledger is empty, although it had blocks before; see docs/operating/repair.md");
-    return vault.dir[0] != '\0' ? tl_vault_parts_present(&vault, why) : TL_OK;
+    return status == TL_OK && vault.dir[0] != '\0' ? tl_vault_parts_present(&vault, why) : status;
 }
 
 static enum tl_status stage_stopped(const struct making *m, struct tl_why *why)

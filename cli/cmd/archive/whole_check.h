@@ -1,0 +1,14 @@
+/* whole_check.h -- looks for damage in a ledger before it goes into a backup (whole_make.h).
+ *
+ * Opening a ledger reads few of its blocks, and after an orderly stop none of its state.  One
+ * thread, constant memory. */
+#ifndef TL_CLI_WHOLE_CHECK_H
+#define TL_CLI_WHOLE_CHECK_H
+
+#include "replay/stopped.h"
+
+/* tl_whole_check reads the whole store, which verifies its checksums, and compares the state with
+ * the state tree.  It executes no block.  TL_ERR_CORRUPT: either check failed. */
+TL_MUST_USE enum tl_status tl_whole_check(const struct tl_stopped *ledger, struct tl_why *why);
+
+#endif
