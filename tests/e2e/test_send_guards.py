@@ -126,12 +126,13 @@ def own_settings(m):
         path = m.dir / "my/words" / name
         path.write_text(path.read_text().replace("\n\n", "\n\nOur own words.\n\n", 1))
     (m.dir / "person.key").write_text("a secret of ours\n")
-    (m.home / "elsewhere.yaml").write_text("")
+    (m.home / "elsewhere.yaml").write_text("case: {salt_file: our.salt}\n")
     m.set("templates: ./my/words", f"run: {{person_key: {m.dir}/person.key, imports: {{a: ../elsewhere.yaml, b: person.key}}}}")
-    others = [m.dir / name for name in ("person.key", "serve.yaml", "webhooks/billing.secret", "policies/ours.yaml")]
+    others = [m.dir / name for name in ("person.key", "serve.yaml", "webhooks/billing.secret", "policies/ours.yaml", "our.salt", "crm.secret")]
     for path in others[1:]:
         path.parent.mkdir(exist_ok=True)
         path.write_text(f"# {path.name}\n")
+    (m.dir / "serve.yaml").write_text("webhooks: [{name: crm, secret_file: crm.secret}]\n")
     return {path: path.read_bytes() for path in (m.settings, *others, *m.dir.glob("my/**/*.*"))}
 
 

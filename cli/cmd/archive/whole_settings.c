@@ -1,4 +1,4 @@
-/* Adds the settings to a backup, with the files that send.yaml names. */
+/* Adds the settings to a backup, with the files that they name. */
 #define _DEFAULT_SOURCE /* realpath */
 #include "whole_settings.h"
 
@@ -32,7 +32,7 @@ static const char *const naming[][KEYS_DEEP] = {{"templates"},
                                                 {"run", "backup", "key"}};
 
 /* What else people write in the member's directory. */
-static const char *const fixed[] = {"serve.yaml", "webhooks", "policies"};
+static const char *const fixed[] = {"webhooks", "policies"};
 
 struct adding {
     struct tl_backup_writer *writer;
@@ -132,15 +132,20 @@ static void add_path(struct adding *a, const char *path, unsigned depth)
     free(real);
 }
 
+static bool path_of(char out[TL_PATH_MAX], const struct adding *a, const struct tl_yaml_node *node)
+{
+    if (node == NULL || node->kind != TL_YAML_SCALAR || node->text.len == 0)
+        return false;
+    if (node->text.ptr[0] == '/')
+        return snprintf(out, TL_PATH_MAX, "%s", (const char *)node->text.ptr) < (int)TL_PATH_MAX;
+    return tl_path_join(out, TL_PATH_MAX, a->folder, (const char *)node->text.ptr);
+}
+
 static void add_named(struct adding *a, const struct tl_yaml_node *node)
 {
     char path[TL_PATH_MAX];
 
-    if (a->status != TL_OK || node == NULL || node->kind != TL_YAML_SCALAR || node->text.len == 0)
-        return;
-    if (node->text.ptr[0] == '/')
-        add_path(a, (const char *)node->text.ptr, 0);
-    else if (tl_path_join(path, sizeof path, a->folder, (const char *)node->text.ptr))
+    if (a->status == TL_OK && path_of(path, a, node))
         add_path(a, path, 0);
 }
 
@@ -152,7 +157,22 @@ static const struct tl_yaml_node *find(const struct tl_yaml_node *node,
     return node;
 }
 
-static void add_all_named(struct adding *a, const struct tl_yaml_node *root)
+/* Without its salt, a mapping cannot derive the ids of its cases again.  The routine runs in the
+ * member's directory, and itself reports a mapping that cannot be read. */
+static void add_mapping(struct adding *a, const struct tl_yaml_node *node)
+{
+    char path[TL_PATH_MAX];
+    struct tl_why fault = {0};
+    struct tl_yaml doc;
+
+    add_named(a, node);
+    if (!path_of(path, a, node) || tl_yaml_file(&doc, path, &fault) != TL_OK)
+        return;
+    add_named(a, find(doc.root, (const char *[KEYS_DEEP]){"case", "salt_file"}));
+    tl_yaml_free(&doc);
+}
+
+static void add_for_sender(struct adding *a, const struct tl_yaml_node *root)
 {
     const struct tl_yaml_node *imports = find(root, (const char *[KEYS_DEEP]){"run", "imports"});
 
@@ -160,14 +180,31 @@ static void add_all_named(struct adding *a, const struct tl_yaml_node *root)
         add_named(a, find(root, naming[i]));
     for (const struct tl_yaml_node *map = imports != NULL ? imports->first : NULL; map != NULL;
          map = map->next)
-        add_named(a, map);
+        add_mapping(a, map);
 }
 
-static void add_senders(struct adding *a, const char *path)
+static void add_for_server(struct adding *a, const struct tl_yaml_node *root)
 {
+    static const char *const files[][KEYS_DEEP] = {
+        {"secret_file"}, {"old_secret_file"}, {"ca_file"}};
+    const struct tl_yaml_node *hooks = find(root, (const char *[KEYS_DEEP]){"webhooks"});
+
+    for (const struct tl_yaml_node *hook = hooks != NULL ? hooks->first : NULL; hook != NULL;
+         hook = hook->next)
+        for (size_t i = 0; i < sizeof files / sizeof files[0]; i++)
+            add_named(a, find(hook, files[i]));
+}
+
+static void add_settings(struct adding *a, const char *name,
+                         void (*add_all_named)(struct adding *a, const struct tl_yaml_node *root))
+{
+    char path[TL_PATH_MAX];
     struct tl_why fault = {0};
     struct tl_yaml doc;
 
+    if (a->status != TL_OK || !tl_path_join(path, sizeof path, a->folder, name) ||
+        !tl_file_exists(path))
+        return;
     add_path(a, path, FOLDER_DEEP);
     if (tl_yaml_file(&doc, path, &fault) != TL_OK) {
         tl_warning("the backup lacks the files that the settings name: %s", fault.text);
@@ -190,8 +227,8 @@ enum tl_status tl_whole_settings_add(struct tl_backup_writer *writer, const char
         return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", path);
     (void)snprintf(a.folder, sizeof a.folder, "%s", real);
     free(real);
-    if (tl_path_join(path, sizeof path, a.folder, TL_ROUTINE_SETTINGS) && tl_file_exists(path))
-        add_senders(&a, path);
+    add_settings(&a, TL_ROUTINE_SETTINGS, add_for_sender);
+    add_settings(&a, "serve.yaml", add_for_server);
     for (size_t i = 0; i < sizeof fixed / sizeof fixed[0] && a.status == TL_OK; i++)
         if (tl_path_join(path, sizeof path, a.folder, fixed[i]) && tl_file_exists(path))
             add_path(&a, path, 0);

@@ -1,5 +1,5 @@
-/* whole_settings.h -- a member's settings in a backup (whole_make.h): send.yaml and the files that
- * it names, serve.yaml, and the folders webhooks and policies.
+/* whole_settings.h -- a member's settings in a backup (whole_make.h): send.yaml, serve.yaml, the
+ * files that they name, and the folders webhooks and policies.
  *
  * Their entries are "send/" and the path from the folder of the settings.  Passwords and keys are
  * among them: the backup is encrypted, and a restore makes every file private.  Mail, letters,
