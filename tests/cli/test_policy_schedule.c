@@ -97,6 +97,17 @@ static void a_schedule_sets_every_figure(void **state)
     assert_memory_equal(policy.law, other.law, sizeof policy.law);
 }
 
+static void the_minimum_binds_offers_but_not_recalls(void **state)
+{
+    (void)state;
+    assert_int_equal(schedule(10, "minimum_balance: 200"), TL_OK);
+    assert_int_equal(rule(&policy, "consumer.agency-offer-1")->guard[0].constant, 20000);
+    assert_int_equal(rule(&policy, "consumer.recall-stale")->guard[0].constant, 500);
+    assert_int_equal(schedule(10, "minimum_balance: 1"), TL_OK);
+    assert_int_equal(rule(&policy, "consumer.agency-offer-1")->guard[0].constant, 5000);
+    assert_int_equal(rule(&policy, "consumer.recall-stale")->guard[0].constant, 100);
+}
+
 static void the_example_is_the_shipped_policy_without_agencies(void **state)
 {
     (void)state;
@@ -224,6 +235,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_schedule_sets_every_figure),
+        cmocka_unit_test(the_minimum_binds_offers_but_not_recalls),
         cmocka_unit_test(the_example_is_the_shipped_policy_without_agencies),
         cmocka_unit_test(a_wrong_schedule_names_line_and_cure),
         cmocka_unit_test(percentages_are_exact),

@@ -70,14 +70,25 @@ static bool is_minimum(const struct tl_clause *clause)
            clause->right_count == 0;
 }
 
+/* A settlement offer is a contact too.  A debt that an agency may no longer work on must still be
+ * recalled. */
+static int64_t minimum_for(const struct tl_rule *rule, int64_t shipped_minor, int64_t minor)
+{
+    if (rule->action == TL_ACTION_ACTION_DUE && rule->kind == TL_DUE_SETTLEMENT_OFFER)
+        return minor > shipped_minor ? minor : shipped_minor;
+    if (rule->action == TL_ACTION_ANNOUNCE_RECALL)
+        return minor < shipped_minor ? minor : shipped_minor;
+    return shipped_minor == SHIPPED_MINIMUM_MINOR ? minor : shipped_minor;
+}
+
 static void set_minimum(struct tl_policy *policy, int64_t minor)
 {
     for (uint32_t i = 0; i < policy->rule_count; i++) {
         for (uint32_t k = 0; k < policy->rule[i].guard_count; k++) {
             struct tl_clause *clause = &policy->rule[i].guard[k];
 
-            if (is_minimum(clause) && clause->constant == SHIPPED_MINIMUM_MINOR)
-                clause->constant = minor;
+            if (is_minimum(clause))
+                clause->constant = minimum_for(&policy->rule[i], clause->constant, minor);
         }
     }
 }
