@@ -60,6 +60,9 @@ def begin(consortium):
     policy = "".join(line for line in text.splitlines(True) if not line.startswith("  agency-b:"))
     creditor.run("policy", "publish", written(creditor, "policy.yaml", policy))
     tables = [str(EXAMPLES / f"law/us-{place}.yaml") for place in ("ny", "ny-ny", "wa", "ct")]
+    ended = (EXAMPLES / "law/us-ct.yaml").read_text().replace(" from: ", " until: 2099-12-31, from: ")
+    rows = creditor.ask("law", "check", written(creditor, "ended.yaml", ended))[0]["row_list"]
+    expect({row.get("until") for row in rows} == {"2099-12-31"}, f"the rows lack their last day: {rows}")
     proposed = creditor.run("law", "propose", *tables, "--accept-unreviewed").stdout
     consortium.agree()
     agency.run("law", "approve", next(line.split()[1] for line in proposed.splitlines() if line.startswith("change")))

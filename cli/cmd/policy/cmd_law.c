@@ -49,6 +49,10 @@ static struct tl_json *row_json(const struct tl_table_row *row)
     tl_json_set(out, "creditors", tl_json_bool(row->creditors));
     tl_date_text(date, row->law.from_on);
     tl_json_set_str(out, "from", date);
+    if (row->law.until_on != TL_DATE_NONE) {
+        tl_date_text(date, row->law.until_on);
+        tl_json_set_str(out, "until", date);
+    }
     for (uint32_t i = 0; i < TL_LAW_NUMBERS_MAX && rule->number[i] != NULL; i++)
         tl_json_set_int(out, rule->number[i], row->law.number[i]);
     tl_json_set_str(out, "source", row->source);
