@@ -1,5 +1,6 @@
 /* Policies as documents: what is shipped compiles and keeps its hash, what is
  * wrong is refused with the place where it is. */
+#include "tl/law_yaml.h"
 #include "tl/policy_yaml.h"
 
 #include "shared.h"
@@ -208,6 +209,99 @@ static void wrong_documents_are_refused_with_their_place(void **state)
     }
 }
 
+/* The same row in a policy and in a state rule table.  `says` NULL: both accept it. */
+static void row_gives(const char *area, const char *row, const char *says)
+{
+    static struct tl_law_table table;
+    struct tl_why why[2] = {0};
+    enum tl_status status[2];
+    char text[512];
+
+    (void)snprintf(text, sizeof text, HEAD "rules: []\nlaw: [{area: %s, from: 2020-01-01, %s}]",
+                   area, row);
+    status[0] = parse(text, &why[0]);
+    (void)snprintf(text, sizeof text,
+                   "law_table: %s\ntitle: t\nversion: 1\nrows: [{source: s, from: 2020-01-01, %s}]",
+                   area, row);
+    status[1] = tl_law_yaml_parse(&table, "t.yaml", tl_bytes_str(text), &why[1]);
+    for (size_t i = 0; i < 2; i++)
+        if (says == NULL ? status[i] != TL_OK : strstr(why[i].text, says) == NULL)
+            fail_msg("%s, %s gives '%s'", area, row, why[i].text);
+}
+
+static void no_is_not_a_reviewer(void **state)
+{
+    (void)state;
+    row_gives("US", "rule: RF-07, reviewed: no", "leave the key out");
+    row_gives("US", "rule: RF-07, reviewed: False", "leave the key out");
+    row_gives("US", "rule: RF-07, reviewed: ~", "leave the key out");
+    row_gives("US", "rule: RF-07, reviewed: Not yet.", "leave the key out");
+    row_gives("US", "rule: RF-07, reviewed: Nora Noto", NULL);
+    row_gives("US", "rule: RF-07, reviewed: 李", NULL);
+}
+
+static void a_row_must_be_able_to_apply(void **state)
+{
+    (void)state;
+    row_gives("CA", "rule: RF-02, days: 9", "like US or US-NY");
+    row_gives("USA", "rule: PM-03", "like US or US-NY");
+    row_gives("us-ny", "rule: PM-03", "like US or US-NY");
+    row_gives("US-NYC", "rule: PM-03", "like US or US-NY");
+    row_gives("US-NY-NY", "rule: RF-02, days: 9", NULL);
+    row_gives("CA", "rule: PM-03", NULL);
+    assert_int_equal(parse(HEAD
+                           "rules: []\nlaw: [{rules: [RF-28, JU-01], area: CA, from: 2020-01-01}]",
+                           &(struct tl_why){0}),
+                     TL_OK);
+}
+
+static void figures_keep_to_their_unit(void **state)
+{
+    (void)state;
+    row_gives("US", "rule: RF-06, from_min: 800, to_min: 2100", "to 1439");
+    row_gives("US", "rule: PM-05, percent: 1000", "to 100");
+    row_gives("US-NY", "rule: RF-19, years: 3, revives: 3", "to 2");
+}
+
+static void refused(const char *text, const char *says)
+{
+    struct tl_why why;
+
+    if (parse(text, &why) == TL_OK || strstr(why.text, says) == NULL)
+        fail_msg("%s gives '%s'", text, why.text);
+}
+
+#define IF(comparison) HEAD RULE "    do: alert\n    if: [" comparison "]\n"
+
+static void a_date_is_no_subtraction(void **state)
+{
+    struct tl_why why;
+
+    (void)state;
+    refused(IF("today >= 2027-7-1"), "like 2012-05-30");
+    refused(IF("07-01-2027 <= today"), "like 2012-05-30");
+    refused(IF("opened_on < 2027-07"), "like 2012-05-30");
+    refused(IF("opened_on < 20270701"), "like 2012-05-30");
+    refused(IF("today > 2012-05-30-10"), "like 2012-05-30");
+    assert_int_equal(
+        parse(IF("today > due_on+30-1, paid > 2027-7-1, paid_on > 0, today > 2012-05-30 - 10"),
+              &why),
+        TL_OK);
+    assert_int_equal(policy.rule[0].guard[0].constant, 29);
+    assert_int_equal(policy.rule[0].guard[1].constant, 2019);
+    assert_int_equal(policy.rule[0].guard[3].constant, 15480);
+}
+
+static void a_name_is_given_once(void **state)
+{
+    (void)state;
+    refused(HEAD "rules: []\ncommissions:\n- {name: a, rate_bp: 1}\n- {name: a, rate_bp: 2}",
+            "first on line 6");
+    refused(HEAD "rules: []\ntariffs:\n- {name: a, default_bp: 1, totals: {}}\n"
+                 "- {name: a, default_bp: 2, totals: {}}",
+            "first on line 6");
+}
+
 /* Cutting a good document anywhere gives a policy or a reason, never neither. */
 static void a_cut_document_is_refused_or_whole(void **state)
 {
@@ -236,6 +330,11 @@ int main(void)
         cmocka_unit_test(comments_and_order_do_not_reach_the_bytes),
         cmocka_unit_test(instalments_are_paid_as_the_policy_says),
         cmocka_unit_test(wrong_documents_are_refused_with_their_place),
+        cmocka_unit_test(no_is_not_a_reviewer),
+        cmocka_unit_test(a_row_must_be_able_to_apply),
+        cmocka_unit_test(figures_keep_to_their_unit),
+        cmocka_unit_test(a_date_is_no_subtraction),
+        cmocka_unit_test(a_name_is_given_once),
         cmocka_unit_test(a_cut_document_is_refused_or_whole),
     };
 

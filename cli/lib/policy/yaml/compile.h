@@ -57,6 +57,17 @@ TL_MUST_USE enum tl_status tl_compile_date(const struct compile *c, const struct
 TL_MUST_USE enum tl_status tl_compile_law_id(const struct compile *c,
                                              const struct tl_yaml_node *node,
                                              struct tl_law_row *row);
+/* A map's `reviewed`, if it has one.  The contract takes any text for a review, so "no" fails. */
+TL_MUST_USE enum tl_status tl_compile_reviewer(const struct compile *c,
+                                               const struct tl_yaml_node *map,
+                                               struct tl_law_row *row);
+/* Whether the row says that the document is meant for that area. */
+bool tl_compile_declares(const struct tl_law_row *row, const char *area);
+/* Fails at `node` if the row's area is misspelled.  A US rule's figures can serve another country,
+ * but CA more often means California, so some row must have `declared` it. */
+TL_MUST_USE enum tl_status tl_compile_area_check(const struct compile *c,
+                                                 const struct tl_yaml_node *node,
+                                                 const struct tl_law_row *row, bool declared);
 /* The numbers that a row's rule names: each must be there, and nothing but those and `others`. */
 TL_MUST_USE enum tl_status tl_compile_figures(const struct compile *c,
                                               const struct tl_yaml_node *map,

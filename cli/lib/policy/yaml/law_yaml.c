@@ -52,8 +52,7 @@ static enum tl_status read_creditors(const struct compile *c, const struct tl_ya
 static enum tl_status read_words(const struct compile *c, const struct tl_yaml_node *map,
                                  struct tl_table_row *row)
 {
-    enum tl_status status =
-        read_text(c, map, "reviewed", row->law.reviewed, sizeof row->law.reviewed);
+    enum tl_status status = tl_compile_reviewer(c, map, &row->law);
 
     if (status == TL_OK)
         status = read_text(c, map, "product", row->product, sizeof row->product);
@@ -129,6 +128,19 @@ static enum tl_status read_rows(const struct compile *c, struct tl_law_table *ta
     return status;
 }
 
+static enum tl_status check_area(const struct compile *c, const struct tl_law_table *table)
+{
+    const struct tl_yaml_node *node = tl_yaml_get(c->doc->root, "law_table");
+    enum tl_status status = TL_OK;
+    bool declared = false;
+
+    for (uint32_t i = 0; i < table->rows; i++)
+        declared = declared || tl_compile_declares(&table->row[i].law, table->area);
+    for (uint32_t i = 0; status == TL_OK && i < table->rows; i++)
+        status = tl_compile_area_check(c, node, &table->row[i].law, declared);
+    return status;
+}
+
 static enum tl_status compile_table(const struct compile *c, struct tl_law_table *table)
 {
     static const char *const keys[] = {"law_table", "title", "version", "rows", NULL};
@@ -140,6 +152,8 @@ static enum tl_status compile_table(const struct compile *c, struct tl_law_table
         status = read_head(c, table);
     if (status == TL_OK)
         status = read_rows(c, table);
+    if (status == TL_OK)
+        status = check_area(c, table);
     if (status != TL_OK)
         return status;
     fault = tl_law_table_check(table, &row);

@@ -15,6 +15,8 @@ struct parse {
     struct tl_clause *clause;
     bool right;
     int64_t constant; /* of the right side less the left */
+    bool about_dates;
+    bool odd_date; /* it was read as numbers, which is right only for amounts and counts */
 };
 
 static enum tl_status bad(const struct parse *p, const char *what)
@@ -56,6 +58,17 @@ static enum tl_status add_constant(struct parse *p, int64_t value, bool minus)
     return over ? bad(p, "the numbers are too large") : TL_OK;
 }
 
+/* 2027-7-1, 07-01-2027, 2027-07 or 20270701, but not 30-1. */
+static bool resembles_date(const char *at)
+{
+    const size_t first = strspn(at, "0123456789");
+    const size_t second = at[first] == '-' ? strspn(at + first + 1, "0123456789") : 0;
+
+    if (second == 0)
+        return first == 8;
+    return first == 4 || second == 4 || at[first + 1 + second] == '-';
+}
+
 static enum tl_status read_number(struct parse *p, bool minus)
 {
     enum { DATE_CHARACTERS = 10 };
@@ -69,6 +82,7 @@ static enum tl_status read_number(struct parse *p, bool minus)
         p->at += len;
         return add_constant(p, days, minus);
     }
+    p->odd_date = p->odd_date || resembles_date(p->at);
     for (; is_digit(*p->at) || *p->at == '_'; p->at++) {
         if (*p->at != '_' && (__builtin_mul_overflow(value, 10, &value) ||
                               __builtin_add_overflow(value, *p->at - '0', &value)))
@@ -97,6 +111,8 @@ static enum tl_status read_feature(struct parse *p, bool minus, uint16_t share_b
         return bad(p, "too many terms");
     if (share_bp != 0 && tl_feature_kind((enum tl_feature)feature) == TL_FEATURE_IS_DATE)
         return bad_share(p, "a date has no percentage");
+    if (tl_feature_kind((enum tl_feature)feature) == TL_FEATURE_IS_DATE)
+        p->about_dates = true;
     clause->share_bp[right][*count] = share_bp;
     terms[(*count)++] = feature;
     p->at += word.len;
@@ -183,6 +199,11 @@ enum tl_status tl_compile_clause(const struct compile *c, const struct tl_yaml_n
         status = read_sum(&p);
     if (status == TL_OK && *p.at != '\0')
         return bad(&p, "unexpected text after the comparison");
+    if (status == TL_OK && p.about_dates && p.odd_date)
+        return tl_yaml_fail(
+            c->doc, node, TL_ERR_ENCODING, c->why,
+            "guard \"%.80s\": write a date like 2012-05-30, and a minus with spaces around it",
+            (const char *)text.ptr);
     clause->constant = p.constant;
     return status;
 }

@@ -2,8 +2,10 @@
 #include "compile.h"
 
 #include "tl/law.h"
+#include "tl/law_table.h"
 
 #include <string.h>
+#include <strings.h>
 
 enum { FIXED_KEYS = 9 }; /* of a row, without its numbers */
 
@@ -22,6 +24,82 @@ enum tl_status tl_compile_date(const struct compile *c, const struct tl_yaml_nod
                             "\"%s\" is not a date; write it like 2021-11-30",
                             (const char *)text.ptr);
     return status;
+}
+
+static bool names_nobody(const char *text)
+{
+    static const char *const words[] = {
+        "",           "0",       "n",     "no",  "off",     "false",        "null",
+        "none",       "nobody",  "never", "n/a", "not yet", "not reviewed", "not yet reviewed",
+        "unreviewed", "pending", "todo",  "tbd"};
+    size_t len = strlen(text);
+
+    while (len > 0 && strchr(" .!?-~", text[len - 1u]) != NULL)
+        len--;
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (strlen(words[i]) == len && strncasecmp(text, words[i], len) == 0)
+            return true;
+    return false;
+}
+
+enum tl_status tl_compile_reviewer(const struct compile *c, const struct tl_yaml_node *map,
+                                   struct tl_law_row *row)
+{
+    const struct tl_yaml_node *node = tl_yaml_get(map, "reviewed");
+    enum tl_status status;
+
+    if (node == NULL)
+        return TL_OK;
+    status = tl_compile_text(c, node, row->reviewed, sizeof row->reviewed);
+    if (status == TL_OK && names_nobody(row->reviewed))
+        return tl_yaml_fail(c->doc, node, TL_ERR_ENCODING, c->why,
+                            "\"reviewed: %s\" would count as a review; name who reviewed the row, "
+                            "or leave the key out",
+                            row->reviewed);
+    return status;
+}
+
+/* US, US-NY or US-NY-NY, as debts have them. */
+static bool is_us_code(const char *area)
+{
+    if (strncmp(area, "US", 2) != 0)
+        return false;
+    for (area += 2; *area == '-' && strspn(area + 1, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == 2;)
+        area += 3;
+    return *area == '\0';
+}
+
+bool tl_compile_declares(const struct tl_law_row *row, const char *area)
+{
+    return row->rule == TL_LAW_JU_01 && tl_law_lies_in(tl_bytes_str(area), row->area);
+}
+
+enum tl_status tl_compile_area_check(const struct compile *c, const struct tl_yaml_node *node,
+                                     const struct tl_law_row *row, bool declared)
+{
+    const struct tl_law_rule *rule = tl_law_rule((enum tl_law)row->rule);
+
+    if ((declared || tl_law_lies_in(tl_bytes_str(row->area), rule->area)) &&
+        (strncasecmp(row->area, "US", 2) != 0 || is_us_code(row->area)))
+        return TL_OK;
+    return tl_yaml_fail(
+        c->doc, node, TL_ERR_RANGE, c->why,
+        "a row of %s for \"%s\" would bind no US debt; write the jurisdiction like US or US-NY",
+        rule->id, row->area);
+}
+
+/* Catches a figure in another unit, such as 2100 for 9 pm. */
+static int64_t figure_most(const char *name)
+{
+    static const struct {
+        const char *name;
+        int64_t most;
+    } limits[] = {{"from_min", 1439}, {"to_min", 1439}, {"percent", 100}, {"revives", 2}};
+
+    for (size_t i = 0; i < sizeof limits / sizeof limits[0]; i++)
+        if (strcmp(limits[i].name, name) == 0)
+            return limits[i].most;
+    return 1000000;
 }
 
 enum tl_status tl_compile_figures(const struct compile *c, const struct tl_yaml_node *map,
@@ -47,7 +125,8 @@ enum tl_status tl_compile_figures(const struct compile *c, const struct tl_yaml_
             continue; /* rows that were written before it existed mean 0 */
         status = tl_yaml_need(c->doc, map, rule->number[i], &node, c->why);
         if (status == TL_OK)
-            status = tl_yaml_int(c->doc, node, 0, 1000000, &row->number[i], c->why);
+            status =
+                tl_yaml_int(c->doc, node, 0, figure_most(rule->number[i]), &row->number[i], c->why);
     }
     return status;
 }
@@ -71,7 +150,6 @@ static enum tl_status read_common(const struct compile *c, const struct tl_yaml_
 {
     const struct tl_yaml_node *area;
     const struct tl_yaml_node *from;
-    const struct tl_yaml_node *reviewed = tl_yaml_get(map, "reviewed");
     enum tl_status status = tl_yaml_need(c->doc, map, "area", &area, c->why);
 
     row->until_on = TL_DATE_NONE;
@@ -83,9 +161,7 @@ static enum tl_status read_common(const struct compile *c, const struct tl_yaml_
         status = tl_compile_date(c, map, "from", &row->from_on);
     if (status == TL_OK)
         status = tl_compile_date(c, map, "until", &row->until_on);
-    if (status == TL_OK && reviewed != NULL)
-        status = tl_compile_text(c, reviewed, row->reviewed, sizeof row->reviewed);
-    return status;
+    return status == TL_OK ? tl_compile_reviewer(c, map, row) : status;
 }
 
 static bool comes_before(const struct tl_law_row *a, const struct tl_law_row *b)
@@ -155,6 +231,21 @@ static enum tl_status read_one(const struct compile *c, const struct tl_yaml_nod
     return status == TL_OK ? add_row(c, map, &row) : status;
 }
 
+static enum tl_status check_areas(const struct compile *c, const struct tl_yaml_node *node)
+{
+    const struct tl_policy *policy = c->policy;
+    enum tl_status status = TL_OK;
+
+    for (uint32_t i = 0; status == TL_OK && i < policy->law_count; i++) {
+        bool declared = false;
+
+        for (uint32_t k = 0; k < policy->law_count; k++)
+            declared = declared || tl_compile_declares(&policy->law[k], policy->law[i].area);
+        status = tl_compile_area_check(c, node, &policy->law[i], declared);
+    }
+    return status;
+}
+
 enum tl_status tl_compile_law(const struct compile *c, const struct tl_yaml_node *node)
 {
     const struct tl_yaml_node *element;
@@ -172,7 +263,7 @@ enum tl_status tl_compile_law(const struct compile *c, const struct tl_yaml_node
         many = tl_yaml_get(element, "rules");
         status = many != NULL ? read_many(c, element, many) : read_one(c, element);
     }
-    return status;
+    return status == TL_OK ? check_areas(c, node) : status;
 }
 
 /* ---- holidays ----------------------------------------------------------- */

@@ -83,6 +83,24 @@ enum tl_status tl_compile_key_int(const struct compile *c, const struct tl_yaml_
     return tl_yaml_int(c->doc, &key, 0, INT64_MAX, out, c->why);
 }
 
+/* Whatever refers to a name finds the first element that has it. */
+static enum tl_status name_is_new(const struct compile *c, const struct tl_yaml_node *list,
+                                  const struct tl_yaml_node *element)
+{
+    const struct tl_yaml_node *name = tl_yaml_get(element, "name");
+
+    for (const struct tl_yaml_node *at = list->first; name != NULL && at != element;
+         at = at->next) {
+        const struct tl_yaml_node *other = tl_yaml_get(at, "name");
+
+        if (other != NULL && tl_bytes_eq(other->text, name->text))
+            return tl_yaml_fail(c->doc, name, TL_ERR_ENCODING, c->why,
+                                "the name \"%s\" is used twice, first on line %u; rename one",
+                                (const char *)name->text.ptr, (unsigned)other->line);
+    }
+    return TL_OK;
+}
+
 enum tl_status tl_compile_list(const struct compile *c, const struct tl_yaml_node *node,
                                const struct compile_list *list, uint8_t *count)
 {
@@ -97,6 +115,8 @@ enum tl_status tl_compile_list(const struct compile *c, const struct tl_yaml_nod
             return tl_yaml_fail(c->doc, element, TL_ERR_LIMIT, c->why, "a policy has at most %u %s",
                                 list->most, list->what);
         status = list->read(c, element, (*count)++);
+        if (status == TL_OK)
+            status = name_is_new(c, node, element);
     }
     return status;
 }
