@@ -151,13 +151,15 @@ def schedule(acme, manager):
     for wrong, cause in (({"reminders": "15, 5"}, "rising order"), ({"demand": "20"}, "after the call on day 25"),
                          ({"call": "2.5"}, "whole number"), ({"minimum_balance": "five"}, "an amount")):
         page.submit("Preview the effect", 422, **wrong).has(cause)
+    hurried = page.submit("Preview the effect", call="16", demand="17").rows("Debts that reach")
+    expect([row[4] for row in hurried[3:5]] == ["7 1 of them at once", "7"], f"overdue steps come one by one: {hurried}")
     effect = page.submit("Preview the effect", reminders="3, 10, 20", call="", demand="30").has(f"Of {len(LATE)} open debts")
     rows = {row[0]: row[1:] for row in effect.rows("Debts that reach")}
     for step, was, now in (("First reminder", 5, 3), ("Second reminder", 15, 10), ("Demand letter", 35, 30)):
         soon, at_once = sum(now - 28 <= late < was for late in LATE), sum(now <= late < was for late in LATE)
         expect(rows[step] == [f"Day {was}", f"Day {now} {was - now} days earlier", str(sum(was - 28 <= late < was for late in LATE)),
                               f"{soon} {at_once} of them at once" if at_once else str(soon)], f"{step}: {rows[step]}")
-    expect(rows["Third reminder"][2:] == ["0", "7 1 of them at once"], f"the debt of 22 days is past the added step: {rows}")
+    expect(rows["Third reminder"][2:] == ["0", "7"], f"it comes 10 days after a second reminder on day 15: {rows}")
     expect("Removed" in rows["Call"][1] and "Added" in rows["Third reminder"][1], rows)
     said = outcome(effect, "Save this schedule")
     expect(f"{len(LATE)} open debts now follow it" in said and "Done" in said, said)

@@ -5,7 +5,9 @@
 #include "base/mem.h"
 #include "gen.h"
 #include "policy/yaml/schedule.h"
+#include "rehearsal/rules.h"
 #include "settings/changes.h"
+#include "settings/course.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -110,10 +112,76 @@ static void saved_schedules_come_back(void **state)
     tl_mem_free(policy);
 }
 
+static struct tl_policy changed;
+
+/* The shipped consumer policy with one field of its form changed. */
+static enum tl_status change(const char *key, const char *text)
+{
+    static struct tl_policy old;
+    struct tl_json *values;
+    enum tl_status status;
+
+    assert_int_equal(tl_policy_yaml_parse(&old, "shipped",
+                                          tl_bytes_str((const char *)tl_schedule_base_consumer),
+                                          NULL),
+                     TL_OK);
+    values = tl_schedule_values(&old);
+    tl_json_set_str(values, key, text);
+    status = tl_schedule_build(&changed, &old, values, NULL);
+    tl_json_free(values);
+    return status;
+}
+
+static void figures_in_another_unit_are_refused(void **state)
+{
+    struct tl_json *values;
+
+    (void)state;
+    assert_int_equal(change("commission", "0.25"), TL_ERR_USAGE);
+    assert_int_equal(change("commission", "$25"), TL_ERR_USAGE);
+    assert_int_equal(change("minimum_balance", "€5"), TL_ERR_USAGE);
+    assert_int_equal(change("minimum_balance", "1.000"), TL_ERR_USAGE);
+    assert_int_equal(change("minimum_balance", "$ 1,000.5"), TL_OK);
+    assert_int_equal(tl_schedule_minimum(tl_schedule_rule(&changed, "demand")), 100050);
+    assert_int_equal(change("commission", "0.25 %"), TL_OK);
+    values = tl_schedule_values(&changed);
+    assert_string_equal(tl_setting_text(values, "commission"), "0.25%");
+    tl_json_free(values);
+}
+
+static void without_a_call_reporting_begins_with_the_demand(void **state)
+{
+    struct tl_json *shown = tl_json_object();
+    const struct tl_json *step;
+
+    (void)state;
+    assert_int_equal(change("call", ""), TL_OK);
+    tl_course_set(shown, &changed, 0);
+    step = tl_json_at(tl_json_get(shown, "course"), 5);
+    assert_string_equal(tl_setting_text(step, "what"), "Credit reporting begins");
+    assert_string_equal(tl_setting_text(step, "on"), "1970-02-15");
+    tl_json_free(shown);
+}
+
+/* Without it, the sender makes no notices about plans. */
+static void the_rehearsal_knows_of_the_portal(void **state)
+{
+    struct tl_send_rules rules = {.links = true};
+    struct tl_json *copy = tl_send_rules_copy(&rules);
+
+    (void)state;
+    assert_true(tl_send_rules_take(&rules, copy));
+    assert_true(rules.links);
+    tl_json_free(copy);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(edits_keep_the_rest),
-                                       cmocka_unit_test(saved_schedules_come_back)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(edits_keep_the_rest), cmocka_unit_test(saved_schedules_come_back),
+        cmocka_unit_test(figures_in_another_unit_are_refused),
+        cmocka_unit_test(without_a_call_reporting_begins_with_the_demand),
+        cmocka_unit_test(the_rehearsal_knows_of_the_portal)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -20,6 +20,7 @@ struct tl_json *tl_send_rules_copy(const struct tl_send_rules *rules)
     tl_json_set(copy, "max_age", ages);
     tl_json_set_int(copy, "letters", rules->letters);
     tl_json_set_int(copy, "voice", rules->voice);
+    tl_json_set_int(copy, "links", rules->links);
     tl_json_set_int(copy, "from_min", rules->from_min);
     tl_json_set_int(copy, "to_min", rules->to_min);
     tl_json_set_int(copy, "weekdays", rules->weekdays);
@@ -42,6 +43,7 @@ bool tl_send_rules_take(struct tl_send_rules *out, const struct tl_json *copy)
 
     *out = (struct tl_send_rules){.letters = number_of(tl_json_get(copy, "letters")) != 0,
                                   .voice = number_of(tl_json_get(copy, "voice")) != 0,
+                                  .links = number_of(tl_json_get(copy, "links")) != 0,
                                   .from_min = number_of(tl_json_get(copy, "from_min")),
                                   .to_min = number_of(tl_json_get(copy, "to_min")),
                                   .weekdays = (uint8_t)number_of(tl_json_get(copy, "weekdays")),

@@ -106,23 +106,45 @@ static const char *source_of(const struct tl_rule *rule)
     return rule->citation + (strncmp(rule->citation, own, strlen(own)) == 0 ? strlen(own) : 0);
 }
 
-static struct tl_json *step_row(const struct tl_rule *rule, int32_t due_on)
+static bool leads_to(const struct tl_rule *rule, uint32_t stages)
+{
+    if (rule->action == TL_ACTION_OFFER_PLACEMENT)
+        return (stages & tl_stage_bit(TL_STAGE_PLACED)) != 0;
+    return rule->action == TL_ACTION_SET_STAGE &&
+           (stages & tl_stage_bit((enum tl_stage)rule->stage)) != 0;
+}
+
+/* A step waits for one of its stages, as credit reporting does for the call or the demand. */
+static int32_t days_of(const struct tl_policy *policy, const struct tl_rule *rule)
+{
+    int32_t first = INT32_MAX;
+
+    if (!is_dated(rule) || (rule->from_stages & tl_stage_bit(TL_STAGE_CURRENT)) != 0)
+        return rule->days;
+    for (const struct tl_rule *at = policy->rule; at < policy->rule + policy->rule_count; at++)
+        if (is_dated(at) && leads_to(at, rule->from_stages) && at->days < first)
+            first = at->days;
+    return first != INT32_MAX && first > rule->days ? first : rule->days;
+}
+
+static struct tl_json *step_row(const struct tl_rule *rule, int32_t days, int32_t due_on)
 {
     struct tl_json *row = tl_json_object();
     char when[WHEN_TEXT];
 
     tl_json_set_str(row, "what", step_words(rule));
-    tl_json_set_str(row, "when", when_words(when, rule->days, anchor_words(rule)));
+    tl_json_set_str(row, "when", when_words(when, days, anchor_words(rule)));
     tl_json_set_str(row, "source", source_of(rule));
     if (is_dated(rule))
-        date_set(row, "on", due_on + rule->days);
+        date_set(row, "on", due_on + days);
     return row;
 }
 
 /* Steps by the due date come first, in the order of their days. */
-static bool is_before(const struct tl_rule *a, const struct tl_rule *b)
+static bool is_before(const struct tl_policy *policy, const struct tl_rule *a,
+                      const struct tl_rule *b)
 {
-    return is_dated(a) && (!is_dated(b) || a->days < b->days);
+    return is_dated(a) && (!is_dated(b) || days_of(policy, a) < days_of(policy, b));
 }
 
 void tl_course_set(struct tl_json *out, const struct tl_policy *policy, int32_t due_on)
@@ -137,19 +159,22 @@ void tl_course_set(struct tl_json *out, const struct tl_policy *policy, int32_t 
 
         if (step_words(rule) == NULL)
             continue;
-        for (count++; at > 0 && is_before(rule, order[at - 1u]); at--)
+        for (count++; at > 0 && is_before(policy, rule, order[at - 1u]); at--)
             order[at] = order[at - 1u];
         order[at] = rule;
     }
     for (size_t i = 0; i < count; i++)
-        tl_json_add(rows, step_row(order[i], due_on));
+        tl_json_add(rows, step_row(order[i], days_of(policy, order[i]), due_on));
     tl_json_set(out, "course", rows);
     date_set(out, "due_on", due_on);
 }
 
 /* ---- the effect ---- */
 
+/* Changes of stage have no row, but later steps keep their spacing from them too. */
 static const char *const steps[][2] = {{"predue", "Reminder before the due date"},
+                                       {"overdue", NULL},
+                                       {"remind", NULL},
                                        {"reminder-1", "First reminder"},
                                        {"reminder-2", "Second reminder"},
                                        {"reminder-3", "Third reminder"},
@@ -158,8 +183,11 @@ static const char *const steps[][2] = {{"predue", "Reminder before the due date"
                                        {"reminder-6", "Sixth reminder"},
                                        {"reminder-7", "Seventh reminder"},
                                        {"reminder-8", "Eighth reminder"},
+                                       {"contact", NULL},
                                        {"call", "Call"},
+                                       {"demand", NULL},
                                        {"demand-letter", "Demand letter"},
+                                       {"internal", NULL},
                                        {"place", "Offer to an agency"},
                                        {"charge-off", "Charge-off"}};
 #define STEPS (sizeof steps / sizeof steps[0])
@@ -167,6 +195,10 @@ static const char *const steps[][2] = {{"predue", "Reminder before the due date"
 struct counting {
     int32_t today;
     const struct tl_rule *rule[STEPS][2]; /* in the old and the new version */
+    int64_t least_minor[STEPS][2];
+    size_t order[STEPS]; /* the new version's steps, by their days */
+    size_t ordered;
+    int64_t last_day; /* of a charge-off that waits for nothing, and so ends the other steps */
     int64_t soon[STEPS][2];
     int64_t at_once[STEPS];
     int64_t minimum_minor;
@@ -174,50 +206,113 @@ struct counting {
     int64_t under_minimum;
 };
 
-static bool applies(const struct tl_rule *rule, int64_t owed_minor)
+/* One debt on its way through the new version.  Days count from its due date. */
+struct debt {
+    int64_t late_days;
+    int64_t owed_minor;
+    int64_t past_day; /* it skips the steps up to this day (contracts/engine/policy_move.c) */
+    int64_t stage_day;
+    int64_t delay[2]; /* of its last change of stage and its last other step */
+};
+
+static int64_t larger(int64_t a, int64_t b)
 {
-    return rule != NULL && owed_minor >= tl_schedule_minimum(rule);
+    return a > b ? a : b;
 }
 
-/* A debt skips a step that lies before one it has had (contracts/engine/policy_move.c), and gets no
- * early reminder once it is late. */
-static bool is_behind(const struct counting *c, const struct tl_rule *rule, int64_t late_days,
-                      int64_t owed_minor)
+/* A debt below the demand's minimum reaches no step, except a consumer's charge-off. */
+static int64_t least_for(const struct tl_policy *policy, const struct tl_rule *rule)
 {
-    for (size_t i = 0; i < STEPS; i++)
-        if (applies(c->rule[i][0], owed_minor) && c->rule[i][0]->days <= late_days &&
-            c->rule[i][1] != NULL && c->rule[i][1]->days >= rule->days)
-            return true;
-    return rule->days < 0 && late_days > 0;
+    if (rule != NULL && rule->action == TL_ACTION_CHARGE_OFF &&
+        tl_schedule_rule(policy, "charge-off-small") != NULL)
+        return 0;
+    return larger(tl_schedule_minimum(rule),
+                  tl_schedule_minimum(tl_schedule_rule(policy, "demand")));
 }
 
-/* A step whose day is past in the old version counts as taken. */
-static void step_count(struct counting *c, size_t step, int64_t late_days, int64_t owed_minor)
+static void step_add(struct counting *c, size_t step, const struct tl_policy *const versions[2])
 {
-    const struct tl_rule *was = c->rule[step][0];
-    const struct tl_rule *now = c->rule[step][1];
-    const bool was_ahead = applies(was, owed_minor) && was->days > late_days;
+    const struct tl_rule *now;
+    size_t at;
 
-    c->soon[step][0] += was_ahead && was->days - late_days <= WEEKS * 7;
-    if (!applies(now, owed_minor) || (applies(was, owed_minor) && !was_ahead))
+    for (size_t v = 0; v < 2; v++) {
+        c->rule[step][v] = tl_schedule_rule(versions[v], steps[step][0]);
+        c->least_minor[step][v] = least_for(versions[v], c->rule[step][v]);
+    }
+    now = c->rule[step][1];
+    if (now == NULL)
         return;
-    if (now->days > late_days) {
-        c->soon[step][1] += now->days - late_days <= WEEKS * 7;
-    } else if (!is_behind(c, now, late_days, owed_minor)) {
-        c->soon[step][1]++;
-        c->at_once[step]++;
+    for (at = c->ordered++; at > 0 && now->days < c->rule[c->order[at - 1u]][1]->days; at--)
+        c->order[at] = c->order[at - 1u];
+    c->order[at] = step;
+    if (now->never_waits)
+        c->last_day = now->days;
+}
+
+static bool applies(const struct counting *c, size_t step, size_t version, const struct debt *d)
+{
+    return c->rule[step][version] != NULL && d->owed_minor >= c->least_minor[step][version];
+}
+
+/* A step whose day is past in the old version counts as taken on that day. */
+static bool was_taken(const struct counting *c, size_t step, const struct debt *d)
+{
+    return applies(c, step, 0, d) && c->rule[step][0]->days <= d->late_days;
+}
+
+static void old_count(struct counting *c, size_t step, struct debt *d)
+{
+    if (!was_taken(c, step, d))
+        c->soon[step][0] +=
+            applies(c, step, 0, d) && c->rule[step][0]->days - d->late_days <= WEEKS * 7;
+    else if (c->rule[step][1] != NULL && steps[step][1] != NULL)
+        d->past_day = larger(d->past_day, c->rule[step][1]->days);
+}
+
+/* Steps keep their spacing from one that was late (contracts/policy/steps.c). */
+static int64_t due_day(const struct tl_rule *rule, const struct debt *d)
+{
+    if (rule->action == TL_ACTION_CHARGE_OFF)
+        return rule->never_waits ? rule->days : larger(rule->days, d->stage_day);
+    return rule->days + larger(d->delay[0], d->delay[1]);
+}
+
+static void take(struct debt *d, const struct tl_rule *rule, int64_t day)
+{
+    if (rule->action == TL_ACTION_SET_STAGE)
+        d->stage_day = day;
+    if (rule->days > 0)
+        d->delay[rule->action != TL_ACTION_SET_STAGE] = larger(day - rule->days, 0);
+}
+
+static void new_count(struct counting *c, size_t step, struct debt *d)
+{
+    const struct tl_rule *now = c->rule[step][1];
+    const int64_t day = larger(due_day(now, d), d->late_days);
+
+    if (was_taken(c, step, d)) {
+        take(d, now, c->rule[step][0]->days);
+    } else if (applies(c, step, 1, d) && now->days > d->past_day &&
+               (day <= c->last_day || now->never_waits)) {
+        take(d, now, day);
+        c->soon[step][1] += day - d->late_days <= WEEKS * 7;
+        c->at_once[step] += day == d->late_days;
     }
 }
 
 static bool debt_count(void *host, const struct tl_db_row *row)
 {
     struct counting *c = host;
-    const int64_t owed_minor = row->cell[1].number;
+    struct debt d = {.late_days = c->today - row->cell[0].number,
+                     .owed_minor = row->cell[1].number};
 
+    d.past_day = d.late_days > 0 ? 0 : INT64_MIN; /* a late debt gets no early reminder */
     c->open++;
-    c->under_minimum += owed_minor < c->minimum_minor;
+    c->under_minimum += d.owed_minor < c->minimum_minor;
     for (size_t i = 0; i < STEPS; i++)
-        step_count(c, i, c->today - row->cell[0].number, owed_minor);
+        old_count(c, i, &d);
+    for (size_t i = 0; i < c->ordered; i++)
+        new_count(c, c->order[i], &d);
     return true;
 }
 
@@ -247,6 +342,7 @@ void tl_effect_set(struct tl_json *out, struct tl_casebook *book, const char *me
                    const struct tl_policy *const versions[2])
 {
     struct counting c = {.today = book->closed_on + 1,
+                         .last_day = INT64_MAX,
                          .minimum_minor =
                              tl_schedule_minimum(tl_schedule_rule(versions[1], "demand"))};
     struct tl_json *rows = tl_json_array();
@@ -254,15 +350,15 @@ void tl_effect_set(struct tl_json *out, struct tl_casebook *book, const char *me
     const int len = snprintf(prefix, sizeof prefix, "%s@", versions[0]->name);
     const struct tl_cell cells[] = {tl_cell_text(member), tl_cell_int(len), tl_cell_text(prefix)};
 
-    for (size_t i = 0; i < 2u * STEPS; i++)
-        c.rule[i / 2u][i % 2u] = tl_schedule_rule(versions[i % 2u], steps[i / 2u][0]);
+    for (size_t i = 0; i < STEPS; i++)
+        step_add(&c, i, versions);
     tl_db_each(book->db,
                "SELECT due_day, owed_minor FROM case_now WHERE party <> 0 AND ended = 0 AND"
                " owner = ? AND holder = owner AND due_day IS NOT NULL AND owed_minor > 0 AND"
                " substr(strategy, 1, CAST(? AS INT)) = ?",
                cells, 3, &(struct tl_db_visitor){debt_count, &c});
     for (size_t i = 0; i < STEPS; i++)
-        if (c.rule[i][0] != NULL || c.rule[i][1] != NULL)
+        if (steps[i][1] != NULL && (c.rule[i][0] != NULL || c.rule[i][1] != NULL))
             tl_json_add(rows, effect_row(&c, i));
     tl_json_set(out, "effect", rows);
     tl_json_set_int(out, "open", c.open);

@@ -76,24 +76,48 @@ static int32_t days_read(struct reading *r, const char *key, int32_t most, bool 
     return day;
 }
 
-static int64_t hundredths_read(struct reading *r, const char *key, int64_t most, const char *fault)
+/* Only the number: tl_decimal_parse alone would take any currency, and 1.000 for 1.  Negative:
+ * there is none. */
+static int64_t hundredths_at(const char **at)
 {
     static const struct tl_decimal_style style = {.point = '.', .group = ',', .exponent = 2};
-    const char *text = tl_setting_text(r->values, key);
+    const struct tl_bytes number = tl_bytes(*at, strspn(*at, "0123456789,."));
+    const size_t whole = strspn(*at, "0123456789,");
     int64_t value = 0;
 
-    text += *text == '$' && strcmp(key, "commission") != 0;
-    if (tl_decimal_parse(tl_bytes(text, strlen(text) - (strcmp(key, "commission") == 0 &&
-                                                        text[strlen(text) - 1u] == '%')),
-                         &style, &value) != TL_OK ||
-        value < 0 || value > most)
-        refuse(r, key, fault);
-    return value;
+    *at += number.len;
+    return number.len <= whole + 3u && tl_decimal_parse(number, &style, &value) == TL_OK ? value
+                                                                                         : -1;
 }
 
 static int64_t amount_read(struct reading *r, const char *key)
 {
-    return hundredths_read(r, key, AMOUNT_MAX_MINOR, "enter an amount such as 25.00");
+    const char *at = tl_setting_text(r->values, key);
+    int64_t minor;
+
+    at += strspn(at, "$ ");
+    minor = hundredths_at(&at);
+    if (minor < 0 || minor > AMOUNT_MAX_MINOR || *at != '\0')
+        refuse(r, key, "enter an amount such as 25.00");
+    return minor;
+}
+
+/* Without a percent sign, 0.25 may mean a quarter. */
+static bool needs_sign(int64_t rate_bp)
+{
+    return rate_bp > 0 && rate_bp < 100;
+}
+
+static uint32_t rate_read(struct reading *r, const char *key)
+{
+    const char *at = tl_setting_text(r->values, key);
+    const int64_t rate_bp = hundredths_at(&at);
+
+    if (rate_bp < 0 || rate_bp > 10000 || (*at != '\0' && strcmp(at + strspn(at, " "), "%") != 0))
+        refuse(r, key, "enter a percentage such as 25");
+    else if (*at == '\0' && needs_sign(rate_bp))
+        refuse(r, key, "enter 25 for a quarter, or add % if you mean less than one percent");
+    return (uint32_t)rate_bp;
 }
 
 static void reminders_read(struct reading *r, struct schedule *s)
@@ -211,7 +235,7 @@ static uint8_t terms_read(struct reading *r, struct tl_policy *out)
 
     if (tl_setting_text(r->values, "commission")[0] == '\0')
         return 0;
-    rate_bp = (uint32_t)hundredths_read(r, "commission", 10000, "enter a percentage such as 25");
+    rate_bp = rate_read(r, "commission");
     for (uint8_t i = 0; i < out->commission_count; i++)
         if (is_flat(&terms[i]) && terms[i].rate_bp[0] == rate_bp)
             return (uint8_t)(i + 1u);
@@ -306,6 +330,15 @@ static void hundredths_set(struct tl_json *values, const char *key, int64_t valu
     tl_json_set_str(values, key, text);
 }
 
+static void rate_set(struct tl_json *values, const char *key, uint32_t rate_bp)
+{
+    char text[TL_DECIMAL_TEXT];
+
+    (void)snprintf(text, sizeof text, "%" PRIu32 ".%02" PRIu32 "%s", rate_bp / 100u, rate_bp % 100u,
+                   needs_sign(rate_bp) ? "%" : "");
+    tl_json_set_str(values, key, text);
+}
+
 static int32_t day_of(const struct tl_policy *policy, const char *name)
 {
     const struct tl_rule *rule = tl_schedule_rule(policy, name);
@@ -329,7 +362,7 @@ static void handoff_set(struct tl_json *values, const struct tl_policy *policy)
     if (place != NULL)
         hundredths_set(values, "handoff_minimum", tl_schedule_minimum(place));
     if (terms != 0 && is_flat(&policy->commission[terms - 1u]))
-        hundredths_set(values, "commission", policy->commission[terms - 1u].rate_bp[0]);
+        rate_set(values, "commission", policy->commission[terms - 1u].rate_bp[0]);
 }
 
 static struct tl_json *values_of(const struct tl_policy *policy)

@@ -99,9 +99,9 @@ TL_MUST_USE enum tl_status tl_schedule_show(struct tl_workspace *ws, const char 
  *
  * The effect has a row for each step, counted by due dates alone over the open debts that the
  * member owns and holds: {what, was, now, earlier, later, added, dropped, at_once, count_was,
- * count_now}.  The counts are of debts that reach the step's day within `weeks`.  `at_once` are
- * past the new day without that step or a later one, and are part of count_now.  It reads every
- * open debt. */
+ * count_now}.  The counts are of debts that reach the step within `weeks`, where steps keep their
+ * spacing after one that is late.  `at_once` reach it on the day of the move, and are part of
+ * count_now.  It reads every open debt. */
 TL_MUST_USE enum tl_status tl_schedule_preview(struct tl_workspace *ws,
                                                const struct tl_json *values, struct tl_json **out,
                                                struct tl_why *why);
