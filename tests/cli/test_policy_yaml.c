@@ -246,7 +246,7 @@ static void a_row_must_be_able_to_apply(void **state)
     row_gives("CA", "rule: RF-02, days: 9", "like US or US-NY");
     row_gives("USA", "rule: PM-03", "like US or US-NY");
     row_gives("us-ny", "rule: PM-03", "like US or US-NY");
-    row_gives("US-NYC", "rule: PM-03", "like US or US-NY");
+    row_gives("US-ny", "rule: PM-03", "like US or US-NY");
     row_gives("US-NY-NY", "rule: RF-02, days: 9", NULL);
     row_gives("CA", "rule: PM-03", NULL);
     assert_int_equal(parse(HEAD
@@ -258,7 +258,7 @@ static void a_row_must_be_able_to_apply(void **state)
 static void figures_keep_to_their_unit(void **state)
 {
     (void)state;
-    row_gives("US", "rule: RF-06, from_min: 800, to_min: 2100", "to 1439");
+    row_gives("US", "rule: RF-06, from_min: 800, to_min: 2100", "to 1440");
     row_gives("US", "rule: PM-05, percent: 1000", "to 100");
     row_gives("US-NY", "rule: RF-19, years: 3, revives: 3", "to 2");
 }

@@ -59,14 +59,11 @@ enum tl_status tl_compile_reviewer(const struct compile *c, const struct tl_yaml
     return status;
 }
 
-/* US, US-NY or US-NY-NY, as debts have them. */
+/* Below the country, members may have codes of their own. */
 static bool is_us_code(const char *area)
 {
-    if (strncmp(area, "US", 2) != 0)
-        return false;
-    for (area += 2; *area == '-' && strspn(area + 1, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") == 2;)
-        area += 3;
-    return *area == '\0';
+    return tl_law_lies_in(tl_bytes_str(area), "US") &&
+           strpbrk(area, "abcdefghijklmnopqrstuvwxyz ") == NULL;
 }
 
 bool tl_compile_declares(const struct tl_law_row *row, const char *area)
@@ -94,7 +91,7 @@ static int64_t figure_most(const char *name)
     static const struct {
         const char *name;
         int64_t most;
-    } limits[] = {{"from_min", 1439}, {"to_min", 1439}, {"percent", 100}, {"revives", 2}};
+    } limits[] = {{"from_min", 1440}, {"to_min", 1440}, {"percent", 100}, {"revives", 2}};
 
     for (size_t i = 0; i < sizeof limits / sizeof limits[0]; i++)
         if (strcmp(limits[i].name, name) == 0)
