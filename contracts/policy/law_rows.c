@@ -109,16 +109,33 @@ static bool is_of_kind(const struct tl_law_here *here, struct tl_bytes product, 
                               : tl_bytes_eq(product, tl_bytes_str(kind));
 }
 
-/* A table may have a row for one kind of debt: it stands for those without a kind. */
-static bool has_kind(const struct tl_law_here *here, const struct tl_law_table *table,
-                     enum tl_law rule, struct tl_bytes product)
+static bool covers(const struct tl_law_row *row, int32_t on)
 {
-    for (uint32_t i = 0; i < table->rows && product.len != 0; i++) {
-        if (table->row[i].law.rule == (uint8_t)rule &&
-            is_of_kind(here, product, table->row[i].product))
+    TL_CHECK(row->until_on == TL_DATE_NONE || row->until_on >= row->from_on);
+    return on >= row->from_on && (row->until_on == TL_DATE_NONE || on <= row->until_on);
+}
+
+/* A table's row for one kind of debt replaces those without a kind.  `on`: NULL for any day. */
+static bool has_kind(const struct tl_law_walk *walk, uint8_t rule, const int32_t *on)
+{
+    const struct tl_law_table *table = walk->table->table;
+
+    for (uint32_t i = 0; i < table->rows && walk->product.len != 0; i++) {
+        const struct tl_table_row *row = &table->row[i];
+
+        if (row->law.rule == rule && (on == NULL || covers(&row->law, *on)) &&
+            is_of_kind(walk->here, walk->product, row->product))
             return true;
     }
     return false;
+}
+
+/* Before rules 15 a row for the kind replaced the others even on days that it did not cover. */
+static bool may_apply(const struct tl_law_walk *walk, const struct tl_table_row *row)
+{
+    if (row->product[0] != '\0')
+        return is_of_kind(walk->here, walk->product, row->product);
+    return walk->here->dated_kinds || !has_kind(walk, row->law.rule, NULL);
 }
 
 static bool next_of_table(struct tl_law_walk *walk, const struct tl_policy *policy,
@@ -129,9 +146,7 @@ static bool next_of_table(struct tl_law_walk *walk, const struct tl_policy *poli
     while (walk->at < table->rows) {
         const struct tl_table_row *row = &table->row[walk->at++];
 
-        if (!is_about(policy, &row->law, c, rule) ||
-            (row->product[0] == '\0' ? has_kind(policy->here, table, rule, c->product)
-                                     : !is_of_kind(policy->here, c->product, row->product)))
+        if (!is_about(policy, &row->law, c, rule) || !may_apply(walk, row))
             continue;
         walk->more = row;
         walk->row = &row->law;
@@ -145,6 +160,8 @@ bool tl_law_walk_next(struct tl_law_walk *walk, const struct tl_policy *policy,
 {
     if (walk->place == 0 && next_of_policy(walk, policy, c, rule))
         return true;
+    walk->here = policy->here;
+    walk->product = c->product;
     while (policy->here != NULL) {
         if (walk->table != NULL && next_of_table(walk, policy, c, rule))
             return true;
@@ -158,11 +175,11 @@ bool tl_law_walk_next(struct tl_law_walk *walk, const struct tl_policy *policy,
 
 bool tl_law_walk_in_force(const struct tl_law_walk *walk, int32_t on)
 {
-    const struct tl_law_row *row = walk->row;
-
-    TL_CHECK(row->until_on == TL_DATE_NONE || row->until_on >= row->from_on);
-    return on >= row->from_on && (row->until_on == TL_DATE_NONE || on <= row->until_on) &&
-           (walk->table == NULL || on >= walk->table->since_on);
+    if (!covers(walk->row, on))
+        return false;
+    return walk->table == NULL ||
+           (on >= walk->table->since_on &&
+            (walk->more->product[0] != '\0' || !has_kind(walk, walk->row->rule, &on)));
 }
 
 bool tl_law_walk_counts(const struct tl_law_walk *walk)

@@ -19,6 +19,8 @@ struct tl_law_walk {
     const struct tl_law_in_force *table; /* NULL: the policy's own */
     uint32_t place;                      /* 0: the policy, then the tables from 1 */
     uint32_t at;
+    const struct tl_law_here *here;
+    struct tl_bytes product; /* the case's */
 };
 bool tl_law_walk_next(struct tl_law_walk *walk, const struct tl_policy *policy,
                       const struct tl_case *c, enum tl_law rule);

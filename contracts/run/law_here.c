@@ -144,7 +144,7 @@ void tl_law_here_for(struct run *r, struct tl_bytes jurisdiction)
     const struct law_book *book;
 
     r->k->here.count = 0;
-    r->k->here.any_spelling = tl_run_has(r, FIX_PRODUCTS);
+    r->k->here.any_spelling = r->k->here.dated_kinds = tl_run_has(r, FIX_PRODUCTS);
     r->k->here.cities = tl_run_has(r, FIX_VERDICT);
     r->k->law = tl_run_has(r, FIX_LAW_TABLES) ? &r->k->here : NULL;
     if (r->k->law == NULL)

@@ -284,7 +284,7 @@ enum fix {
     FIX_DEBITS,        /* return codes stop debits; one notice serves one debit */
     FIX_OPEN_ITEMS,    /* lists of open items, the customer's credit, entries undone */
     FIX_TRADELINES,    /* a furnisher keeps what it needs to correct or delete its tradeline */
-    FIX_PRODUCTS,      /* the law knows a kind of debt however it is spelled */
+    FIX_PRODUCTS,      /* a row for a kind of debt applies in any spelling, and only on its days */
     FIX_VERDICT,       /* permission and verdict agree; a violation names who had the duty */
     FIX_ONE_PERSON,    /* what is reported of a person counts for the person's other debts */
     FIX_SAME_FACTS,    /* a late entry has a case worked out again; a sold case never owes */

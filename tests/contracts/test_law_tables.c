@@ -399,6 +399,31 @@ static void a_table_is_checked(void **state)
     assert_int_equal(row, UINT32_MAX);
 }
 
+static void a_products_row_replaces_the_general_one_on_its_days(void **state)
+{
+    static const int64_t wanted[2][3] = {{0, 45, 0}, {20, 45, 20}}; /* before rules 15, and since */
+    static struct tl_policy policy;
+    static struct tl_law_table table;
+    static struct tl_law_here here = {.count = 1, .at = {{.table = &table}}};
+    const struct tl_case c = {.jurisdiction = tl_bytes_str("US-TX"),
+                              .product = tl_bytes_str("medical")};
+
+    (void)state;
+    table = looked_up("US-TX", 1);
+    table.row[0].law.rule = TL_LAW_FC_08;
+    table.row[0].law.number[0] = 20;
+    table.row[table.rows++] = table.row[0];
+    table.row[1].law.number[0] = 45;
+    table.row[1].law.from_on = table.row[1].law.until_on = START + 1;
+    (void)snprintf(table.row[1].product, sizeof table.row[1].product, "medical");
+    policy.here = &here;
+    for (int32_t i = 0; i < 6; i++) {
+        here.dated_kinds = i >= 3;
+        assert_int_equal(tl_law_number(&policy, &c, TL_LAW_FC_08, 0, START + i % 3),
+                         wanted[i / 3][i % 3]);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -409,6 +434,7 @@ int main(void)
         cmocka_unit_test(a_long_list_of_rows_has_an_end),
         cmocka_unit_test(a_clause_is_cut_between_characters),
         cmocka_unit_test(a_quorum_adopts_many_at_once),
+        cmocka_unit_test(a_products_row_replaces_the_general_one_on_its_days),
         cmocka_unit_test(a_table_is_checked)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -147,7 +147,8 @@ struct tl_outlook_case tl_outlook_of(struct tl_outlook *o, const struct tl_case 
     if (o->status == TL_OK && !tl_hash_eq(&c->policy, &(struct tl_hash){{0}})) {
         policy = decoded(o, &c->policy, false);
         policy->here = tl_rules_have_type(rules, TL_ENTRY_LAW_PUBLISH) ? &o->here : NULL;
-        o->here.cities = o->here.any_spelling = (o->facets.fixes & TL_LAW_FIX_VERDICT) != 0;
+        o->here.cities = o->here.any_spelling = o->here.dated_kinds =
+            (o->facets.fixes & TL_LAW_FIX_VERDICT) != 0;
         find_tables(o, c->jurisdiction);
     }
     return (struct tl_outlook_case){o->status == TL_OK ? policy : NULL, &o->facets};

@@ -75,6 +75,7 @@ struct tl_law_in_force {
 /* The tables for one case's place; a policy of a run points there (policy.h). */
 struct tl_law_here {
     bool any_spelling; /* products are compared as tl/product.h does; else byte by byte */
+    bool dated_kinds;  /* a product's row replaces the general ones only while it is in force */
     bool cities;       /* since rules 15 a state's rows also count for a city in it */
     uint32_t count;
     struct tl_law_in_force at[TL_LAW_PLACES_MAX];
