@@ -255,6 +255,36 @@ def accrued(c):
     expect("disputed 1,015.00 " in history and "disputed in full" in history, history)
 
 
+def repeats(c):
+    """A repeat does not go to the debts that fit by now."""
+    c.load(("E1", "C81", 1000), *((f"F{n}", "C82", 10000) for n in (1, 2, 3)))
+    c.does("pay C81 10 --ref CHK-2", E1=-1000)
+    c.load(("E2", "C81", 2000, 978))
+    c.does("pay C81 10 --ref CHK-2", 2, "several currencies")
+    for number in ("F2", "F3"):
+        c.node.run("submit", "LISTED", "--set", "open_minor=7000", case=number, date=day(-2), ref="list")
+        c.owed[number] = 7000
+    c.does("pay F1 30 --in-list --ref CHK-3")
+    c.does("pay F1 30 --in-list --ref CHK-3", 6, "on 'F2'")
+
+
+def placed(c, agency):
+    """A paid debt leaves the agency, which must still know its payment."""
+    c.load(("G1", "C83", 10000), ("G2", "C83", 10000))
+    c.does("placement offer C83 agency")
+    for number in ("G1", "G2"):
+        case = c.case(number)["case"]
+        wait_until(lambda case=case: agency.run("placement", "accept", case, check=False).returncode == 0, 30, "the offer")
+        wait_until(lambda number=number: agency.run("case", "show", number, check=False).returncode == 0, 30, "the number")
+    for name, outcome in (("C83", "recorded"), ("C83", "unchanged"), ("G1", "unchanged")):
+        row, = agency.ask("pay", name, "100", ref="CHK-4")["entries"]
+        expect((row["number"], row["outcome"]) == ("G1", outcome), f"the payment of {name}: {row}")
+    ends(agency.run("pay", "C83", "100", check=False), 6, "--again")
+    ends(agency.run("pay", "G1", "5", check=False), 3, "holds no debt")
+    row, = agency.ask("pay", "C83", "5")["entries"]
+    expect((row["number"], row["balance_minor"]) == ("G2", 9500), f"the next payment: {row}")
+
+
 def everyday(build, rng):
     with Consortium(build, members=(("creditor", "creditor,bureau,admin"), ("agency", "agency"))) as consortium:
         consortium.start()
@@ -268,4 +298,6 @@ def everyday(build, rng):
         lists(c)
         move(c)
         unearned(c)
+        repeats(c)
         accrued(c)
+        placed(c, consortium["agency"])

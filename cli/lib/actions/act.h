@@ -79,6 +79,12 @@ void tl_act_begin(struct tl_acting *a, struct tl_workspace *ws, const struct tl_
 /* tl_act_find is the second half of tl_act_begin.  It holds the customer's lock until tl_act_free.
  */
 void tl_act_find(struct tl_acting *a, enum tl_target_kind need);
+/* tl_act_begin_money also finds the debts that have left an agency, as a paid one does at once: the
+ * entry may be on one of them already.  tl_act_is_new must follow. */
+void tl_act_begin_money(struct tl_acting *a, struct tl_workspace *ws,
+                        const struct tl_target *target, struct tl_why *why);
+/* It fails if no debt is left. */
+void tl_act_drop_former(struct tl_acting *a);
 /* tl_act_load adds the member's debts that meet an SQL condition on case_now c and name n. */
 void tl_act_load(struct tl_acting *a, const char *condition, const char *value);
 void tl_act_fail(struct tl_acting *a, enum tl_status status, const char *field, const char *format,
@@ -124,7 +130,7 @@ int64_t tl_act_entries_sum(const struct tl_act_entries *entries, const struct tl
 /* What the customer has put into the debts and not taken out again: payments and credit. */
 int64_t tl_act_put_in(struct tl_acting *a);
 /* tl_act_is_new is false for a repeat, which gets its rows; and for a conflict, which fails.  An
- * amount of 0 equals any. */
+ * amount of 0 equals any.  For a new entry, it drops the debts that have left the member. */
 bool tl_act_is_new(struct tl_acting *a, struct tl_act_step step, bool again);
 
 /* ---- listed.c ---- */

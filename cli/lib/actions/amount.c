@@ -80,13 +80,23 @@ static uint16_t currency_asked(struct tl_acting *a, const char *text)
     return named != NULL ? (uint16_t)named->number : 0;
 }
 
+/* The entry may have cleared its debt, and its repeat must not go to another currency. */
+static bool has_entry(const struct tl_acting *a, size_t debt)
+{
+    const char *ref = a->target->ref;
+
+    return ref != NULL && (tl_act_has_ref(a, debt, TL_ENTRY_PAYMENT, ref) ||
+                           tl_act_has_ref(a, debt, TL_ENTRY_ADJUSTMENT, ref) ||
+                           tl_act_has_ref(a, debt, TL_ENTRY_REFUND_PAID, ref));
+}
+
 static uint16_t currency_owed(struct tl_acting *a)
 {
     uint16_t found = 0;
 
     for (int any = 0; any < 2 && found == 0; any++)
         for (size_t i = 0; i < a->debts; i++) {
-            if (!any && tl_case_net(&a->debt[i].c) == 0)
+            if (!any && tl_case_net(&a->debt[i].c) == 0 && !has_entry(a, i))
                 continue;
             if (found != 0 && found != a->debt[i].c.currency)
                 tl_act_fail(a, TL_ERR_USAGE, "currency",

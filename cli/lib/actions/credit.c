@@ -126,7 +126,7 @@ enum tl_status tl_give_credit(struct tl_workspace *ws, const struct tl_credit_re
     struct tl_act_step step = {.type = TL_ENTRY_ADJUSTMENT};
     struct tl_acting a;
 
-    tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
+    tl_act_begin_money(&a, ws, &request->target, why);
     if (reason != TL_ADJUST_GOODWILL && reason != TL_ADJUST_RETURNED_GOODS &&
         reason != TL_ADJUST_INSURANCE)
         tl_act_fail(&a, TL_ERR_USAGE, "reason",

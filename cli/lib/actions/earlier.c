@@ -183,5 +183,7 @@ bool tl_act_is_new(struct tl_acting *a, struct tl_act_step step, bool again)
         }
     }
     tl_mem_free(entries.item);
+    if (a->steps == before)
+        tl_act_drop_former(a);
     return a->status == TL_OK && a->steps == before;
 }

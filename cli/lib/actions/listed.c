@@ -1,6 +1,7 @@
 /* Keeps a payment or credit note from counting twice, where a list has shown it first (ADR 44). */
 #include "act.h"
 
+#include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
 
@@ -91,9 +92,33 @@ static struct suspect suspect_of(const struct tl_acting *a, const struct tl_act_
     return best;
 }
 
+/* The entry may have gone to another row before.  Or one check paid two equal amounts: only the
+ * user can tell. */
+static void check_not_moved(struct tl_acting *others, const struct tl_act_step *step)
+{
+    const char *ref = others->target->ref;
+    struct tl_act_entries entries;
+
+    if (ref == NULL)
+        return;
+    entries = tl_act_entries(others, step->type);
+    for (size_t i = 0; i < entries.count; i++) {
+        const struct tl_act_entry *one = &entries.item[i];
+
+        if (!one->reversed && one->amount_minor == step->amount_minor &&
+            strcmp(one->name, ref) == 0)
+            tl_act_fail(others, TL_ERR_CONFLICT, "ref",
+                        "reference '%s' is already recorded with this amount, on '%s'; for a "
+                        "second %s, name the row that the list lowered",
+                        ref, others->debt[one->debt].number, step->what);
+    }
+    tl_mem_free(entries.item);
+}
+
 /* The accounting system may have put the money on another row of the invoice's customer.  That row
  * then takes the invoice's place. */
-static bool look_elsewhere(struct tl_acting *a, const struct tl_act_step *step)
+static bool look_elsewhere(struct tl_acting *a, const struct tl_act_step *step,
+                           enum tl_pay_listed listed)
 {
     struct tl_acting others = {
         .ws = a->ws, .book = a->book, .target = a->target, .why = a->why, .self = a->self};
@@ -114,6 +139,8 @@ static bool look_elsewhere(struct tl_acting *a, const struct tl_act_step *step)
         suspect_of(&(struct tl_acting){.target = a->target, .debt = others.debt, .debts = kept},
                    step, a->on - DOUBT_DAYS);
     found = suspect.fit >= FIT_AMOUNT;
+    if (listed == TL_PAY_LISTED_YES && (found || fall_of(&a->debt[0], TL_DATE_MIN).minor == 0))
+        check_not_moved(&others, step);
     if (found) {
         const struct tl_act_debt named = a->debt[0];
 
@@ -199,7 +226,7 @@ bool tl_act_is_listed(struct tl_acting *a, const struct tl_act_step *step,
         return false;
     suspect = suspect_of(a, step, recent ? a->on - DOUBT_DAYS : TL_DATE_MIN);
     if (!a->whole && a->customer != NULL && suspect.fall.minor < step->amount_minor &&
-        look_elsewhere(a, step))
+        look_elsewhere(a, step, listed))
         suspect = suspect_of(a, step, TL_DATE_MIN);
     if (listed == TL_PAY_LISTED_YES)
         divide_listed(a, step, &suspect);

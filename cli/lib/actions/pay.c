@@ -32,7 +32,7 @@ enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *requ
     struct tl_acting a;
     int64_t amount;
 
-    tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
+    tl_act_begin_money(&a, ws, &request->target, why);
     amount = step.amount_minor = tl_act_amount(&a, &request->amount, true);
     tl_act_name(&a, "pay", amount);
     if (!tl_act_is_new(&a, step, request->again))

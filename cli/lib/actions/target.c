@@ -209,6 +209,15 @@ static void load_numbered(struct tl_acting *a, const char *number)
     tl_mem_free(linked);
 }
 
+/* One whose debt the member still has, if there is any. */
+static uint8_t likely_owner(const struct tl_acting *a)
+{
+    for (size_t i = 0; i < a->debts; i++)
+        if (!a->debt[i].former)
+            return a->debt[i].c.owner;
+    return a->debt[0].c.owner;
+}
+
 static void load_customer(struct tl_acting *a)
 {
     uint32_t creditor = 0;
@@ -225,7 +234,7 @@ static void load_customer(struct tl_acting *a)
     }
     a->whole = a->debts > 0;
     a->shared = a->status == TL_OK && a->whole && is_shared(a);
-    if (a->shared && number == NULL && tl_genesis_member(a->book->names, a->debt[0].c.owner, &one))
+    if (a->shared && number == NULL && tl_genesis_member(a->book->names, likely_owner(a), &one))
         tl_act_fail(a, TL_ERR_USAGE, NULL,
                     "several creditors have a customer '%.60s'; name an invoice, or add the "
                     "creditor, as in '%.*s:%.60s'",
@@ -269,6 +278,32 @@ void tl_act_begin(struct tl_acting *a, struct tl_workspace *ws, const struct tl_
 {
     tl_act_open(a, ws, target, why);
     tl_act_find(a, need);
+}
+
+void tl_act_begin_money(struct tl_acting *a, struct tl_workspace *ws,
+                        const struct tl_target *target, struct tl_why *why)
+{
+    tl_act_open(a, ws, target, why);
+    a->former = true;
+    tl_act_find(a, TL_TARGET_EITHER);
+}
+
+void tl_act_drop_former(struct tl_acting *a)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < a->debts; i++) {
+        if (a->debt[i].former) {
+            tl_mem_free(a->debt[i].record);
+            tl_mem_free(a->debt[i].number);
+        } else {
+            a->debt[kept++] = a->debt[i];
+        }
+    }
+    a->debts = kept;
+    if (kept == 0)
+        tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "your member owns or holds no debt %s'%s'",
+                    a->whole ? "of customer " : "", a->target->name);
 }
 
 static void find(struct tl_acting *a, enum tl_target_kind need)
