@@ -266,6 +266,12 @@ def repeats(c):
         c.owed[number] = 7000
     c.does("pay F1 30 --in-list --ref CHK-3")
     c.does("pay F1 30 --in-list --ref CHK-3", 6, "on 'F2'")
+    for before, line, change in ((f"due F1 {day(-50)}", f"promise C82 10 {day(5)}", f"due F2 {day(-51)}"),
+                                 ("hold F1", "hold release C82", "hold F2"),
+                                 ("dispute F1", "dispute resolve C82 rejected", "dispute F2")):
+        for step in (before, f"{line} --ref R-1", change):
+            c.does(step)
+        c.does(f"{line} --ref R-1", 6, "already used on 'F1'")
 
 
 def placed(c, agency):

@@ -132,6 +132,9 @@ int64_t tl_act_put_in(struct tl_acting *a);
 /* tl_act_is_new is false for a repeat, which gets its rows; and for a conflict, which fails.  An
  * amount of 0 equals any.  For a new entry, it drops the debts that have left the member. */
 bool tl_act_is_new(struct tl_acting *a, struct tl_act_step step, bool again);
+/* tl_act_check_once follows the planning.  It fails if a customer's repeated reference would add an
+ * entry of this type: the first request cannot have meant the debts that fit only now. */
+void tl_act_check_once(struct tl_acting *a, uint16_t type);
 
 /* ---- listed.c ---- */
 

@@ -317,6 +317,7 @@ enum tl_status tl_consumer_undo(struct tl_workspace *ws,
                 keep_recorded_calls_closed(&r, step, body.protection_end.debtor);
         }
     }
+    tl_act_check_once(&r.a, step.type);
     if (r.a.steps == 0)
         tl_act_fail(&r.a, TL_ERR_NOT_FOUND, NULL, "'%s' is not on record for '%s'", what + 5,
                     request->who.target.name);

@@ -1,4 +1,4 @@
-/* Finds earlier entries of money, so that none is recorded twice. */
+/* Finds earlier entries, so that none is recorded twice. */
 #include "act.h"
 
 #include "base/mem.h"
@@ -186,4 +186,29 @@ bool tl_act_is_new(struct tl_acting *a, struct tl_act_step step, bool again)
     if (a->steps == before)
         tl_act_drop_former(a);
     return a->status == TL_OK && a->steps == before;
+}
+
+void tl_act_check_once(struct tl_acting *a, uint16_t type)
+{
+    struct tl_acting all = {.ws = a->ws,
+                            .book = a->book,
+                            .records = a->records,
+                            .why = a->why,
+                            .self = a->self,
+                            .former = true};
+    size_t at = 0;
+
+    while (at < a->steps && (a->step[at].type != type || a->step[at].bytes == NULL))
+        at++;
+    if (a->status != TL_OK || !a->whole || a->target->ref == NULL || at == a->steps)
+        return;
+    all.owners = UINT32_C(1) << a->debt[0].c.owner;
+    tl_act_load(&all, "n.customer = ?", a->customer);
+    for (size_t i = 0; i < all.debts; i++)
+        if (tl_act_has_ref(&all, i, type, a->ref))
+            tl_act_fail(
+                &all, TL_ERR_CONFLICT, "ref",
+                "reference '%s' is already used on '%s'; if you mean '%s' too, use a new one",
+                a->ref, all.debt[i].number, a->debt[a->step[at].debt].number);
+    a->status = tl_act_free(&all);
 }

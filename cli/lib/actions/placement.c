@@ -175,6 +175,7 @@ enum tl_status tl_placement(struct tl_workspace *ws, const struct tl_placement_r
     tl_act_name(&a, "placement", step.type);
     for (; step.debt < a.debts; step.debt++)
         plan_debt(&a, step, request->step, &body);
+    tl_act_check_once(&a, step.type);
     if (a.steps == 0 && request->all)
         tl_act_fail(&a, TL_ERR_REFUSED, NULL, "no debt is offered to you");
     if (a.steps == 0 && !request->all)

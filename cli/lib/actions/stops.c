@@ -181,6 +181,7 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
             step.amount_minor = uphold(&body, &dispute, amount);
         tl_act_add(&a, step, &body);
     }
+    tl_act_check_once(&a, step.type);
     if (a.steps == 0)
         tl_act_fail(&a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such open dispute",
                     request->target.name);
@@ -255,6 +256,7 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
                     "the hold is on all debts of customer '%s'; release the customer", a.customer);
     tl_act_name(&a, request->release ? "release" : "hold", kind);
     hold_debts(&a, request->release, kind);
+    tl_act_check_once(&a, TL_ENTRY_HOLD_RELEASE);
     /* The records come first: after a crash, the next import completes a hold. */
     if (a.status == TL_OK && a.whole && !is_overtaken(&a, request->release, kind)) {
         tl_workspace_warn_apart(ws, "the hold will not cover invoices that colleagues import");

@@ -143,6 +143,7 @@ enum tl_status tl_promise_to_pay(struct tl_workspace *ws,
         if (body.amount_minor > 0)
             tl_act_add(&a, step, is_promised(&a, c, &body) ? NULL : &body);
     }
+    tl_act_check_once(&a, step.type);
     return tl_act_end(&a, sink);
 }
 
@@ -293,6 +294,7 @@ enum tl_status tl_payment_plan(struct tl_workspace *ws,
                     "the first installment needs a date that is not in the past");
     tl_act_name(&a, "plan", request->installments);
     plan_debts(&a, &p);
+    tl_act_check_once(&a, TL_ENTRY_PLAN_OFFER_INTEREST);
     list_installments(&a, &p);
     accept_later(&a);
     return tl_act_end(&a, sink);
