@@ -81,6 +81,9 @@ def results(api, calls):
     letter, = api.post("/v1/work/exports", key="d", channel="letters", purpose="vendor", kind=["reminder"], limit=1)["letters"]
     api.post("/v1/work/results", reference=letter["reference"], result="sent")
     same([row["date"] for row in kinds(api, letter["number"], "NOTICE")], [DAY], "the letter")
+    api.post("/v1/consumer-facts", case="INV-1", fact="bankrupt", date=DAY)
+    broken = api.post("/v1/work/results", 207, **call, time="16:00")["rules"]
+    expect("HO-01" in [rule["rule"] for rule in broken], f"a call after a bankruptcy breaks {broken}")
 
 
 def verified(m, build, kind, raw):

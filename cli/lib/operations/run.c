@@ -87,6 +87,7 @@ struct tl_json *tl_result_rules(const struct tl_json *result)
 
     add_rules(rules, tl_json_get(result, "findings"), "found");
     add_rules(rules, tl_json_get(result, "entries"), "reason");
+    add_rules(rules, tl_json_get(result, "faults"), "why");
     for (size_t i = 0; i < tl_json_count(decisions); i++) {
         const struct tl_json *decision = tl_json_at(decisions, i);
         const char *type = text_of(decision, "type");

@@ -87,6 +87,7 @@ static struct tl_json *faults_of(const struct tl_faults *faults, const struct tl
         tl_json_set_int(row, "line", fault->line);
         tl_json_set_str(row, "about", info != NULL ? info->name : "?");
         tl_json_set_str(row, "verdict", tl_faults_word(fault));
+        tl_json_set_str(row, "rule", fault->rule);
         tl_json_set_str(row, "why", fault->why);
         tl_json_add(rows, row);
         if (i < SAID_MAX)
