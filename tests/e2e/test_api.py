@@ -140,6 +140,17 @@ def repeats(m, api):
     same([row["text"] for row in api.rows("/v1/notes", customer="K10", purpose="call")], ["Asked for a copy of <b>both</b>"], "notes")
 
 
+def alerted(api):
+    """An alert that only asks for a check does not make its entry a denied one."""
+    api.post("/v1/entries", type="AGREEMENT_AMEND", case="INV-23", date=today(-1),
+             body={"rate_bp": 1, "daycount": "ACT/365F", "from_on": today(-1)})
+    api.post("/v1/disputes", case="INV-23", amount_minor=1000, date=today(-1))
+    api.post("/v1/credits", customer="K12", amount_minor=100)
+    api.post("/v1/credit-applications", customer="K12", invoices=["INV-23"])
+    row, = api.post("/v1/dispute-resolutions", case="INV-23", outcome="upheld", date=today(-1))["entries"]
+    same((row["outcome"], row["balance_minor"], row["reason"][:16]), ("recorded", 8900, "not recalculated"), "a late resolution")
+
+
 def events(api):
     """A raw entry reaches the ledger again when it is repeated.  One event a page parts it from its decision."""
     start = api.send("GET", "/v1/events?lastEventId=now").headers["Link"][1:].split(">")[0]
@@ -149,12 +160,15 @@ def events(api):
     api.post("/v1/entries", 207, **entry | {"case": "0" * 31 + "7"})
     for ref, payment, status in (("E-2", "E-0", 207), ("E-3", "E-1", 201), ("E-4", "E-1", 207)):
         api.post("/v1/entries", status, **entry | {"type": "PAYMENT_REVERSAL", "ref": ref, "body": {"payment": payment}})
-    api.post("/v1/entries", **entry | {"type": "DISPUTE_RESOLVED", "body": {"dispute": "none", "outcome": "upheld_full"}})
+    for kind, body, words in (("DISPUTE_RESOLVED", {"dispute": "D-0", "outcome": "upheld_full"}, "no dispute"),
+                              ("PROMISE_TO_PAY", {"amount_minor": 5, "pay_by_on": today(3)}, "nothing is promised")):
+        reply = api.post("/v1/entries", 422, type=kind, case="INV-5", date=today(), body=body)
+        expect(words in reply["detail"] and words in reply["warnings"][0], f"an entry without effect gets {reply}")
     whole = api.get(start)
     denied = ("tallystick.no_effect", "denied")
     same([(one["type"], one["data"].get("no_effect")) for one in whole if one["data"]["kind"] == "entry"],
          [("tallystick.payment", None), ("tallystick.no_effect", "duplicate"), denied, denied, denied,
-          ("tallystick.payment_reversal", None), denied, denied], "events")
+          ("tallystick.payment_reversal", None), denied, denied, denied], "events")
     same([api.get("/v1/events", lastEventId=one["id"], limit=1)[0] for one in whole[:-1]], whole[1:], "events one by one")
 
 
@@ -169,5 +183,6 @@ def api(build, _):
         stops(client)
         bank(m, client)
         repeats(m, client)
+        alerted(client)
         events(client)
         same(server.log.read_text(), "", "the server's log")

@@ -137,11 +137,11 @@ struct judging {
     bool found;
 };
 
-/* The contract cannot deny a fact.  For these, an alert says that it had no effect. */
-static bool alert_voids(uint16_t type)
+/* The contract cannot deny a fact.  A dispute too many is on record, but is not opened. */
+static bool alert_voids(const char *reason)
 {
-    return type == TL_ENTRY_PROMISE_TO_PAY || type == TL_ENTRY_DISPUTE_RESOLVED ||
-           type == TL_ENTRY_DISPUTE_OPENED;
+    return tl_finding_voids(tl_bytes_str(reason)) ||
+           strcmp(reason, "too many open disputes to follow each one") == 0;
 }
 
 static void take_finding(struct judging *j, const struct tl_db_row *row)
@@ -162,7 +162,7 @@ static void take_finding(struct judging *j, const struct tl_db_row *row)
         reason = "the block was full; try again";
     if (violation && !tl_finding_voids(tl_bytes_str(reason)))
         j->step->outcome = TL_STEP_FLAGGED;
-    else if (!alert || alert_voids(j->step->type) || tl_finding_voids(tl_bytes_str(reason)))
+    else if (!alert || alert_voids(reason))
         j->step->outcome = TL_STEP_DENIED;
     if (!alert)
         tl_cell_copy(j->step->rule, sizeof j->step->rule, &row->cell[5]);

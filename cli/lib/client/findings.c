@@ -37,6 +37,7 @@ bool tl_finding_voids(struct tl_bytes why)
         "the bureau asked no such thing",
         "a notice of a debit needs an amount and a day",
         "no payment of this name is reversed",
+        "nothing is promised: no debt, amount or day",
         "this person owes the debt already",
     };
 

@@ -4,6 +4,7 @@
 #include "entry_schema.h"
 
 #include "base/mem.h"
+#include "client/findings.h"
 #include "operations/input.h"
 #include "request/describe.h"
 
@@ -76,6 +77,24 @@ static void translate(struct tl_post_job *job)
             tl_why_field(&job->why, TL_ERR_NOT_FOUND, "case", "no case has this account number");
 }
 
+/* The contract cannot deny a fact, so only an alert may say that it did not do what was meant. */
+static void heed_alerts(struct item *item)
+{
+    const struct tl_json *decisions = tl_json_get(tl_sink_tree_value(item->job.sink), "decisions");
+
+    for (size_t i = 0; i < tl_json_count(decisions); i++) {
+        const struct tl_json *decision = tl_json_at(decisions, i);
+        const struct tl_json *body = tl_json_get(decision, "body");
+        const char *why = tl_json_chars(tl_json_get(body, "why"));
+
+        if (why == NULL || strcmp(tl_json_chars(tl_json_get(decision, "type")), "ALERT") != 0)
+            continue;
+        tl_json_add(item->warnings, tl_json_str(why));
+        if (item->job.status == TL_OK && tl_finding_voids(tl_bytes_str(why)))
+            item->job.status = TL_ERR_REFUSED;
+    }
+}
+
 static void post(const struct tl_api_request *r, struct item *items, size_t count)
 {
     struct tl_post_job *jobs = tl_mem_new(count, sizeof *jobs);
@@ -89,6 +108,7 @@ static void post(const struct tl_api_request *r, struct item *items, size_t coun
         if (items[i].job.status == TL_OK)
             items[i].job = jobs[--sound];
         translate(&items[i].job);
+        heed_alerts(&items[i]);
     }
     tl_mem_free(jobs);
 }
