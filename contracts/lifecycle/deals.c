@@ -333,7 +333,12 @@ void tl_offer_paid(struct run *r, struct work *w, const struct tl_entry *e, int6
 static void promise(struct run *r, struct work *w, const struct tl_entry *e,
                     const struct tl_body_promise *b)
 {
-    if (tl_case_ended(&w->c) || b->amount_minor <= 0 || b->pay_by_on == TL_DATE_NONE) {
+    const bool whole = b->amount_minor > 0 && b->pay_by_on != TL_DATE_NONE;
+    const bool paid_up = w->c.stage == TL_STAGE_PAID || w->c.stage == TL_STAGE_SETTLED;
+
+    if (whole && paid_up && w->provisional && e->value_date < w->c.paid_up_on)
+        return; /* the debt was open on that day, and the rerun takes the promise */
+    if (tl_case_ended(&w->c) || !whole) {
         tl_finding(r, w, TL_DECISION_ALERT, e->type, "nothing is promised: no debt, amount or day");
         return;
     }

@@ -424,6 +424,24 @@ static void a_promise_paid_in_time_is_kept(void **state)
     end(&rig);
 }
 
+static void a_promise_entered_after_the_payoff_is_kept(void **state)
+{
+    struct rig rig;
+
+    (void)state;
+    begin(&rig, 0);
+    rig_day(&rig, START + 4);
+    rig_pay(&rig, 1, START + 5, "all", 100000);
+    assert_int_equal(rig_case(&rig, 1).stage, TL_STAGE_PAID);
+    send(&rig, TL_ENTRY_PROMISE_TO_PAY, 2, &(struct tl_body_promise){5000, START + 7});
+    assert_int_equal(rig_count(&rig, TL_DECISION_PROMISE_KEPT, 1), 1);
+    assert_int_equal(rig_count(&rig, TL_DECISION_ALERT, 1), 0);
+    send(&rig, TL_ENTRY_PROMISE_TO_PAY, 5, &(struct tl_body_promise){5000, START + 7});
+    assert_int_equal(rig_case(&rig, 1).promises, 1);
+    assert_int_equal(rig_count(&rig, TL_DECISION_ALERT, 1), 1);
+    end(&rig);
+}
+
 /* ---- the bound ----------------------------------------------------------- */
 
 /* 130 daily payments of 2.00, but for that of one day, which comes last. */
@@ -578,6 +596,7 @@ int main(void)
         cmocka_unit_test(a_newer_arrangement_stands),
         cmocka_unit_test(a_settlement_paid_in_time_is_complete),
         cmocka_unit_test(a_promise_paid_in_time_is_kept),
+        cmocka_unit_test(a_promise_entered_after_the_payoff_is_kept),
         cmocka_unit_test(beyond_the_last_64_entries_it_says_so),
         cmocka_unit_test(entries_that_contradict_each_other_say_so),
         cmocka_unit_test(a_paid_debt_hears_of_an_earlier_bankruptcy),
