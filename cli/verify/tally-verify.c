@@ -311,8 +311,10 @@ static struct item read_item(struct reader *r)
 {
     uint8_t tag = *take(r, 1);
     struct item item;
-    if (tag <= 0x7f || tag >= 0xe0)
-        item = (struct item){.kind = tag <= 0x7f ? UINT : NEGATIVE, .n = tag};
+    if (tag <= 0x7f)
+        item = (struct item){.kind = UINT, .n = tag};
+    else if (tag >= 0xe0)
+        item = (struct item){.kind = NEGATIVE, .n = 256u - tag};
     else if (tag >= 0x90 && tag <= 0x9f)
         item = (struct item){.kind = ARRAY, .n = tag & 15u};
     else if (tag >= 0xa0 && tag <= 0xbf)

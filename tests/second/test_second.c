@@ -671,6 +671,16 @@ static void a_released_dossier_verifies(void **state)
     free(text);
 }
 
+/* From -32 on, the tag is the number. */
+static void negative_numbers_are_read(void **state)
+{
+    (void)state;
+    assert_int_equal(signed_of((struct view){(const uint8_t *)"\xff", 1}), -1);
+    assert_int_equal(signed_of((struct view){(const uint8_t *)"\xe0", 1}), -32);
+    assert_int_equal(signed_of((struct view){(const uint8_t *)"\xd0\xdf", 2}), -33);
+    assert_int_equal(signed_of((struct view){(const uint8_t *)"\xd1\xff\x7f", 3}), -129);
+}
+
 static void no_byte_of_a_dossier_is_free(void **state)
 {
     struct tl_buf made = claim_made(TL_CLAIM_DOSSIER, 0, 7);
@@ -988,6 +998,7 @@ int main(void)
         cmocka_unit_test(a_shorter_body_is_read),
         cmocka_unit_test(no_word_of_a_page_can_be_forged),
         cmocka_unit_test(a_released_dossier_verifies),
+        cmocka_unit_test(negative_numbers_are_read),
         cmocka_unit_test(no_byte_of_a_dossier_is_free),
         cmocka_unit_test(no_byte_of_a_checkpoint_is_free),
         cmocka_unit_test(strict_is_about_strangers),
