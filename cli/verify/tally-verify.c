@@ -875,25 +875,15 @@ enum { STATE = 1, CUSTODY, ABSENCE, DOSSIER };
 
 /* Of the record's many fields these, each at its place in docs/reference/RECORDS.md, tl_case.
  * Later rules append fields, which are passed over; a test holds both to be so. */
+/* clang-format off */
 #define CASE_FIELDS(X)                                                                             \
-    X(id, 0)                                                                                       \
-    X(owner, 2)                                                                                    \
-    X(holder, 3)                                                                                   \
-    X(currency, 8)                                                                                 \
-    X(stage, 11)                                                                                   \
-    X(principal_minor, 37)                                                                         \
-    X(interest_minor, 38)                                                                          \
-    X(fee_minor, 39)                                                                               \
-    X(cost_minor, 40)                                                                              \
-    X(tax_minor, 41)                                                                               \
-    X(principal_charged_minor, 42)                                                                 \
-    X(principal_paid_minor, 47)                                                                    \
-    X(unapplied_minor, 53)                                                                         \
-    X(accrued_on, 124)                                                                             \
-    X(leaves, 169)                                                                                 \
-    X(history, 170)
+    X(id, 0) X(owner, 2) X(holder, 3) X(currency, 8) X(stage, 11) X(principal_minor, 37)           \
+    X(interest_minor, 38) X(fee_minor, 39) X(cost_minor, 40) X(tax_minor, 41)                      \
+    X(principal_charged_minor, 42) X(principal_paid_minor, 47) X(unapplied_minor, 53)              \
+    X(accrued_on, 124) X(leaves, 169) X(history, 170) X(credit_minor, 187)
+/* clang-format on */
 #define PLACE(name, place) CASE_##name = (place),
-enum { CASE_FIELDS(PLACE) CASE_PLACES = CASE_history + 1 };
+enum { CASE_FIELDS(PLACE) CASE_PLACES = CASE_credit_minor + 1 };
 
 /* A claim about a case, and what its record in the state says of it. */
 struct claim {
@@ -921,9 +911,10 @@ struct event { /* a leaf of the case */
 static struct {
     const struct genesis *g;
     struct view left;
-    const char *currency;
-    bool whole_units; /* the currency has no cents */
-    bool first;       /* of the first edition, which said less and showed more */
+    char currency[4];
+    unsigned decimals;
+    bool now;   /* of the newest edition */
+    bool first; /* of the first edition, which said less and showed more */
     struct event event[EVENTS_MAX];
     size_t events;
 } page;
@@ -938,7 +929,7 @@ static void read_case(struct claim *c, struct view value)
     struct reader r = read_from(value, "the case's record");
     struct item *field = c->field;
     uint64_t fields = read_count(&r, 255);
-    canonical(&r, fields >= CASE_PLACES);
+    canonical(&r, fields > CASE_history); /* older rules end before the credit */
     for (uint64_t i = 0; i < fields; i++) {
         struct reader one = read_from(read_value(&r), "the case's record");
         if (i < CASE_PLACES)
@@ -1687,35 +1678,17 @@ static const struct type {
 };
 
 /* Types that the statement tells apart. */
+/* clang-format off */
 #define TYPES(X)                                                                                   \
-    X(AGREEMENT, 2010)                                                                             \
-    X(CHARGE, 2030)                                                                                \
-    X(INTEREST_ACCRUED, 2050)                                                                      \
-    X(FEE_ASSESSED, 2060)                                                                          \
-    X(ADJUSTMENT, 2070)                                                                            \
-    X(BALANCE_ADJUSTED, 2071)                                                                      \
-    X(ALLOCATION, 3020)                                                                            \
-    X(REFUND_DUE, 3040)                                                                            \
-    X(REFUND_PAID, 3041)                                                                           \
-    X(DISPUTE_RESOLVED, 6030)                                                                      \
-    X(ACDV_RESPONSE, 6041)                                                                         \
-    X(SETTLEMENT_ACCEPT, 7020)                                                                     \
-    X(SETTLEMENT_CHOSEN, 7021)                                                                     \
-    X(SETTLEMENT_COMPLETED, 7030)                                                                  \
-    X(SETTLEMENT_VOID, 7031)                                                                       \
-    X(INSTALMENT_DUE, 7054)                                                                        \
-    X(JUDGMENT, 9021)                                                                              \
-    X(VACATED, 9026)                                                                               \
-    X(CANCEL_DEBT, 11050)                                                                          \
-    X(SCRA_ACTIVE, 12030)                                                                          \
-    X(DEBT_SALE_ACCEPT, 13011)                                                                     \
-    X(VIOLATION, 14020)                                                                            \
-    X(STAGE_CHANGED, 14050)                                                                        \
-    X(ACTION_DUE, 14051)                                                                           \
-    X(DENIED, 14052)                                                                               \
-    X(DUPLICATE, 14053)                                                                            \
-    X(ALERT, 14054)                                                                                \
-    X(DEFERRED, 14055)
+    X(AGREEMENT, 2010) X(CHARGE, 2030) X(INTEREST_ACCRUED, 2050) X(FEE_ASSESSED, 2060)             \
+    X(ADJUSTMENT, 2070) X(BALANCE_ADJUSTED, 2071) X(ALLOCATION, 3020) X(PAYMENT_REVERSAL, 3030)    \
+    X(REFUND_DUE, 3040) X(REFUND_PAID, 3041) X(DISPUTE_RESOLVED, 6030) X(ACDV_RESPONSE, 6041)      \
+    X(SETTLEMENT_ACCEPT, 7020) X(SETTLEMENT_CHOSEN, 7021) X(SETTLEMENT_COMPLETED, 7030)            \
+    X(SETTLEMENT_VOID, 7031) X(INSTALMENT_DUE, 7054) X(JUDGMENT, 9021) X(VACATED, 9026)            \
+    X(CANCEL_DEBT, 11050) X(BANKRUPTCY_DISCHARGED, 12012) X(SCRA_ACTIVE, 12030)                    \
+    X(DEBT_SALE_ACCEPT, 13011) X(VIOLATION, 14020) X(STAGE_CHANGED, 14050) X(ACTION_DUE, 14051)    \
+    X(DENIED, 14052) X(DUPLICATE, 14053) X(ALERT, 14054) X(DEFERRED, 14055) X(UNDO, 15020)
+/* clang-format on */
 #define TYPE(name, code) TYPE_##name = (code),
 enum { TYPES(TYPE) NO_DATE = INT32_MIN };
 
@@ -1781,9 +1754,8 @@ static void is_amount(int64_t minor)
 {
     uint64_t size = minor < 0 ? 0 - (uint64_t)minor : (uint64_t)minor;
     char digits[24], text[48];
-    size_t len = 0, cents = page.whole_units ? 0 : 2;
-    size_t n =
-        (size_t)snprintf(digits, sizeof digits, page.whole_units ? "%" PRIu64 : "%03" PRIu64, size);
+    size_t len = 0, cents = page.decimals & 7u;
+    size_t n = (size_t)snprintf(digits, sizeof digits, "%0*" PRIu64, (int)cents + 1, size);
     for (size_t i = 0; i < n; i++) {
         size_t left = n - i;
         if (left == cents && cents != 0)
@@ -2006,6 +1978,8 @@ static bool says_something(const struct field *f, struct view *text)
     *text = (struct view){(const uint8_t *)"", 0};
     if (is_for_programs(f->name))
         return false;
+    if (page.now && (named(f->name, "allowed") || named(f->name, "delivered")))
+        return true; /* a no, too */
     if (kind == 'd')
         return (int64_t)amount_of(&f->item) != NO_DATE;
     if (kind == 'm' && f->item.n < page.g->count)
@@ -2026,6 +2000,7 @@ static void is_field(const struct field *f, struct view text)
     char hex[2 * 255 + 1];
     size_t unit = page.first ? 0 : ends(f->name, "_bp") ? 3 : ends(f->name, "_min") ? 4 : 0;
     int64_t number = amount_of(&f->item);
+    says(named(f->kind, "b") && number == 0 ? "not " : "");
     is_word((struct view){f->name.at, f->name.len - unit});
     if (named(f->kind, "b"))
         return;
@@ -2086,6 +2061,7 @@ static bool voids(const struct event *e)
 /* What the statement knows as it goes. */
 static struct {
     int64_t balance, over, forgiven; /* owed; received and not applied; by the last settlement */
+    int64_t undone;                  /* of a charge that the entry at hand undoes, not posted yet */
 } account;
 
 static void post(const struct event *e, const char *what, int64_t amount)
@@ -2107,8 +2083,13 @@ static int64_t in_all(const struct event *e)
 /* More is over than payments left: it had been paid on what was corrected since. */
 static void post_freed(const struct event *e, int64_t over)
 {
-    if (over > account.over) {
-        post(e, "Had been paid on what was corrected", over - account.over);
+    int64_t freed = over - account.over, undone = freed < account.undone ? freed : account.undone;
+    if (undone > 0) {
+        post(e, "Charge undone", -undone);
+        account.undone -= undone;
+    }
+    if (freed > 0) {
+        post(e, "Had been paid on what was corrected", freed);
         account.over = over;
     }
 }
@@ -2225,9 +2206,26 @@ static void post_entry(const struct event *e)
         account.forgiven = 0;
 }
 
+/* No leaf states the paid part of an undone charge, or what a recalculated settlement forgave. */
+static void follow_unstated(const struct event *e)
+{
+    int64_t about = e->type->code == TYPE_UNDO ? number_of(e, "about") : 0;
+    int64_t net = number_of(e, "owed_minor") - number_of(e, "credit_minor");
+    if (about == TYPE_CHARGE || about == TYPE_PAYMENT_REVERSAL)
+        account.undone = number_of(e, "amount_minor");
+    else if (e->entry)
+        account.undone = 0;
+    else if (named(e->source, "engine.undo") && account.undone > 0)
+        account.undone += net;
+    else if (named(e->source, "engine.recalculated") && account.forgiven != 0)
+        account.forgiven -= net;
+}
+
 static void post_event(const struct event *e)
 {
     uint64_t type = e->type->code;
+    if (page.now)
+        follow_unstated(e);
     if (type == TYPE_ALLOCATION) {
         post_allocation(e);
     } else if (type == TYPE_BALANCE_ADJUSTED) {
@@ -2365,10 +2363,18 @@ static void is_source(const struct event *e)
     }
 }
 
-/* Members' reminders to themselves, and repeats. */
+/* Members' reminders to themselves, and in one edition repeats. */
 static bool is_chore(const struct event *e)
 {
-    return !page.first && (e->type->code == TYPE_ACTION_DUE || e->type->code == TYPE_DUPLICATE);
+    return !page.first &&
+           (e->type->code == TYPE_ACTION_DUE || (!page.now && e->type->code == TYPE_DUPLICATE));
+}
+
+static const char *title_of(const struct event *e)
+{
+    if (page.now && e->type->code == TYPE_BANKRUPTCY_DISCHARGED && number_of(e, "in_scope") == 0)
+        return "A discharge in bankruptcy does not cover this debt";
+    return e->type->title;
 }
 
 static void is_timeline(void)
@@ -2379,8 +2385,8 @@ static void is_timeline(void)
     says("<section id=\"timeline\"><h2>Timeline</h2><p class=\"soft\">Filled: what a member "
          "recorded and signed. Hollow: what followed from the rules.");
     if (chores != 0)
-        says(" %n %s in the evidence only: members' reminders to themselves, and repeats.", chores,
-             chores == 1 ? "record is" : "records are");
+        says(" %n %s in the evidence only: members' reminders to themselves%s.", chores,
+             chores == 1 ? "record is" : "records are", page.now ? "" : ", and repeats");
     says("</p><ol class=\"line\">");
     for (size_t i = 0; i < page.events; i++) {
         const struct event *e = &page.event[i];
@@ -2388,7 +2394,7 @@ static void is_timeline(void)
             continue;
         says("<li class=\"%s\"><time>%d</time><div><span class=\"tag\">%s %n</span><b>%s</b><p>",
              e->entry ? "entry" : "decision", e->date, page.first ? "\xe2\x9c\x93 leaf" : "record",
-             (int64_t)e->index, e->type->title);
+             (int64_t)e->index, title_of(e));
         says(is_body(e) ? "<br>" : "");
         is_source(e);
         says("</p></div></li>");
@@ -2432,6 +2438,13 @@ static void is_head(const struct genesis *g, const struct header *h, const struc
          c->owed_minor, page.currency,
          word_of((struct view){(const uint8_t *)stage, 5}, c->field[CASE_stage].n),
          g->member[c->field[CASE_owner].n].id, g->member[c->holder].id);
+    if (page.now && amount_of(&c->field[CASE_accrued_on]) != NO_DATE && c->owed_minor > 0)
+        says("<p>The amount owed includes interest until %d. Any interest since then is not on "
+             "this page.</p>",
+             amount_of(&c->field[CASE_accrued_on]));
+    if (page.now && c->field[CASE_credit_minor].n != 0)
+        says("<p>Credit in the customer's favor: %a %s.</p>",
+             amount_of(&c->field[CASE_credit_minor]), page.currency);
 }
 
 static void is_proof_first(const struct genesis *g, const struct header *h, const struct claim *c)
@@ -2507,19 +2520,35 @@ static void is_proof(const struct genesis *g, const struct header *h, const stru
     says("</section>");
 }
 
-/* ISO 4217, as far as dossiers know it: number, code, and whether it has no cents. */
+/* ISO 4217: number, code, and decimals unless two.  Earlier editions knew only the first list. */
 static void set_currency(uint64_t number)
 {
-    static const char known[] = "036AUD 124CAD 203CZK 208DKK 348HUF 356INR 392JPY 484MXN 554NZD "
-                                "578NOK 752SEK 756CHF 826GBP 840USD 946RON 975BGN 978EUR 985PLN "
-                                "986BRL ";
-    static char code[4];
+    static const char known[] =
+        "036AUD 124CAD 203CZK 208DKK 348HUF 356INR 392JPY0 484MXN 554NZD 578NOK 752SEK 756CHF "
+        "826GBP 840USD 946RON 975BGN 978EUR 985PLN 986BRL ";
+    static const char more[] =
+        "004AFA 008ALL 012DZD 020ADP0 031AZM 032ARS 040ATS 044BSD 048BHD3 050BDT 051AMD 052BBD "
+        "056BEF0 060BMD 064BTN 068BOB 072BWP 084BZD 090SBD 096BND 100BGL 104MMK 108BIF0 112BYB0 "
+        "116KHR 132CVE 136KYD 144LKR 152CLP0 156CNY 170COP 174KMF0 188CRC 191HRK 192CUP 196CYP "
+        "214DOP 222SVC 230ETB 232ERN 233EEK 238FKP 242FJD 246FIM 250FRF 262DJF0 270GMD 276DEM "
+        "288GHC 292GIP 300GRD0 320GTQ 324GNF0 328GYD 332HTG 340HNL 344HKD 352ISK0 360IDR 364IRR "
+        "368IQD3 372IEP 376ILS 380ITL0 388JMD 396XAD 398KZT 400JOD3 404KES 408KPW 410KRW0 414KWD3 "
+        "417KGS 418LAK 422LBP 426LSL 428LVL 430LRD 434LYD3 440LTL 442LUF0 446MOP 450MGF0 454MWK "
+        "458MYR 462MVR 470MTL 478MRO 480MUR 496MNT 498MDL 504MAD 508MZM 512OMR3 516NAD 524NPR "
+        "528NLG 532XCG 533AWG 548VUV0 558NIO 566NGN 586PKR 590PAB 598PGK 600PYG0 604PEN 608PHP "
+        "620PTE0 624GWP 626TPE0 634QAR 642ROL0 643RUB 646RWF0 654SHP 678STD 682SAR 690SCR 694SLL "
+        "702SGD 703SKK 704VND0 705SIT 706SOS 710ZAR 716ZWD 724ESP0 728SSP 736SDD 740SRG 748SZL "
+        "760SYP 764THB 776TOP 780TTD 784AED 788TND3 792TRL0 795TMM 800UGX0 807MKD 810RUR 818EGP "
+        "834TZS 858UYU 860UZS 862VEB 882WST 886YER 891CSD 894ZMK 901TWD 924ZWG 925SLE 926VED "
+        "927UYW4 928VES 929MRU 930STN 931CUC 932ZWL 933BYN 934TMT 935ZWR 936GHS 937VEF 938SDG "
+        "940UYI0 941RSD 942ZWN 943MZN 944AZN 947CHE 948CHW 949TRY 950XAF0 951XCD 952XOF0 953XPF0 "
+        "967ZMW 968SRD 969MGA 970COU 971AFN 972TJS 973AOA 974BYR0 976CDF 977BAM 979MXV 980UAH "
+        "981GEL 984BOV 990CLF4 997USN 998USS ";
     char key[24];
     (void)snprintf(key, sizeof key, "%03" PRIu64, number);
-    const char *at = strstr(known, key);
-    (void)snprintf(code, sizeof code, "%.3s", at == NULL ? "" : at + 3);
-    page.currency = code;
-    page.whole_units = number == 392;
+    const char *at = strstr(page.now && strstr(known, key) == NULL ? more : known, key);
+    (void)snprintf(page.currency, sizeof page.currency, "%.3s", at == NULL ? "" : at + 3);
+    page.decimals = at == NULL || at[6] == ' ' ? 2 : at[6] & 7u;
 }
 
 /* ---- dossiers ---- */
@@ -2528,7 +2557,8 @@ static const struct {
     const char *sum;
     bool first;
 } styles[] = {{"62b0e1c770e85bb55bbcd3d2d7abb06d658f18a7ec3843a16f8b5cf3df018630", true},
-              {"726d9ae0325adf6e94f1f82538525ddb0ebd5f2938a3d26c1009d6de601cef4c", false}};
+              {"726d9ae0325adf6e94f1f82538525ddb0ebd5f2938a3d26c1009d6de601cef4c", false},
+              {"94bcf7216d897cd13b2d5904181530c051789fa6fbdf5701271c852676212931", false}};
 
 static void is_style(void)
 {
@@ -2542,6 +2572,7 @@ static void is_style(void)
         i++;
     hold(i < count, "the page's style sheet does not match any dossier edition");
     page.first = styles[i].first;
+    page.now = i + 1 == count;
 }
 
 static void read_events(void)
@@ -2566,7 +2597,6 @@ static void check_page(const struct genesis *g, const struct header *h, const st
     (void)sodium_bin2hex(hex, sizeof hex, c->id.at, c->id.len);
     hold(c->field[CASE_owner].n < g->count, "the owner is not a member");
     page.g = g;
-    set_currency(c->field[CASE_currency].n);
     says("<!DOCTYPE html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
          "content=\"width=device-width,initial-scale=1\"><meta "
          "http-equiv=\"Content-Security-Policy\" "
@@ -2575,6 +2605,7 @@ static void check_page(const struct genesis *g, const struct header *h, const st
          "<style>",
          hex);
     is_style();
+    set_currency(c->field[CASE_currency].n);
     read_events();
     says("/style></head><body><main>");
     is_head(g, h, c, hex);

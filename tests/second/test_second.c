@@ -681,6 +681,152 @@ static void negative_numbers_are_read(void **state)
     assert_int_equal(signed_of((struct view){(const uint8_t *)"\xd1\xff\x7f", 3}), -129);
 }
 
+/* ---- what a page tells a court ---- */
+
+enum { DAY = 11000 };
+static uint32_t debt = 100; /* the case at hand */
+
+static void happen(enum tl_type type, int32_t date, const void *body)
+{
+    case_world_add(&cases, type, debt, date, "", body);
+}
+
+static void open_debt(uint16_t currency)
+{
+    debt++;
+    happen(TL_ENTRY_AGREEMENT, DAY,
+           &(struct tl_body_agreement){.debt_class = TL_DEBT_PUBLIC,
+                                       .jurisdiction = tl_bytes_str("IT"),
+                                       .currency = currency,
+                                       .policy = tl_bytes_str("test"),
+                                       .opened_on = DAY,
+                                       .due_on = DAY + 60,
+                                       .principal_minor = 100000});
+}
+
+static void pay(int32_t date, const char *name, int64_t amount_minor)
+{
+    happen(TL_ENTRY_PAYMENT, date,
+           &(struct tl_body_payment){.payment = tl_bytes_str(name), .amount_minor = amount_minor});
+}
+
+static void charge_fee(int32_t date)
+{
+    happen(TL_ENTRY_CHARGE, date,
+           &(struct tl_body_charge){TL_BUCKET_FEE, 2000, date, TL_AUTHORITY_STATUTE,
+                                    tl_bytes_str("section 1")});
+}
+
+/* Only today's edition has the words, and the second reader accepts every edition. */
+static void assert_page_says(const char *words)
+{
+    const struct tl_genesis_file file = {.genesis = cases.consortium.genesis,
+                                         .chain_id = cases.consortium.chain_id};
+    struct tl_buf made;
+
+    if (cases.list.count != 0)
+        case_world_block(&cases, CW_CREDITOR);
+    made = claim_made(TL_CLAIM_DOSSIER, 0, debt);
+    for (enum tl_edition edition = 0; edition < TL_EDITIONS; edition++) {
+        struct tl_dossier dossier;
+        const char *why = "";
+
+        assert_int_equal(tl_dossier_make(&dossier, tl_buf_bytes(&made), &file, edition, &why),
+                         TL_OK);
+        if ((strstr(dossier.page.text, words) != NULL) != (edition == TL_EDITION_NOW))
+            fail_msg("edition %d is wrong about '%s'", (int)edition, words);
+        if (edition == TL_EDITION_NOW)
+            assert_null(strstr(dossier.page.text, "Not itemised by the records above"));
+        assert_valid(A_DOSSIER, dossier.page.text, dossier.page.len);
+        tl_dossier_free(&dossier);
+    }
+}
+
+static void a_page_has_the_currency_of_its_debt(void **state)
+{
+    (void)state;
+    open_debt(410);
+    assert_page_says("<b>100,000 KRW</b>");
+    open_debt(414);
+    pay(DAY, "a", 99995);
+    assert_page_says("<b>0.005 KWD</b>");
+}
+
+static void both_know_the_same_currencies(void **state)
+{
+    (void)state;
+    for (uint32_t number = 0; number < 1000; number++)
+        for (enum tl_edition edition = TL_EDITION_NOW; edition <= TL_EDITION_THIRD; edition++) {
+            uint32_t decimals;
+
+            page.now = edition == TL_EDITION_NOW;
+            set_currency(number);
+            assert_string_equal(page.currency, tl_dossier_currency(number, edition, &decimals));
+            assert_int_equal(page.decimals, decimals);
+        }
+}
+
+static void a_page_says_how_far_interest_is_booked(void **state)
+{
+    (void)state;
+    open_debt(840);
+    happen(TL_ENTRY_AGREEMENT_AMEND, DAY, &(struct tl_body_terms){.rate_bp = 1200, .from_on = DAY});
+    assert_page_says("includes interest until 2000-02-13.");
+}
+
+static void a_page_states_credit(void **state)
+{
+    (void)state;
+    open_debt(840);
+    happen(TL_ENTRY_ADJUSTMENT, DAY, &(struct tl_body_adjustment){.amount_minor = -120000});
+    assert_page_says("Credit in the customer's favor: 200.00 USD.");
+}
+
+static void a_page_says_what_did_not_happen(void **state)
+{
+    (void)state;
+    open_debt(840);
+    pay(DAY, "a", 300);
+    pay(DAY, "a", 300);
+    happen(TL_ENTRY_DELIVERY_RESULT, DAY, &(struct tl_body_delivery){.delivered = false});
+    happen(TL_ENTRY_BANKRUPTCY_DISCHARGED, DAY, &(struct tl_body_discharge){.in_scope = false});
+    assert_page_says("The entry is a repeat and has no effect</b><p>why a payment of this name is "
+                     "recorded<br>Follows from rule engine.entry</p></div></li><li class=\"entry\">"
+                     "<time>2000-02-13</time><div><span class=\"tag\">record");
+    assert_page_says("<p>not delivered<br>");
+    assert_page_says("A discharge in bankruptcy does not cover this debt");
+}
+
+static void a_paid_charge_is_undone(void **state)
+{
+    (void)state;
+    open_debt(840);
+    charge_fee(DAY);
+    pay(DAY, "a", 102000);
+    happen(TL_ENTRY_UNDO, DAY,
+           &(struct tl_body_undo){.about = TL_ENTRY_CHARGE,
+                                  .entry_on = DAY,
+                                  .bucket = TL_BUCKET_FEE,
+                                  .amount_minor = 2000});
+    assert_page_says("Charge undone");
+}
+
+/* A backdated fee is forgiven with the rest, so 420.00 is owed again. */
+static void a_void_settlement_gives_back_what_it_forgave(void **state)
+{
+    (void)state;
+    open_debt(840);
+    case_world_add(&cases, TL_ENTRY_DAY_CLOSE, 0, DAY + 9, "", &(struct tl_body_day){DAY + 9});
+    happen(TL_ENTRY_SETTLEMENT_OFFER, DAY + 10,
+           &(struct tl_body_settlement){60000, DAY + 90, DAY + 80});
+    happen(TL_ENTRY_SETTLEMENT_ACCEPT, DAY + 10, &(struct tl_body_answer){0});
+    pay(DAY + 10, "a", 60000);
+    charge_fee(DAY + 5);
+    happen(TL_ENTRY_PAYMENT_REVERSAL, DAY + 10,
+           &(struct tl_body_reversal){.payment = tl_bytes_str("a"), .reason = TL_REVERSAL_BOUNCED});
+    assert_page_says(">420.00</td><td class=\"n\">1,020.00<");
+}
+
 static void no_byte_of_a_dossier_is_free(void **state)
 {
     struct tl_buf made = claim_made(TL_CLAIM_DOSSIER, 0, 7);
@@ -999,6 +1145,13 @@ int main(void)
         cmocka_unit_test(no_word_of_a_page_can_be_forged),
         cmocka_unit_test(a_released_dossier_verifies),
         cmocka_unit_test(negative_numbers_are_read),
+        cmocka_unit_test(a_page_has_the_currency_of_its_debt),
+        cmocka_unit_test(both_know_the_same_currencies),
+        cmocka_unit_test(a_page_says_how_far_interest_is_booked),
+        cmocka_unit_test(a_page_states_credit),
+        cmocka_unit_test(a_page_says_what_did_not_happen),
+        cmocka_unit_test(a_paid_charge_is_undone),
+        cmocka_unit_test(a_void_settlement_gives_back_what_it_forgave),
         cmocka_unit_test(no_byte_of_a_dossier_is_free),
         cmocka_unit_test(no_byte_of_a_checkpoint_is_free),
         cmocka_unit_test(strict_is_about_strangers),

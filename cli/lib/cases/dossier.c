@@ -35,8 +35,20 @@ static void add_author(struct tl_json *row, struct tl_list list, const struct tl
         tl_json_set_str(row, "author", text);
 }
 
+/* The type's title would say the opposite of a discharge that leaves the debt standing. */
+static const char *title_of(const struct tl_json *row, enum tl_edition edition)
+{
+    bool in_scope = true;
+
+    (void)tl_json_truth(tl_json_get(tl_json_get(row, "body"), "in_scope"), &in_scope);
+    if (edition == TL_EDITION_NOW && !in_scope)
+        return "A discharge in bankruptcy does not cover this debt";
+    return tl_dossier_title(tl_json_chars(tl_json_get(row, "type")));
+}
+
 static void add_leaves(struct tl_json *rows, const struct tl_case_facts *facts,
-                       const struct tl_genesis *genesis, const struct tl_genesis *names)
+                       const struct tl_genesis *genesis, const struct tl_genesis *names,
+                       enum tl_edition edition)
 {
     struct tl_list list = facts->leaves;
     struct tl_leaf_proof proof;
@@ -50,7 +62,7 @@ static void add_leaves(struct tl_json *rows, const struct tl_case_facts *facts,
         tl_merkle_leaf(&hash, proof.leaf);
         tl_json_set(row, "hash", tl_json_hex(tl_bytes(hash.b, TL_HASH_BYTES)));
         add_author(row, proof.authorship, genesis, names);
-        tl_json_set_str(row, "title", tl_dossier_title(tl_json_chars(tl_json_get(row, "type"))));
+        tl_json_set_str(row, "title", title_of(row, edition));
         tl_json_add(rows, row);
     }
 }
@@ -85,7 +97,7 @@ struct tl_json *tl_dossier_model(const struct tl_case_facts *facts, const struct
     struct tl_json *model = tl_json_object();
     struct tl_json *leaves = tl_json_array();
 
-    add_leaves(leaves, facts, &genesis->genesis, names);
+    add_leaves(leaves, facts, &genesis->genesis, names, edition);
     tl_json_set_int(model, "dossier", 1);
     tl_json_set(model, "ledger", tl_json_text(genesis->genesis.name));
     tl_json_set(model, "case", tl_json_hex(tl_bytes(facts->case_id.b, TL_ID_BYTES)));

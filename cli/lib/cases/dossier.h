@@ -22,10 +22,17 @@
 /* How a dossier was written; what was handed over goes on verifying. */
 enum tl_edition {
     TL_EDITION_NOW,
+    TL_EDITION_THIRD,  /* of release 0.2.0 */
     TL_EDITION_SECOND, /* the first, with characters that are not seen written out (shown.h) */
     TL_EDITION_FIRST,  /* of release 0.1.0 */
     TL_EDITIONS
 };
+
+/* The first two editions share their layout and their statement. */
+static inline bool tl_edition_is_early(enum tl_edition edition)
+{
+    return edition == TL_EDITION_FIRST || edition == TL_EDITION_SECOND;
+}
 
 /* tl_dossier_model makes the model of verified evidence (TL_CLAIM_DOSSIER); `names`
  * are those of its epoch (names.h). */
@@ -76,7 +83,7 @@ void tl_dossier_postings(struct tl_json *model, const struct tl_case *c,
 /* Words for people: of a type of leaf, of a field; an amount with its currency. */
 const char *tl_dossier_title(const char *type);
 void tl_dossier_label(char *out, size_t room, const char *field);
-const char *tl_dossier_currency(int64_t number, uint32_t *decimals);
+const char *tl_dossier_currency(int64_t number, enum tl_edition edition, uint32_t *decimals);
 void tl_dossier_amount(char *out, size_t room, int64_t minor, uint32_t decimals);
 
 #endif

@@ -17,6 +17,8 @@ struct statement {
     int64_t balance_minor;
     int64_t over_minor;     /* received and not applied, as far as the leaves say */
     int64_t forgiven_minor; /* by the last settlement, while it stands */
+    int64_t undone_minor;   /* of a charge that the entry at hand undoes, and not posted yet */
+    enum tl_edition edition;
 };
 
 static int64_t number_of(const struct tl_json *object, const char *key)
@@ -137,9 +139,16 @@ static void post(struct statement *s, const struct tl_json *row, const char *wha
  * is over now. */
 static void free_paid(struct statement *s, const struct tl_json *row, int64_t over_minor)
 {
-    if (over_minor <= s->over_minor)
+    const int64_t freed = over_minor - s->over_minor;
+    const int64_t undone = freed < s->undone_minor ? freed : s->undone_minor;
+
+    if (freed <= 0)
         return;
-    post(s, row, "Had been paid on what was corrected", over_minor - s->over_minor);
+    if (undone > 0) {
+        post(s, row, "Charge undone", -undone);
+        s->undone_minor -= undone;
+    }
+    post(s, row, "Had been paid on what was corrected", freed);
     s->over_minor = over_minor;
 }
 
@@ -285,8 +294,27 @@ static void post_adjusted(struct statement *s, const struct tl_json *row)
         post(s, row, "Changed without a payment", of_body(row, "owed_minor"));
 }
 
+/* Two amounts that no record states.  Of an undone charge, the contract records only the part that
+ * was still owed.  And a backdated entry changes what a settlement forgave. */
+static void follow_unstated(struct statement *s, const struct tl_json *row)
+{
+    const int64_t about = is(row, "UNDO") ? of_body(row, "about") : 0;
+    const int64_t net = of_body(row, "owed_minor") - of_body(row, "credit_minor");
+
+    if (about == TL_ENTRY_CHARGE || about == TL_ENTRY_PAYMENT_REVERSAL)
+        s->undone_minor = of_body(row, "amount_minor");
+    else if (says(row, "kind", "entry"))
+        s->undone_minor = 0;
+    else if (says(row, "rule", "engine.undo") && s->undone_minor > 0)
+        s->undone_minor += net;
+    else if (says(row, "rule", "engine.recalculated") && s->forgiven_minor != 0)
+        s->forgiven_minor -= net;
+}
+
 static void post_leaf(struct statement *s, const struct tl_json *row)
 {
+    if (s->edition == TL_EDITION_NOW)
+        follow_unstated(s, row);
     if (is(row, "ALLOCATION"))
         post_allocation(s, row);
     else if (is(row, "BALANCE_ADJUSTED"))
@@ -398,19 +426,20 @@ static struct tl_json *buckets_of(const struct tl_case *c)
 void tl_dossier_postings(struct tl_json *model, const struct tl_case *c,
                          const struct tl_json *leaves, enum tl_edition edition)
 {
-    struct statement s = {.postings = tl_json_array()};
+    struct statement s = {.postings = tl_json_array(), .edition = edition};
     struct tl_json *statement = tl_json_object();
     int64_t owed = tl_case_balance(c);
     uint32_t decimals;
 
-    index_leaves(&s, leaves, edition == TL_EDITION_NOW ? FINDINGS : FINDINGS_FIRST);
+    index_leaves(&s, leaves, tl_edition_is_early(edition) ? FINDINGS_FIRST : FINDINGS);
     for (size_t i = 0; i < tl_json_count(leaves); i++)
-        (edition == TL_EDITION_NOW ? post_leaf : post_leaf_first)(&s, tl_json_at(leaves, i));
+        (tl_edition_is_early(edition) ? post_leaf_first : post_leaf)(&s, tl_json_at(leaves, i));
     tl_dossier_index_free(&s.leaves);
     tl_dossier_index_free(&s.voided);
     tl_dossier_index_free(&s.interest);
     tl_json_set_int(statement, "currency", c->currency);
-    tl_json_set_str(statement, "currency_code", tl_dossier_currency(c->currency, &decimals));
+    tl_json_set_str(statement, "currency_code",
+                    tl_dossier_currency(c->currency, edition, &decimals));
     tl_json_set_int(statement, "decimals", decimals);
     tl_json_set(statement, "buckets", buckets_of(c));
     tl_json_set(statement, "postings", s.postings);

@@ -162,6 +162,13 @@ static const char style_narrow_and_paper[] =
     "tr,.line>li,.verdict,.facts,.sums{break-inside:avoid}p{orphans:3;widows:3}"
     ".verdict,.facts,.line>li>div::before{print-color-adjust:exact}"
     ".evidence{display:none}.paper{display:block}}";
+/* A browser would print the total below each page's part of the statement. */
+static const char style_one_total[] = "@media print{tfoot{display:table-row-group}}";
+
+static bool since_third(const struct page *p)
+{
+    return !tl_edition_is_early(p->edition);
+}
 
 static bool is_now(const struct page *p)
 {
@@ -297,6 +304,19 @@ static void put_fact(const struct page *p, const char *name, const char *value)
     "from "                                                                                        \
     "it, where it can be erased. The creditor can tell whose debt this is.</p>"
 
+/* What the amount owed leaves out.  Interest is booked only when an entry needs the balance. */
+static void put_beside_owed(const struct page *p, const struct tl_json *record)
+{
+    if (*text_of(record, "accrued_on") != '\0' && number_of(record, "owed_minor") > 0)
+        put_in(p, "<p>The amount owed includes interest until ", text_of(record, "accrued_on"),
+               ". Any interest since then is not on this page.</p>");
+    if (number_of(record, "credit_minor") != 0) {
+        put(p, "<p>Credit in the customer's favor: ");
+        put_amount(p, number_of(record, "credit_minor"));
+        put_in(p, " ", p->currency, ".</p>");
+    }
+}
+
 static void put_head(const struct page *p)
 {
     const struct tl_json *record = tl_json_get(p->model, "record");
@@ -308,7 +328,7 @@ static void put_head(const struct page *p)
     put(p,
         "</code></h1><p class=\"soft\">Statement, history and proof of one debt, from the ledger "
         "that its creditor, its collection agencies and credit bureaus keep together.</p>");
-    put(p, is_now(p) ? NO_PEOPLE : "");
+    put(p, since_third(p) ? NO_PEOPLE : "");
     put(p, "</header>");
     put_verdict(p);
     put(p, "<div class=\"facts\"><div><span class=\"kicker\">Owed</span><b>");
@@ -318,6 +338,8 @@ static void put_head(const struct page *p)
     put_fact(p, "Creditor", text_of(record, "owner"));
     put_fact(p, "Held by", text_of(record, "holder"));
     put(p, "</div>");
+    if (is_now(p))
+        put_beside_owed(p, record);
 }
 
 /* ---- the statement ---- */
@@ -326,7 +348,7 @@ static void put_buckets(const struct page *p, const struct tl_json *statement)
 {
     const struct tl_json *buckets = tl_json_get(statement, "buckets");
 
-    put(p, is_now(p) ? "<table class=\"sums\">" : "<table>");
+    put(p, since_third(p) ? "<table class=\"sums\">" : "<table>");
     put(p,
         "<thead><tr><th>Of which</th><th class=\"n\">Charged</th><th "
         "class=\"n\">Adjusted</th><th class=\"n\">Paid</th><th class=\"n\">Owed</th></tr></thead>"
@@ -362,9 +384,9 @@ static void put_statement(const struct page *p)
 
     put_in(p, "<section id=\"statement\"><h2>Statement</h2><p class=\"soft\">Amounts in ",
            p->currency, ", as the ledger has posted them.</p>");
-    put(p, is_now(p) ? "<table class=\"postings\">" : "<table>");
+    put(p, since_third(p) ? "<table class=\"postings\">" : "<table>");
     put(p, "<thead><tr><th>Date</th><th>What</th><th class=\"n\">");
-    put(p, is_now(p) ? "Record" : "Leaf");
+    put(p, since_third(p) ? "Record" : "Leaf");
     put(p, "</th><th class=\"n\">Amount</th><th class=\"n\">Balance</th></tr>"
            "</thead><tbody>");
     for (size_t i = 0; i < tl_json_count(postings); i++)
@@ -417,7 +439,7 @@ static bool is_for_programs(const struct page *p, const char *key)
     static const char *const hidden[] = {
         "about",          "currency", "removed", /* in every edition */
         "account_status", "cycle",    "marks",   "part", "template", "tier", "version", "zones"};
-    size_t count = is_now(p) ? sizeof hidden / sizeof hidden[0] : 3u;
+    size_t count = since_third(p) ? sizeof hidden / sizeof hidden[0] : 3u;
 
     for (size_t i = 0; i < count; i++)
         if (strcmp(key, hidden[i]) == 0)
@@ -430,9 +452,9 @@ static void put_number(const struct page *p, const char *key, int64_t number)
 {
     if (ends(key, "_minor"))
         put_amount(p, number);
-    else if (is_now(p) && ends(key, "_bp"))
+    else if (since_third(p) && ends(key, "_bp"))
         (void)fprintf(p->to, "%" PRId64 ".%02" PRId64 " %%", number / 100, number % 100);
-    else if (is_now(p) && ends(key, "_min"))
+    else if (since_third(p) && ends(key, "_min"))
         (void)fprintf(p->to, "%02" PRId64 ":%02" PRId64, number / 60, number % 60);
     else
         (void)fprintf(p->to, "%" PRId64, number);
@@ -443,8 +465,15 @@ static void put_key(const struct page *p, const char *key)
     char text[128];
     size_t unit = ends(key, "_bp") ? 3 : ends(key, "_min") ? 4 : 0;
 
-    (void)snprintf(text, sizeof text, "%.*s", (int)(strlen(key) - (is_now(p) ? unit : 0)), key);
+    (void)snprintf(text, sizeof text, "%.*s", (int)(strlen(key) - (since_third(p) ? unit : 0)),
+                   key);
     put_word(p, text);
+}
+
+/* The title leaves these open, so a no must be said too. */
+static bool is_answer(const struct page *p, const char *key)
+{
+    return is_now(p) && (strcmp(key, "allowed") == 0 || strcmp(key, "delivered") == 0);
 }
 
 /* One field of a body, where it says something. */
@@ -459,6 +488,10 @@ static void put_detail(void *context, const char *key, const struct tl_json *val
     bool document = text != NULL && strcmp(key, "document") == 0;
 
     (void)tl_json_truth(value, &truth);
+    if (!truth && is_answer(d->page, key)) {
+        put_in(d->page, d->count++ == 0 ? "not " : " \xc2\xb7 not ", key, "");
+        return;
+    }
     if ((text == NULL || *text == '\0') && !(is_number && number != 0) && !truth)
         return;
     if (is_for_programs(d->page, key) || (text != NULL && is_hex(text) && !document))
@@ -482,7 +515,7 @@ static void put_source(const struct page *p, const struct tl_json *row, bool ent
     if (entry) {
         put_in(p, "Recorded and signed by ", text_of(row, "author"), "");
         put_in(p, *text_of(row, "ref") == '\0' ? "" : ", reference ", text_of(row, "ref"), "");
-    } else if (is_now(p) && *citation != '\0') {
+    } else if (since_third(p) && *citation != '\0') {
         put_in(p, "Follows from: ", citation, "");
     } else {
         put_in(p, "Follows from rule ", text_of(row, "rule"), "");
@@ -499,7 +532,7 @@ static void put_leaf(const struct page *p, const struct tl_json *row)
     put_in(p, entry ? "<li class=\"entry\"><time>" : "<li class=\"decision\"><time>",
            text_of(row, "date"), "</time><div>");
     (void)fprintf(p->to, "<span class=\"tag\">%s %" PRId64 "</span><b>",
-                  is_now(p) ? "record" : "\xe2\x9c\x93 leaf", number_of(row, "leaf"));
+                  since_third(p) ? "record" : "\xe2\x9c\x93 leaf", number_of(row, "leaf"));
     put_text(p, text_of(row, "title"));
     put(p, "</b><p>");
     if (body != NULL)
@@ -509,12 +542,14 @@ static void put_leaf(const struct page *p, const struct tl_json *row)
     put(p, "</p></div></li>");
 }
 
-/* What only reminds members of their work, or repeats what stands there. */
+/* What only reminds members of their work.  The third edition also left out that an entry was a
+ * repeat. */
 static bool is_chore(const struct page *p, const struct tl_json *row)
 {
     const char *type = text_of(row, "type");
 
-    return is_now(p) && (strcmp(type, "ACTION_DUE") == 0 || strcmp(type, "DUPLICATE") == 0);
+    return (since_third(p) && strcmp(type, "ACTION_DUE") == 0) ||
+           (p->edition == TL_EDITION_THIRD && strcmp(type, "DUPLICATE") == 0);
 }
 
 static void put_timeline(const struct page *p)
@@ -528,10 +563,9 @@ static void put_timeline(const struct page *p)
            "recorded "
            "and signed. Hollow: what followed from the rules.");
     if (chores != 0)
-        (void)fprintf(p->to,
-                      " %zu %s in the evidence only: members' reminders to themselves, and "
-                      "repeats.",
-                      chores, chores == 1 ? "record is" : "records are");
+        (void)fprintf(p->to, " %zu %s in the evidence only: members' reminders to themselves%s.",
+                      chores, chores == 1 ? "record is" : "records are",
+                      is_now(p) ? "" : ", and repeats");
     put(p, "</p><ol class=\"line\">");
     for (size_t i = 0; i < tl_json_count(leaves); i++)
         if (!is_chore(p, tl_json_at(leaves, i)))
@@ -553,12 +587,12 @@ static void put_roots(const struct page *p)
     const struct tl_json *proof = tl_json_get(p->model, "proof");
     char text[64];
 
-    put(p, is_now(p) ? "<table class=\"proof\"><tbody>" : "<table><tbody>");
+    put(p, since_third(p) ? "<table class=\"proof\"><tbody>" : "<table><tbody>");
     put_row(p, "Ledger (chain id)", text_of(proof, "chain_id"));
     (void)snprintf(text, sizeof text, "%" PRId64, number_of(proof, "height"));
     put_row(p, "Block height", text);
     put_row(p, "Block", text_of(proof, "block"));
-    if (is_now(p)) {
+    if (since_third(p)) {
         put(p, "</tbody></table>");
         return;
     }
@@ -620,7 +654,7 @@ static void put_evidence(const struct page *p, struct tl_bytes evidence)
     put(p, "<p><a class=\"evidence\" download=\"dossier.receipt\" " TL_DOSSIER_EVIDENCE_MARK);
     put_base64(p, evidence);
     (void)fprintf(p->to, "\">The evidence, %zu bytes</a></p>", evidence.len);
-    if (is_now(p))
+    if (since_third(p))
         put(p, "<p class=\"paper\">Paper proves nothing: ask for the file of this page, which "
                "carries the evidence.</p>");
     else
@@ -630,7 +664,7 @@ static void put_evidence(const struct page *p, struct tl_bytes evidence)
 static void put_proof(const struct page *p, struct tl_bytes evidence)
 {
     put(p, "<section id=\"proof\"><h2>Proof</h2><p>");
-    put(p, is_now(p) ? PROOF : PROOF_FIRST);
+    put(p, since_third(p) ? PROOF : PROOF_FIRST);
     put(p, "</p>");
     put_roots(p);
     put(p, "<p>This page is made of the evidence it carries, to the byte. Whoever has the ledger's "
@@ -654,8 +688,9 @@ static void put_page(const struct page *p, struct tl_bytes evidence)
            "http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
            "'unsafe-inline'\"><title>");
     put_in(p, "Dossier of case ", text_of(p->model, "case"), "</title><style>");
-    put(p, is_now(p) ? style : style_first);
-    put(p, is_now(p) ? style_narrow_and_paper : "");
+    put(p, since_third(p) ? style : style_first);
+    put(p, since_third(p) ? style_narrow_and_paper : "");
+    put(p, is_now(p) ? style_one_total : "");
     put(p, "</style></head><body><main>");
     put_head(p);
     put_statement(p);

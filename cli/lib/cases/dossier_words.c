@@ -210,10 +210,10 @@ void tl_dossier_label(char *out, size_t room, const char *field)
             *at = ' ';
 }
 
-const char *tl_dossier_currency(int64_t number, uint32_t *decimals)
+const char *tl_dossier_currency(int64_t number, enum tl_edition edition, uint32_t *decimals)
 {
     const struct tl_currency *currency = tl_currency_numbered(number);
-    bool named = currency != NULL && currency->on_pages;
+    bool named = currency != NULL && (edition == TL_EDITION_NOW || currency->on_pages);
 
     *decimals = named ? currency->decimals : 2;
     return named ? currency->code : "";
@@ -228,10 +228,8 @@ void tl_dossier_amount(char *out, size_t room, int64_t minor, uint32_t decimals)
     size_t len = 0;
     size_t n;
 
-    if (decimals == 0)
-        (void)snprintf(digits, sizeof digits, "%" PRIu64, size);
-    else
-        (void)snprintf(digits, sizeof digits, "%03" PRIu64, size); /* currencies have two */
+    (void)snprintf(digits, sizeof digits, "%0*" PRIu64, decimals < 4 ? (int)decimals + 1 : 5,
+                   size); /* no currency has more than four */
     n = strlen(digits);
     if (minor < 0)
         text[len++] = '-';
