@@ -107,6 +107,8 @@ def failed_reads(node, base):
 
 def changed_dossier(node, base):
     node.run("case", "dossier", CASE, out=base / "whole")
+    (base / "whole" / "dossier.json").write_text("{}")
+    ends(node.run("case", "dossier", verify=base / "whole", check=False), 4, "dossier.json' is not valid")
     page = base / "whole" / "dossier.html"
     page.write_bytes(page.read_bytes().replace(b"1,000.00", b"9,000.00").replace(b"1000.00", b"9000.00"))
     for path in (page, page.parent):

@@ -647,28 +647,62 @@ static void no_word_of_a_page_can_be_forged(void **state)
         hold_page(tl_buf_bytes(&made), &file, (enum tl_edition)edition);
 }
 
-/* What the first release wrote goes on being read, by both. */
-static void a_released_dossier_verifies(void **state)
+static char *read_released(const char *release, const char *name, size_t *len)
+{
+    char path[96];
+
+    (void)snprintf(path, sizeof path, "released/%s/%s", release, name);
+    return test_read_shared(path, len);
+}
+
+static void assert_json_sum(struct tl_bytes text, struct tl_bytes genesis, const char *wanted)
+{
+    struct tl_genesis_file file = {0};
+    struct tl_dossier dossier;
+    struct tl_hash sum;
+    const char *why = "";
+    char hex[2u * TL_HASH_BYTES + 1u];
+
+    assert_int_equal(tl_genesis_decode(&file.genesis, genesis, &why), TL_OK);
+    tl_genesis_chain_id(&file.chain_id, genesis);
+    assert_int_equal(tl_dossier_check(&dossier, text, &file, &why), TL_OK);
+    tl_hash_plain(&sum, tl_bytes(dossier.json.text, dossier.json.len));
+    tl_dossier_free(&dossier);
+    tl_hex(hex, tl_bytes(sum.b, sizeof sum.b));
+    assert_string_equal(hex, wanted);
+}
+
+/* `json_sum`: SHA-256 of the dossier.json that the release's own code makes of this evidence. */
+static void hold_released(const char *release, const char *json_sum)
 {
     static struct genesis released;
     size_t genesis_len;
     size_t page_len;
-    char *genesis = test_read_shared("released/v1-7a17442/genesis.tally", &genesis_len);
-    char *text = test_read_shared("released/v1-7a17442/dossier.html", &page_len);
+    char *genesis = read_released(release, "genesis.tally", &genesis_len);
+    char *text = read_released(release, "dossier.html", &page_len);
 
-    (void)state;
     if (genesis == NULL || text == NULL) {
         free(genesis);
         free(text);
         skip();
+        return;
     }
     run.where[0] = '\0';
     if (setjmp(run.back) != 0)
         fail_msg("refused: %s", run.text);
     read_genesis(&released, (struct view){(const uint8_t *)genesis, genesis_len}, 0);
     verify_dossier((struct view){(const uint8_t *)text, page_len}, &released);
+    assert_json_sum(tl_bytes(text, page_len), tl_bytes(genesis, genesis_len), json_sum);
     free(genesis);
     free(text);
+}
+
+/* What the releases wrote goes on being read, by both. */
+static void a_released_dossier_verifies(void **state)
+{
+    (void)state;
+    hold_released("v1-7a17442", "39402a525d863f2b33e41e000ad2bb02ae5d7e309c5b085643c89d5eeee5ffb3");
+    hold_released("v2-bba9788", "16a462b355c316fe8c5fb5c466af9be375ab1cf1ad6a569e430b29d762c6c433");
 }
 
 /* From -32 on, the tag is the number. */

@@ -224,7 +224,9 @@ static bool verify_as(const struct tl_call *call, const char *dir, struct tl_byt
     if (*status == TL_OK && odd == NULL)
         say(call, d.model, dir);
     tl_dossier_free(&d);
-    if (odd != NULL && edition + 1 == TL_EDITIONS && tl_path_join(path, sizeof path, dir, odd))
+    /* A page that matches tells the edition, so the fault is in the other file. */
+    if (odd != NULL && (odd != parts[0].name || edition + 1 == TL_EDITIONS) &&
+        tl_path_join(path, sizeof path, dir, odd))
         *status = invalid(TL_ERR_PROOF, path,
                           "it was changed since it was written: it does not match the evidence");
     return *status != TL_OK || odd == NULL;

@@ -111,20 +111,6 @@ struct tl_json *tl_dossier_model(const struct tl_case_facts *facts, const struct
 
 /* ---- a whole dossier ---- */
 
-/* JSON as it is written to a file. */
-static struct tl_page json_text(const struct tl_json *model)
-{
-    struct tl_page page = {NULL, 0};
-    FILE *to = open_memstream(&page.text, &page.len);
-
-    if (to == NULL)
-        tl_mem_out();
-    tl_json_print(model, to);
-    if (fclose(to) != 0)
-        tl_mem_out();
-    return page;
-}
-
 enum tl_status tl_dossier_make(struct tl_dossier *dossier, struct tl_bytes evidence,
                                const struct tl_genesis_file *genesis, enum tl_edition edition,
                                const char **why)
@@ -143,7 +129,7 @@ enum tl_status tl_dossier_make(struct tl_dossier *dossier, struct tl_bytes evide
 
         dossier->model = tl_dossier_model(facts, &names, genesis, edition);
         dossier->page = tl_dossier_page(dossier->model, evidence, edition);
-        dossier->json = json_text(dossier->model);
+        dossier->json = tl_dossier_json(dossier->model, edition);
     }
     tl_mem_free(facts);
     return status;

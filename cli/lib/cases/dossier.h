@@ -52,6 +52,8 @@ void tl_dossier_seal(char out[TL_DOSSIER_SEAL_BYTES + 1u], const struct tl_hash 
 /* tl_dossier_page renders a model with the evidence it was made of. */
 struct tl_page tl_dossier_page(const struct tl_json *model, struct tl_bytes evidence,
                                enum tl_edition edition);
+/* tl_dossier_json writes a model as JSON, with the fields that the edition knows. */
+struct tl_page tl_dossier_json(const struct tl_json *model, enum tl_edition edition);
 
 /* All that is made of one piece of evidence. */
 struct tl_dossier {
