@@ -300,7 +300,7 @@ static struct item read_wide(struct reader *r, uint8_t tag)
     unsigned width = (unsigned)(widths[tag - 0xc4] - '0');
     item.n = get_be(take(r, width), width);
     if (item.kind == NEGATIVE) {
-        canonical(r, item.n >> (8 * width - 1) == 1);
+        canonical(r, width != 0 && item.n >> (8 * width - 1) == 1);
         item.n = 0 - (width == 8 ? item.n : item.n | UINT64_MAX << 8 * width);
     }
     canonical(r, item.n >= least_of(item.kind, width));
@@ -1913,7 +1913,7 @@ static bool next_field(struct body_reader *b, struct field *f)
 
 static bool named(struct view name, const char *text)
 {
-    return name.len == strlen(text) && memcmp(name.at, text, name.len) == 0;
+    return name.len == strlen(text) && (name.len == 0 || memcmp(name.at, text, name.len) == 0);
 }
 
 static struct item value_of(const struct event *e, const char *name)
