@@ -156,9 +156,9 @@ def upgraded(node):
         node.run("book", book=path)
         base = sqlite3.connect(path)
         found.append([base.execute(f"SELECT * FROM {name} ORDER BY 1, 2, 3").fetchall() for name in ("due_date", "posting")])
-        base.executescript("DROP TABLE due_date; UPDATE posting SET kind = 'correction' WHERE kind = 'void' AND amount_minor > 0;"
+        base.executescript("UPDATE posting SET kind = 'correction' WHERE kind = 'void' AND amount_minor > 0;"
                            " ALTER TABLE violation DROP COLUMN kind; ALTER TABLE dispute DROP COLUMN answer_ref;"
-                           " UPDATE progress SET format = 21")
+                           " DROP TABLE due_date; UPDATE progress SET format = 21")
         base.close()
     same(found[1], found[0], "after the upgrade")
 
