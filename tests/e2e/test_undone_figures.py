@@ -1,8 +1,9 @@
-"""Reports leave out what was undone or reversed: days sales outstanding, refunds, and resolved cases."""
-from one_member import fields
+"""Reports leave out what was undone or reversed: days sales outstanding, refunds, resolved cases and statements."""
+import histories
+from one_member import fields, written
 from receivables import ago, creditor, invoices, reconcile, same
 
-TYPES = {"CHARGE": 2030, "ADJUSTMENT": 2070, "REFUND_PAID": 3041}
+TYPES = {"CHARGE": 2030, "ADJUSTMENT": 2070, "PAYMENT_REVERSAL": 3030, "REFUND_PAID": 3041}
 
 
 def submit(node, kind, number, ref, day=5, **body):
@@ -51,9 +52,32 @@ def paid_twice(node):
     same((total["resolved"], total["collected_minor"]), (3, 62000), "resolved cases and money")
 
 
+def statements(node):
+    """A fee that is undone leaves the statement of its own day, even if it was paid."""
+    node.run("policy", "publish", written(node, "fines.yaml", histories.POLICY))
+    cases = charged, returned, waived, voided = [f"c0ffee{n:026x}" for n in range(4)]
+    for case in cases:
+        submit(node, "AGREEMENT", case, "open", 9, debt_class="public", product="fine", jurisdiction="IT", currency=978,
+               policy="random", opened_on=ago(9), due_on=ago(9), principal_minor=10000)
+        submit(node, "PAYMENT", case, "check", amount_minor=900)
+    submit(node, "CHARGE", charged, "fee", bucket="fee", amount_minor=500, clause="7")
+    for case in (returned, waived, voided):
+        submit(node, "PAYMENT_REVERSAL", case, "back", payment="check", reason="bounced", fee_minor=500)
+    submit(node, "ADJUSTMENT", waived, "waiver", bucket="fee", amount_minor=-500, reason="waiver")
+    for case in cases:
+        submit(node, "PAYMENT", case, "part", amount_minor=2000)
+    submit(node, "CANCEL_DEBT", voided, "void", 3, reason="error")
+    undo(node, charged, "CHARGE", "fee", bucket="fee", amount_minor=500)
+    for case in (returned, waived, voided):
+        undo(node, case, "PAYMENT_REVERSAL", "back", payment="check", amount_minor=500)
+    same([node.ask("customer", "statement", case, until=ago(4))["lines"][-1]["balance_minor"] for case in cases], [7100] * 4,
+         "closing balances on the day before the undo")
+
+
 def undone_figures(build, _rng):
     with creditor(build) as node:
         reconcile(node, invoices({"F1": 100, "F2": 200, "F3": 300}), 30, "--yes")
         node.run("day", "close", until=ago(1))
         mistakes(node)
         paid_twice(node)
+        statements(node)

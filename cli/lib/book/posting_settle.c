@@ -11,6 +11,7 @@ struct settling {
     bool accrues; /* a day's balance includes interest that is not posted yet */
     int64_t sum;
     int64_t loose; /* the last loose row's leaf; -1: none */
+    bool blank;    /* it states no amount */
     bool pending;  /* no day has settled it */
 };
 
@@ -35,6 +36,16 @@ static void give(struct settling *s, int64_t rest, bool to_loose, int64_t leaf, 
                     other);
 }
 
+/* Within a day, a row that states no amount needs the rest more than a later one that does. */
+static void note_loose(struct settling *s, int64_t leaf, int64_t stated)
+{
+    if (s->pending && s->blank && stated != 0)
+        return;
+    s->loose = leaf;
+    s->blank = stated == 0;
+    s->pending = true;
+}
+
 /* A day without a balance says nothing about credit. */
 static bool step(void *host, const struct tl_db_row *row)
 {
@@ -44,8 +55,8 @@ static bool step(void *host, const struct tl_db_row *row)
 
     if (cell[1].number == 0) {
         s->sum += amount;
-        s->pending = s->pending || cell[3].kind != TL_CELL_NONE;
-        s->loose = cell[3].kind != TL_CELL_NONE ? cell[0].number : s->loose;
+        if (cell[3].kind != TL_CELL_NONE)
+            note_loose(s, cell[0].number, cell[3].number);
         return true;
     }
     if ((s->pending || !s->accrues) && (amount > 0 || s->sum > 0))
@@ -59,7 +70,8 @@ void tl_book_postings_settle(struct tl_casebook *book, const struct tl_cell *cas
 {
     const struct tl_cell sum[] = {tl_cell_int(tl_case_net(c)), *case_id};
     const struct tl_cell cells[] = {*case_id, *case_id, tl_cell_int((int64_t)c->opened_leaf)};
-    struct settling s = {book, case_id, c->segments.count != 0, 0, -1, false};
+    struct settling s = {
+        .book = book, .case_id = case_id, .accrues = c->segments.count != 0, .loose = -1};
 
     if (tl_db_number(book->db,
                      "SELECT CASE WHEN coalesce(sum(amount_minor), 0) = ? AND count(CASE WHEN kind"

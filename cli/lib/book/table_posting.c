@@ -151,6 +151,29 @@ static const char *undone_kind(struct tl_casebook *book, const struct tl_book_le
     return kind;
 }
 
+/* The decisions of such an undo leave out what was already paid on the charge or the reversal's
+ * fee, so the entry gives the amount. */
+static bool undoes_charge(const struct tl_json *undo)
+{
+    const int64_t about = tl_book_amount(undo, "about");
+
+    return about == TL_ENTRY_CHARGE || about == TL_ENTRY_PAYMENT_REVERSAL;
+}
+
+/* A reversal's fee is loose, because the contract takes back no more fees than the case has. */
+static void by_undo(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                    struct tl_posting *posting)
+{
+    if (!undoes_charge(leaf->body))
+        return;
+    posting->amount_minor = -tl_book_amount(leaf->body, "amount_minor");
+    posting->on = tl_book_date(tl_book_word(leaf->body, "entry_on"), TL_DATE_NONE);
+    if (tl_book_amount(leaf->body, "about") == TL_ENTRY_CHARGE)
+        posting->kind = undone_kind(book, leaf, leaf->body);
+    else
+        posting->loose = posting->amount_minor != 0;
+}
+
 #define LAST_VOID                                                                                  \
     "kind = 'void' AND leaf = (SELECT max(leaf) FROM posting WHERE case_id = ? AND kind = 'void')"
 
@@ -192,6 +215,8 @@ static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *lea
     tl_book_entry_of(book, leaf, &entry);
     posting->kind = undo ? undone_kind(book, leaf, entry.body) : "credit_applied";
     posting->on = undo ? tl_book_date(tl_book_word(entry.body, "entry_on"), posting->on) : entry.on;
+    if (undo && undoes_charge(entry.body))
+        posting->amount_minor = 0;
     if (undo && posting->amount_minor > 0 &&
         tl_book_amount(entry.body, "about") == TL_ENTRY_CANCEL_DEBT)
         undo_void(book, leaf, posting);
@@ -213,6 +238,7 @@ static const struct source {
     {"ADJUSTMENT", "adjustment", "amount_minor", false, by_adjustment},
     {"PAYMENT_REVERSAL", "fee", "fee_minor", false, NULL},
     {"REFUND_PAID", "refund", "amount_minor", false, NULL},
+    {"UNDO", "fee", NULL, false, by_undo},
     {"BALANCE_ADJUSTED", "unexplained", NULL, false, by_adjusted},
     {"CANCEL_DEBT", "cancellation", NULL, true, by_cancel},
     {"DISPUTE_RESOLVED", "dispute", NULL, true, by_dispute},
