@@ -205,6 +205,8 @@ def month_end(build, _rng):
         statement(creditor, north)
         record(consortium, creditor, north, south)
         compare(creditor)
+        warned = ["left you" in " ".join(clerk.run("report", "agencies").stderr.split()) for clerk in (creditor, north, south)]
+        expect(warned == [False, True, False], f"only the agency that lost an account lacks records: {warned}")
         refund_under_gross(consortium, south)
     if sized(False, True):
         before_rules_15(build)

@@ -123,6 +123,24 @@ static enum tl_status from_past(const struct tl_report_job *job)
     return status;
 }
 
+/* A node withholds most records of a case that has left an agency, so the database cannot tell
+ * whether money moved on it since. */
+static void warn_of_cases_gone(const struct tl_report_job *job, struct tl_casebook *book)
+{
+    const enum tl_report_kind report = job->request->report;
+
+    if (report != TL_REPORT_AGENCIES && report != TL_REPORT_COLLECTED &&
+        report != TL_REPORT_VINTAGE)
+        return;
+    if (tl_db_number(book->db,
+                     "SELECT 1 FROM placement p JOIN case_now c ON c.case_id = p.case_id"
+                     " WHERE p.agency = (SELECT member FROM progress) AND c.party = 0 LIMIT 1",
+                     NULL, 0, 0) != 0)
+        tl_warn(tl_workspace_listener(job->ws), NULL,
+                "payments and reversals recorded after an account left you may be missing; "
+                "the remittances report has all money that you received");
+}
+
 /* An agency gets the whole past of a case, which has the work of the agencies before it.  It is not
  * shown their figures, unless they have worked for it or its key may read the whole ledger. */
 static enum tl_status answer_own(const struct tl_report_job *job, struct tl_casebook *book)
@@ -149,6 +167,8 @@ static enum tl_status answer_own(const struct tl_report_job *job, struct tl_case
     own.rivals = all ? NULL : rivals;
     if (status == TL_OK)
         status = answer(&own, book);
+    if (status == TL_OK)
+        warn_of_cases_gone(job, book);
     tl_json_free(rivals);
     return status;
 }
