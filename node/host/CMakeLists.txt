@@ -9,6 +9,7 @@ tl_room(tl_host
             store/store_tail.c store/store_tree.c
             backup/backup_box.c backup/backup_read.c backup/backup_stage.c backup/backup_write.c
             vault/access_log.c vault/blob_pack.c vault/blob_sync.c vault/vault_blobs.c vault/vault_keys.c
+            vault/vault_inspect.c
             vault/vault_parts.c vault/vault_record.c vault/vault_seals.c vault/vault_store.c
             vault/document_box.c vault/document_store.c
     HEADERS include/tl/why.h include/tl/file.h include/tl/keyfile.h include/tl/memberdir.h include/tl/address.h include/tl/config.h

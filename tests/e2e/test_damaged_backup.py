@@ -1,15 +1,66 @@
 """A backup that could not be restored must not replace one that can."""
+import json
 import pathlib
+import shutil
 import subprocess
 
 from alone import back_up, lose, make_key, refused
 from consortium import expect
-from receivables import creditor
+from receivables import creditor, same
 from test_pruned_backup import check, import_list
 
 
 def contents(folder):
     return {path.name: path.read_bytes() for path in folder.iterdir()}
+
+
+def lacks(node, folder, key, wanted):
+    """`wanted` is the lost cases, documents and records."""
+    before = contents(folder)
+    done = node.consortium.tool("backup", "make", node.dir, str(folder), "--keep", "1", "--for", key + ".pub", "--json", check=False)
+    same(done.returncode, 8, f"the exit status without {wanted}: {done.stderr}")
+    made = json.loads(done.stdout)
+    same((made["lost_cases"], made["lost_documents"], made["lost_records"]), wanted, "what the backup lacks")
+    pathlib.Path(made["file"]).unlink()
+    expect(contents(folder) == before, "an incomplete backup removed a complete one")
+
+
+def lost_blobs(node, folder, key):
+    (pack,) = pathlib.Path(node.dir).glob("vault/blobs/*/*")
+    paper = folder.with_name("contract.txt")
+    paper.write_text("signed")
+    node.run("vault", "attach", "INV-7", str(paper), kind="contract")
+    files = {path: path.read_bytes() for path in pathlib.Path(node.dir).glob("vault/blobs/*/*")}
+    for path, data in files.items():
+        path.write_bytes(data[:-1] + bytes([data[-1] ^ 1]))
+    lacks(node, folder, key, (1, 1, False))
+    node.stop()
+    for path, data in files.items():
+        path.write_bytes(data[:-1])
+    pack.unlink()
+    lacks(node, folder, key, (1, 1, False))
+    for path, data in files.items():
+        path.write_bytes(data)
+    keys = pathlib.Path(node.dir, "vault-keys-a/vault-keys")
+    keys.write_bytes(b"")
+    lacks(node, folder, key, (1, 1, False))
+    node.consortium.start()
+
+
+def lost_records(node, folder, key):
+    records, aside = pathlib.Path(node.dir, "records"), folder.with_name("records")
+    shutil.copytree(records, aside)
+    for path in records.glob("*.db*"):
+        path.unlink()
+    lacks(node, folder, key, (0, 0, True))
+    node.ask("query")
+    expect((records / "records.db").exists(), "no new records were begun")
+    (backup,) = folder.iterdir()
+    good = backup.read_bytes()
+    refused(node.consortium, ("backup", "make", node.dir, str(backup), "--for", key + ".pub"), 8, "records are missing")
+    expect(pathlib.Path(f"{backup}.1").replace(backup).read_bytes() == good, "the complete backup was replaced")
+    shutil.rmtree(records)
+    aside.rename(records)
 
 
 def damaged_backup(build, _rng):
@@ -20,6 +71,9 @@ def damaged_backup(build, _rng):
         folder.mkdir()
         import_list(node, 0)
         back_up(consortium, node, str(folder), key)
+        lost_blobs(node, folder, key)
+        lost_records(node, folder, key)
+        back_up(consortium, node, str(folder), key, "--keep", "1")
         good = contents(folder)
         (backup,) = folder.iterdir()
 

@@ -199,4 +199,6 @@ def documents(build, rng):
         erasure(consortium, papers, contract)
         consortium.agree()
         consortium.stop()
+        for member in ("agency-a", "buyer"):  # returned and erased data is not lost data
+            consortium.tool("backup", "make", consortium[member].dir, str(papers.base), "--for", str(papers.base / "backup.key.pub"))
         nothing_in_the_clear(consortium)

@@ -71,7 +71,10 @@ def days(m):
     same(len(list(m.dir.glob("backups/*.backup"))), 2, "the backups that are kept")
     m.go(32, 9)
     june.rename(m.home / "june")
+    (m.dir / "backup-records").write_text("file of other records")
     has(m.round()["metro2"]["text"], "2070-06.txt", "gone")
+    has(m.summaries()[-1], "the backup is incomplete")
+    (m.dir / "backup-records").unlink()
     (m.home / "june").rename(june)
     with m.fault("metro2", f'"{m.tally_path}" "$@" >/dev/null; exit 13'):
         expect(m.round()["metro2"]["failed"], "an export that was cut off counts as whole")

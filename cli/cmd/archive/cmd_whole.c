@@ -6,6 +6,9 @@
 
 #include "tl/backup_file.h"
 
+#include <inttypes.h>
+#include <stdio.h>
+
 /* So many people's data is linked, file by file, before the node answers. */
 #define NODE_MS 600000u
 
@@ -58,7 +61,9 @@ static void tell_what_stays(const struct tl_whole_plan *plan, const struct tl_wh
 {
     if (plan->keep != 0 && !made->in_dir)
         tl_warning("--keep has no effect: '%s' is not a directory", plan->target);
-    if (made->aside[0] != '\0')
+    if (made->aside[0] != '\0' && made->incomplete)
+        tl_warning("the earlier '%s' is now '%s'", made->path, made->aside);
+    else if (made->aside[0] != '\0')
         tl_warning(
             "the earlier '%s' is now '%s': it was written by 0.2.0 or is not readable, so it "
             "may be another ledger's; delete it when you no longer need it",
@@ -71,6 +76,33 @@ static void tell_what_stays(const struct tl_whole_plan *plan, const struct tl_wh
     if (made->old.damaged != 0)
         tl_warning("%u earlier backups are damaged and do not count for --keep, such as '%s'",
                    made->old.damaged, made->old.a_damaged);
+}
+
+static void tell_what_lacks(const struct tl_whole_made *made, struct tl_json *row)
+{
+    const struct tl_whole_losses *lost = &made->lost;
+    char example[2 * TL_ID_BYTES + 1];
+    char vault[TL_WHY_MAX + 64] = "";
+    char text[sizeof vault + 128];
+
+    tl_json_set_int(row, "lost_cases", (int64_t)lost->cases);
+    tl_json_set_int(row, "lost_documents", (int64_t)lost->documents);
+    tl_json_set(row, "lost_records", tl_json_bool(made->lost_records));
+    if (!made->incomplete)
+        return;
+    tl_hex(example, tl_bytes(lost->example.b, TL_ID_BYTES));
+    if (lost->unchecked.text[0] != '\0')
+        (void)snprintf(vault, sizeof vault, "the vault cannot be checked (%s); ",
+                       lost->unchecked.text);
+    else if (lost->cases > 0 || lost->documents > 0)
+        (void)snprintf(vault, sizeof vault,
+                       "the vault has lost personal data (cases: %" PRIu64 ", documents: %" PRIu64
+                       "), for example of case %s; ",
+                       lost->cases, lost->documents, example);
+    (void)snprintf(text, sizeof text, "%s%sall earlier backups stay, see docs/operating/backup.md",
+                   vault, made->lost_records ? "the member's earlier records are missing; " : "");
+    tl_json_set_str(row, "incomplete", text);
+    tl_warning("the backup is incomplete: %s", text);
 }
 
 static enum tl_status make(struct tl_call *call, struct tl_why *why)
@@ -98,7 +130,8 @@ static enum tl_status make(struct tl_call *call, struct tl_why *why)
     plan.keep = (uint32_t)keep;
     status = tl_whole_make(&plan, &made, why);
     if (status != TL_OK && made.written)
-        return tl_why_wrap(why, status, "the backup '%s' is complete, but", made.path);
+        return tl_why_wrap(why, status, "the backup '%s' is %s, but", made.path,
+                           made.incomplete ? "written with data missing" : "complete");
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot back up '%s'", plan.dir);
     tell_what_stays(&plan, &made);
@@ -109,9 +142,11 @@ static enum tl_status make(struct tl_call *call, struct tl_why *why)
     tl_json_set_int(row, "removed", made.old.removed);
     tl_json_set_int(row, "kept_unknown", made.old.unknown);
     tl_json_set_int(row, "kept_damaged", made.old.damaged);
+    tell_what_lacks(&made, row);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
-    return TL_OK;
+    *why = (struct tl_why){0}; /* the result says it all */
+    return made.incomplete ? TL_ERR_PARTIAL : TL_OK;
 }
 
 static enum tl_status open_too(const char *file, const char *secret, struct tl_whole_restored *read,

@@ -3,6 +3,7 @@
 
 #include "whole_books.h"
 #include "whole_check.h"
+#include "whole_records.h"
 #include "whole_settings.h"
 
 #include "base/moment.h"
@@ -43,6 +44,8 @@ struct making {
     struct tl_genesis_file genesis;
     struct tl_owner owner;
     struct tl_backup_query request;
+    struct tl_whole_vault vault;
+    struct tl_whole_records records;
     char member[TL_MEMBER_ID_MAX + 1];
     char when[TL_MOMENT_TEXT];
 };
@@ -65,7 +68,10 @@ static enum tl_status load_key(const struct making *m, struct tl_keyfile *key, s
                : too_long(m->config.keys.text, why);
 }
 
-static enum tl_status ask_node(const struct making *m, uint32_t timeout_ms, struct tl_why *why)
+static enum tl_status ask_node(struct making *m,
+                               enum tl_status (*ask)(struct making *, struct tl_client *,
+                                                     struct tl_why *),
+                               uint32_t timeout_ms, struct tl_why *why)
 {
     struct tl_keyfile key = {0};
     struct tl_client *client;
@@ -78,10 +84,39 @@ static enum tl_status ask_node(const struct making *m, uint32_t timeout_ms, stru
     if (status == TL_OK)
         status = tl_client_open(&client, &config, why);
     if (status == TL_OK) {
-        status = tl_ask_backup(client, &m->request, why);
+        status = ask(m, client, why);
         tl_client_close(client);
     }
     tl_keyfile_wipe(&key);
+    return status;
+}
+
+static enum tl_status ask_backup(struct making *m, struct tl_client *client, struct tl_why *why)
+{
+    return tl_ask_backup(client, &m->request, why);
+}
+
+static enum tl_status ask_log_size(struct making *m, struct tl_client *client, struct tl_why *why)
+{
+    struct tl_node_status node;
+    const enum tl_status status = tl_ask_status(client, &node, why);
+
+    if (status == TL_OK)
+        m->vault.log_size = node.log_size;
+    return status;
+}
+
+/* The keys are read before the vault is put aside, so that none is newer than its blobs. */
+static enum tl_status open_running_vault(struct making *m, struct tl_why *why)
+{
+    char stage[TL_PATH_MAX];
+    enum tl_status status;
+
+    if (!tl_path_join(stage, sizeof stage, m->places.vault, TL_BACKUP_STAGE))
+        return too_long(m->places.vault, why);
+    status = ask_node(m, ask_log_size, m->plan->timeout_ms, why);
+    if (status == TL_OK)
+        tl_whole_vault_open(&m->vault, &m->config, stage);
     return status;
 }
 
@@ -89,7 +124,7 @@ static enum tl_status stage_running(struct making *m, struct tl_why *why)
 {
     memcpy(m->request.to.b, m->plan->to.b, sizeof m->request.to.b);
     tl_random(&m->request.id, sizeof m->request.id);
-    return ask_node(m, m->plan->timeout_ms, why);
+    return ask_node(m, ask_backup, m->plan->timeout_ms, why);
 }
 
 /* A node can run on for months with a damaged value that it never reads.  A backup of that would
@@ -106,7 +141,16 @@ static enum tl_status open_staged(struct tl_stopped *ledger, const char *dir, co
                       "earlier backups, and see docs/operating/repair.md");
 }
 
-static enum tl_status check_staged(const struct making *m, const char *stage, struct tl_why *why)
+static enum tl_status check(struct making *m, const struct tl_stopped *ledger, struct tl_why *why)
+{
+    const enum tl_status status = tl_whole_check(ledger, why);
+
+    if (status == TL_OK)
+        tl_whole_vault_check(&m->vault, ledger, m->member);
+    return status;
+}
+
+static enum tl_status check_staged(struct making *m, const char *stage, struct tl_why *why)
 {
     struct tl_stopped ledger;
     enum tl_status status = tl_owner_begin(&m->owner, why);
@@ -114,7 +158,7 @@ static enum tl_status check_staged(const struct making *m, const char *stage, st
     if (status == TL_OK)
         status = open_staged(&ledger, m->config.dir, stage, why);
     if (status == TL_OK) {
-        status = tl_whole_check(&ledger, why);
+        status = check(m, &ledger, why);
         tl_stopped_close(&ledger);
     }
     tl_owner_end(&m->owner);
@@ -133,7 +177,7 @@ static bool was_emptied(const struct tl_stopped *ledger, const char *vault_dir)
 
 /* A disk that is not mounted looks like an empty directory.  A backup of that would verify, and
  * retention would remove good ones for it. */
-static enum tl_status check_stopped(const struct making *m, struct tl_why *why)
+static enum tl_status check_stopped(struct making *m, struct tl_why *why)
 {
     const struct tl_config *c = &m->config;
     const struct tl_vault_places vault = {c->dir, c->vault.text, c->vault_keys_a.text,
@@ -145,7 +189,9 @@ static enum tl_status check_stopped(const struct making *m, struct tl_why *why)
     if (status != TL_OK)
         return status;
     emptied = was_emptied(&ledger, vault.dir);
-    status = tl_whole_check(&ledger, why);
+    m->vault.log_size = UINT64_MAX;
+    tl_whole_vault_open(&m->vault, c, vault.dir);
+    status = check(m, &ledger, why);
     tl_stopped_close(&ledger);
     if (emptied)
         return tl_why_set(
@@ -154,7 +200,7 @@ static enum tl_status check_stopped(const struct making *m, struct tl_why *why)
     return status == TL_OK && vault.dir[0] != '\0' ? tl_vault_parts_present(&vault, why) : status;
 }
 
-static enum tl_status stage_stopped(const struct making *m, struct tl_why *why)
+static enum tl_status stage_stopped(struct making *m, struct tl_why *why)
 {
     enum tl_status status = tl_owner_begin(&m->owner, why);
 
@@ -332,8 +378,10 @@ static enum tl_status add_records_at(struct making *m, const char *folder, const
     if (status == TL_OK)
         status = tl_records_copy(location, copy, why);
     if (status == TL_OK)
+        status = tl_whole_records_name(&m->records, copy, tl_db_is_server(location), why);
+    if (status == TL_OK)
         status = add(m, name, copy, why);
-    else if (status == TL_ERR_NOT_FOUND) { /* nobody has used them yet */
+    else if (status == TL_ERR_NOT_FOUND) { /* unused or lost: judge() tells which */
         *why = (struct tl_why){0};
         status = TL_OK;
     }
@@ -376,6 +424,18 @@ static enum tl_status create(struct making *m, struct tl_why *why)
     return status;
 }
 
+/* An earlier backup may have the last copy of what this one lacks. */
+static void judge(struct making *m)
+{
+    struct tl_whole_made *made = m->made;
+
+    made->lost = m->vault.lost;
+    made->lost_records = tl_whole_records_lost(&m->records, m->config.dir);
+    made->incomplete = made->lost_records || made->lost.cases > 0 || made->lost.documents > 0 ||
+                       made->lost.unchecked.text[0] != '\0';
+    m->target.incomplete = made->incomplete;
+}
+
 static enum tl_status write_all(struct making *m, struct tl_why *why)
 {
     enum tl_status status = create(m, why);
@@ -394,8 +454,10 @@ static enum tl_status write_all(struct making *m, struct tl_why *why)
         status = add(m, "genesis.tally", m->config.genesis.text, why);
     if (status == TL_OK)
         status = tl_backup_complete(m->writer, &m->made->bytes, why);
-    if (status == TL_OK)
+    if (status == TL_OK) {
+        judge(m);
         status = tl_whole_publish(&m->target, m->writer, why);
+    }
     tl_backup_drop(m->writer);
     m->made->written = status == TL_OK;
     m->made->in_dir = m->target.is_dir;
@@ -432,7 +494,8 @@ static enum tl_status quiet_copy(struct making *m, struct tl_dirlock *ledger, st
     m->made->running = status == TL_ERR_CONFLICT;
     if (!m->made->running)
         return status == TL_OK ? stage_stopped(m, why) : status;
-    return stage_running(m, why);
+    status = open_running_vault(m, why);
+    return status == TL_OK ? stage_running(m, why) : status;
 }
 
 /* For the node to tell, and whoever watches it. */
@@ -448,6 +511,8 @@ static enum tl_status note_made(const struct making *m, struct tl_why *why)
     status = tl_owner_begin(&m->owner, why);
     if (status == TL_OK)
         status = tl_file_write(mark, tl_bytes_str(line), TL_FILE_SECRET, why);
+    if (status == TL_OK && !m->made->lost_records)
+        status = tl_whole_records_note(&m->records, m->config.dir, why);
     tl_owner_end(&m->owner);
     return status;
 }
@@ -498,7 +563,7 @@ static enum tl_status make(struct making *m, struct tl_why *why)
         status = note_made(m, why);
     /* The same request again makes the node read that note, so that its status is current. */
     if (status == TL_OK && m->made->running)
-        (void)ask_node(m, NOTICE_MS, &ignored);
+        (void)ask_node(m, ask_backup, NOTICE_MS, &ignored);
     /* What is left of it takes room, and the next backup replaces it. */
     if (tl_backup_unstage(&m->places, &ignored) != TL_OK)
         tl_note("%s", ignored.text);
@@ -539,6 +604,7 @@ enum tl_status tl_whole_make(const struct tl_whole_plan *plan, struct tl_whole_m
         status = make(&m, why);
     if (status == TL_OK)
         status = tl_whole_retain(&m.target, plan->keep, &made->old, why);
+    tl_whole_vault_close(&m.vault);
     tl_dir_unlock(&alone);
     tl_genesis_file_free(&m.genesis);
     return status;

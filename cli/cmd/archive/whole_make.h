@@ -18,6 +18,7 @@
 #define TL_CLI_WHOLE_MAKE_H
 
 #include "whole_old.h"
+#include "whole_vault.h"
 
 #include "tl/file.h"
 #include "tl/sign.h"
@@ -37,10 +38,13 @@ struct tl_whole_made {
     uint64_t bytes;
     uint64_t files;
     struct tl_whole_retention old;
-    char aside[TL_PATH_MAX]; /* where a backup of unknown origin under that name went, or empty */
+    char aside[TL_PATH_MAX]; /* where the earlier backup of that name went, or empty */
     bool in_dir;             /* the target is a directory */
     bool written;            /* set also when a later step fails */
     bool running;
+    struct tl_whole_losses lost;
+    bool lost_records;
+    bool incomplete; /* by either of those two, so every earlier backup stays */
 };
 TL_MUST_USE enum tl_status tl_whole_make(const struct tl_whole_plan *plan,
                                          struct tl_whole_made *made, struct tl_why *why);

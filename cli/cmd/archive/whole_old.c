@@ -138,7 +138,7 @@ static enum tl_status occupant_of(const struct tl_whole_target *t, enum occupant
         return tl_why_set(
             why, TL_ERR_CONFLICT, "\"%s\" exists and is %s; give another name", t->path,
             origin == FOREIGN ? "a backup of another ledger or member" : "not a backup");
-    *out = origin == OURS ? REPLACEABLE : TO_KEEP;
+    *out = origin == OURS && (!t->incomplete || info.st_size == 0) ? REPLACEABLE : TO_KEEP;
     return TL_OK;
 }
 
@@ -306,7 +306,7 @@ enum tl_status tl_whole_retain(const struct tl_whole_target *t, uint32_t keep,
     enum tl_status status;
 
     *done = (struct tl_whole_retention){0};
-    if (keep == 0 || !t->is_dir)
+    if (keep == 0 || !t->is_dir || t->incomplete)
         return TL_OK;
     status = list(&l, t, why);
     done->unknown = l.unknown;

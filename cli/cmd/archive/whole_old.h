@@ -20,6 +20,7 @@ struct tl_whole_target {
     const char *member; /* borrowed */
     struct tl_backup_label label;
     bool is_dir;
+    bool incomplete; /* set by the caller: the new backup replaces and removes no other */
     char dir[TL_PATH_MAX];
     char path[TL_PATH_MAX];  /* final after tl_whole_publish */
     char aside[TL_PATH_MAX]; /* where the file that had this name went; empty: none did */

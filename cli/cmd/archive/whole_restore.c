@@ -8,6 +8,7 @@
 #include "records/copy.h"
 #include "replay/stopped.h"
 #include "whole_books.h"
+#include "whole_records.h"
 #include "whole_settings.h"
 #include "work/restores.h"
 
@@ -229,8 +230,14 @@ static enum tl_status take_genesis(struct restoring *r, struct tl_why *why)
 
 static enum tl_status take_records(struct restoring *r, const char *path, struct tl_why *why)
 {
-    const enum tl_status status = save(r, path, why);
+    struct tl_whole_records records = {{0}};
+    enum tl_status status = save(r, path, why);
 
+    /* A server's records also come back as a file, and move from there. */
+    if (status == TL_OK)
+        status = tl_whole_records_name(&records, path, false, why);
+    if (status == TL_OK)
+        status = tl_whole_records_note(&records, r->plan->dir, why);
     return status == TL_OK ? tl_restores_note(path, why) : status;
 }
 

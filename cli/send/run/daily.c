@@ -230,6 +230,18 @@ void tl_job_debits(const struct tl_round *round)
 
 /* ---- backup ---- */
 
+/* Not a failure, which is tried again every hour and would fill the disk with backups. */
+static void backup_lacks(const struct tl_round *round, struct tl_run_result *result)
+{
+    struct tl_routine_job job = {.period = round->today, .state = TL_ROUTINE_PERSON};
+
+    tl_run_append(job.text, "the backup is incomplete: %s",
+                  tl_run_text(result->child.result, "incomplete"));
+    tl_run_append(job.command, "%s", result->typed);
+    tl_round_keep(round, TL_JOB_BACKUP, &job);
+    tl_result_free(result);
+}
+
 void tl_job_backup(const struct tl_round *round)
 {
     const struct tl_run_plan *plan = round->plan;
@@ -257,7 +269,9 @@ void tl_job_backup(const struct tl_round *round)
     tl_run_append(text, "backup '%s'", tl_run_text(result->child.result, "file"));
     if (tl_run_number(result->child.result, "kept_damaged") > 0)
         tl_run_append(text, "; an earlier backup in that folder is damaged");
-    if (day_ends(round, TL_JOB_BACKUP, "cannot make the backup", result))
+    if (tl_result_is_whole(result) && result->child.code != 0)
+        backup_lacks(round, result);
+    else if (day_ends(round, TL_JOB_BACKUP, "cannot make the backup", result))
         tl_round_tell(round, (struct tl_routine_event){.key = text,
                                                        .job = TL_JOB_BACKUP,
                                                        .topic = TL_ROUTINE_WENT_OUT,

@@ -3,6 +3,7 @@
  *   vault_store.c     opening, and what the node asks about personal data
  *   vault_blobs.c     blobs, in files of their own or in packs
  *   vault_seals.c     data keys under the member's vault key
+ *   vault_inspect.c   a store that only reads
  *   document_store.c  documents */
 #ifndef TL_HOST_VAULT_INSIDE_H
 #define TL_HOST_VAULT_INSIDE_H
@@ -40,6 +41,10 @@ struct tl_stored_blob {
     struct tl_bytes bytes;
     struct tl_vault_blob blob;
 };
+
+/* vault_keys.c: opens one copy, only to read it. */
+TL_MUST_USE enum tl_status tl_vault_keys_read(struct tl_vault_keys **out, const char *dir,
+                                              struct tl_why *why);
 
 /* vault_blobs.c */
 /* The path of a blob that has a file of its own. */

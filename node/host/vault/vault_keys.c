@@ -1,6 +1,8 @@
 /* Two files of slots and an index of them.  See tl/vault_keys.h. */
 #include "tl/vault_keys.h"
 
+#include "vault_inside.h"
+
 #include "tl/check.h"
 #include "tl/file_stream.h"
 #include "tl/hash.h"
@@ -46,7 +48,7 @@ struct entry {
 };
 
 struct tl_vault_keys {
-    int fd[COPIES];
+    int fd[COPIES]; /* the second is -1 after tl_vault_keys_read */
     bool synced;
     uint64_t seed;
     pthread_mutex_t lock; /* of all that follows */
@@ -111,7 +113,8 @@ static bool unpack(struct entry *entry, const uint8_t in[SLOT_BYTES])
 
 static bool read_slot(int fd, uint32_t at, uint8_t out[SLOT_BYTES])
 {
-    return tl_read_around(fd, out, SLOT_BYTES, (off_t)at * SLOT_BYTES) == (ssize_t)SLOT_BYTES;
+    return fd >= 0 &&
+           tl_read_around(fd, out, SLOT_BYTES, (off_t)at * SLOT_BYTES) == (ssize_t)SLOT_BYTES;
 }
 
 static bool write_slot(int fd, uint32_t at, const uint8_t bytes[SLOT_BYTES])
@@ -214,7 +217,7 @@ static uint32_t slots_in(int fd)
 {
     struct stat info;
 
-    if (fstat(fd, &info) != 0)
+    if (fd < 0 || fstat(fd, &info) != 0)
         return 0;
     return (uint32_t)((info.st_size + (off_t)SLOT_BYTES - 1) / (off_t)SLOT_BYTES);
 }
@@ -235,7 +238,7 @@ static enum tl_status heal(struct tl_vault_keys *k, uint32_t at, struct entry *o
     }
     best = !good[0] || (good[1] && seen[1].generation > seen[0].generation) ? 1 : 0;
     *out = seen[best];
-    if (memcmp(bytes[0], bytes[1], SLOT_BYTES) == 0)
+    if (k->fd[1] < 0 || memcmp(bytes[0], bytes[1], SLOT_BYTES) == 0)
         return TL_OK;
     return write_slot(k->fd[1 - best], at, bytes[best]) ? TL_OK : TL_ERR_IO;
 }
@@ -260,18 +263,47 @@ static enum tl_status load(struct tl_vault_keys *k)
     return st == TL_OK ? tl_vault_keys_sync(k) : st;
 }
 
-enum tl_status tl_vault_keys_open(struct tl_vault_keys **out, const char *dir_a, const char *dir_b,
-                                  struct tl_why *why)
+static struct tl_vault_keys *keys_new(void)
 {
     struct tl_vault_keys *k = calloc(1, sizeof *k);
-    enum tl_status st;
 
     if (k == NULL)
-        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the vault's keys");
+        return NULL;
     k->fd[0] = k->fd[1] = -1;
     tl_random(&k->seed, sizeof k->seed);
     k->free = NO_SLOT;
     TL_CHECK(pthread_mutex_init(&k->lock, NULL) == 0);
+    return k;
+}
+
+enum tl_status tl_vault_keys_read(struct tl_vault_keys **out, const char *dir, struct tl_why *why)
+{
+    struct tl_vault_keys *k = keys_new();
+    char path[TL_PATH_MAX];
+    enum tl_status st;
+
+    if (k == NULL)
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the vault's keys");
+    k->synced = true;
+    if (tl_path_join(path, sizeof path, dir, FILE_NAME))
+        k->fd[0] = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
+    st = k->fd[0] >= 0 ? load(k) : TL_ERR_IO;
+    if (st != TL_OK) {
+        tl_vault_keys_close(k);
+        return tl_why_set(why, st, "cannot read the vault's keys in \"%s\"", dir);
+    }
+    *out = k;
+    return TL_OK;
+}
+
+enum tl_status tl_vault_keys_open(struct tl_vault_keys **out, const char *dir_a, const char *dir_b,
+                                  struct tl_why *why)
+{
+    struct tl_vault_keys *k = keys_new();
+    enum tl_status st;
+
+    if (k == NULL)
+        return tl_why_set(why, TL_ERR_NO_MEMORY, "not enough memory for the vault's keys");
     st = open_copy(&k->fd[0], dir_a, why);
     if (st == TL_OK)
         st = open_copy(&k->fd[1], dir_b, why);

@@ -1,0 +1,68 @@
+/* Remembers which records a member had.  See whole_records.h. */
+#include "whole_records.h"
+
+#include "records/records.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define MARK_PATH (TL_PATH_MAX + 32u)
+
+static bool take_line(void *host, const struct tl_db_row *row)
+{
+    struct tl_whole_records *out = host;
+
+    (void)snprintf(out->line, sizeof out->line, "%.*s\n", (int)row->cell[0].bytes.len,
+                   (const char *)row->cell[0].bytes.ptr);
+    return false;
+}
+
+enum tl_status tl_whole_records_name(struct tl_whole_records *out, const char *copy, bool of_server,
+                                     struct tl_why *why)
+{
+    const struct tl_cell kind = tl_cell_text(of_server ? "server " : "file ");
+    struct tl_db *db;
+    enum tl_status status = tl_db_open(&db, copy, why);
+
+    if (status != TL_OK)
+        return status;
+    if (tl_db_has(db, "about"))
+        tl_db_few(db, "SELECT ? || id FROM about", &kind, 1,
+                  &(struct tl_db_visitor){take_line, out});
+    status = tl_db_status(db, why);
+    tl_db_close(db);
+    return status;
+}
+
+/* A file's records get a new id when they move to a server. */
+static bool continues(const char *now, const char *before)
+{
+    return strcmp(now, before) == 0 ||
+           (strncmp(before, "file ", 5) == 0 && strncmp(now, "server ", 7) == 0);
+}
+
+bool tl_whole_records_lost(const struct tl_whole_records *now, const char *dir)
+{
+    struct tl_file_bytes before = {0};
+    char path[MARK_PATH];
+    bool lost;
+
+    (void)snprintf(path, sizeof path, "%s/" TL_WHOLE_RECORDS_MARK, dir);
+    if (!tl_file_exists(path))
+        return false;
+    lost = tl_file_read(path, sizeof now->line, &before, NULL) != TL_OK ||
+           !continues(now->line, before.text);
+    tl_file_bytes_free(&before);
+    return lost;
+}
+
+enum tl_status tl_whole_records_note(const struct tl_whole_records *now, const char *dir,
+                                     struct tl_why *why)
+{
+    char path[MARK_PATH];
+
+    if (now->line[0] == '\0')
+        return TL_OK;
+    (void)snprintf(path, sizeof path, "%s/" TL_WHOLE_RECORDS_MARK, dir);
+    return tl_file_write(path, tl_bytes_str(now->line), TL_FILE_SECRET, why);
+}
