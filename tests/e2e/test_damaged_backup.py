@@ -21,8 +21,9 @@ def lacks(node, folder, key, wanted):
     same(done.returncode, 8, f"the exit status without {wanted}: {done.stderr}")
     made = json.loads(done.stdout)
     same((made["lost_cases"], made["lost_documents"], made["lost_records"]), wanted, "what the backup lacks")
-    pathlib.Path(made["file"]).unlink()
+    aside = pathlib.Path(made["file"]).replace(folder.with_name(pathlib.Path(made["file"]).name))
     expect(contents(folder) == before, "an incomplete backup removed a complete one")
+    return aside
 
 
 def lost_blobs(node, folder, key):
@@ -52,7 +53,7 @@ def lost_records(node, folder, key):
     shutil.copytree(records, aside)
     for path in records.glob("*.db*"):
         path.unlink()
-    lacks(node, folder, key, (0, 0, True))
+    incomplete = lacks(node, folder, key, (0, 0, True))
     node.ask("query")
     expect((records / "records.db").exists(), "no new records were begun")
     (backup,) = folder.iterdir()
@@ -61,6 +62,10 @@ def lost_records(node, folder, key):
     expect(pathlib.Path(f"{backup}.1").replace(backup).read_bytes() == good, "the complete backup was replaced")
     shutil.rmtree(records)
     aside.rename(records)
+    incomplete = incomplete.replace(folder / incomplete.name)
+    back_up(node.consortium, node, str(folder), key, "--keep", "2")
+    expect(backup.exists() and "-incomplete" in incomplete.name, "--keep counted an incomplete backup")
+    incomplete.unlink()
 
 
 def damaged_backup(build, _rng):

@@ -239,6 +239,15 @@ static enum tl_status publish_in_dir(struct tl_whole_target *t, struct tl_backup
     return status;
 }
 
+/* The name warns whoever restores it, and keeps --keep from counting it as a good backup. */
+static enum tl_status name_incomplete(struct tl_whole_target *t, struct tl_why *why)
+{
+    const size_t stem = strlen(t->path) - strlen(ENDING);
+    const int len = snprintf(t->path + stem, sizeof t->path - stem, "-incomplete" ENDING);
+
+    return fits((int)stem + len, t->given, why);
+}
+
 /* ---- both ---- */
 
 enum tl_status tl_whole_target_init(struct tl_whole_target *t, const char *given,
@@ -262,6 +271,10 @@ enum tl_status tl_whole_target_init(struct tl_whole_target *t, const char *given
 enum tl_status tl_whole_publish(struct tl_whole_target *t, struct tl_backup_writer *writer,
                                 struct tl_why *why)
 {
+    const enum tl_status status = t->is_dir && t->incomplete ? name_incomplete(t, why) : TL_OK;
+
+    if (status != TL_OK)
+        return status;
     return t->is_dir ? publish_in_dir(t, writer, why) : publish_file(t, writer, why);
 }
 
