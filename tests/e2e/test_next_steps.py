@@ -116,6 +116,10 @@ def amounts(build):
         done(ledger, [(letters["Cedar"]["reference"], "sent")])
         same([row["body"]["amount_minor"] for row in ledger.tally("case", "history", "C1", "--json")
               if row["type"] == "DEMAND_LETTER"], [40000], "the demand on record")
+        aged = [ledger.tally("customer", "statement", "C1", "--until", day, "--json")["aging"][0] for day in (FIRST, "2026-01-29", "2026-01-30")]
+        same([(row["current_minor"], row["days_61_90_minor"] + row["over_90_minor"], row["net_minor"]) for row in aged],
+             [(80000, 40000, 120000), (80000, 40000, 120000), (45000, 75000, 120000)], "a loan's statements")
+        same("The amount due was $400.00" in ledger.tally("case", "timeline", "C1"), True, "a step's amount")
 
 
 def bounced(build):

@@ -133,6 +133,44 @@ void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_q
     tl_db_each(book->db, sql, cells, only != NULL ? 3 : 2, &(struct tl_db_visitor){see, &walk});
 }
 
+struct schedule {
+    struct tl_casebook *book;
+    int32_t day;
+    int64_t to_come_minor;
+};
+
+/* body, leaf */
+static bool take_schedule(void *host, const struct tl_db_row *found)
+{
+    struct schedule *s = host;
+    struct tl_json *body = tl_book_body(s->book, &found->cell[0], found->cell[1].number);
+    const struct tl_json *rows = tl_json_get(body, "rows");
+
+    s->to_come_minor = 0;
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        if (tl_book_date(tl_book_word(tl_json_at(rows, i), "due_on"), TL_DATE_NONE) >= s->day)
+            s->to_come_minor += tl_book_amount(tl_json_at(rows, i), "principal_minor");
+    tl_json_free(body);
+    return false;
+}
+
+int64_t tl_receivable_to_come(struct tl_casebook *book, const struct tl_receivable *item,
+                              int32_t day)
+{
+    struct schedule s = {book, day, item->c.advance_minor};
+    char date[11];
+    const struct tl_cell cells[] = {tl_cell_text(item->case_id), tl_book_date_cell(date, day)};
+    const bool judged = item->c.judged_on != TL_DATE_NONE;
+
+    if (item->net_minor <= 0 || (judged ? item->c.judged_on <= day : item->c.instalments == 0))
+        return 0;
+    tl_db_few(book->db,
+              "SELECT body, leaf FROM leaf WHERE case_id = ? AND type = 'SCHEDULE' AND void = 0 AND"
+              " date <= ? ORDER BY leaf DESC LIMIT 1",
+              cells, 2, &(struct tl_db_visitor){take_schedule, &s});
+    return s.to_come_minor < item->net_minor ? s.to_come_minor : item->net_minor;
+}
+
 /* ---- sums ---- */
 
 int64_t tl_receivable_disputed(const struct tl_receivable *item)

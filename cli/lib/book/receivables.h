@@ -45,6 +45,9 @@ struct tl_receivables_query {
 typedef bool tl_receivable_visit(void *host, const struct tl_receivable *item);
 void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_query *query,
                          tl_receivable_visit *visit, void *host);
+/* The part of a loan's balance on that day whose installments are not past due by then. */
+int64_t tl_receivable_to_come(struct tl_casebook *book, const struct tl_receivable *item,
+                              int32_t day);
 
 /* The part of the balance that open disputes name. */
 int64_t tl_receivable_disputed(const struct tl_receivable *item);

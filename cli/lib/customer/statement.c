@@ -143,6 +143,18 @@ static struct tl_cell key_of(const struct tl_customer *customer)
     return tl_cell_text(customer->case_id != NULL ? customer->case_id : customer->number);
 }
 
+/* A lender ages a late loan as a whole, but must not tell the customer that all of it is late. */
+static void age(const struct statement *s, struct tl_aged *aged, const struct tl_receivable *item)
+{
+    const int64_t to_come = tl_receivable_to_come(s->book, item, s->until);
+    struct tl_receivable due = *item;
+
+    due.net_minor -= to_come;
+    tl_aged_add(aged, &s->shape.bands, &due);
+    aged->current_minor += to_come;
+    aged->net_minor += to_come;
+}
+
 /* The balances at the start and at the end, whose items are the same cases in the same order. */
 static size_t add_currency(struct statement *s, const struct tl_customer *start,
                            const struct tl_customer *end, size_t first)
@@ -163,7 +175,7 @@ static size_t add_currency(struct statement *s, const struct tl_customer *start,
     for (; i < end->count && end->item[i].c.currency == s->currency; i++) {
         s->balance += start->item[i].net_minor;
         unbilled += end->item[i].unbilled_minor - start->item[i].unbilled_minor;
-        tl_aged_add(&aged, &s->shape.bands, &end->item[i]);
+        age(s, &aged, &end->item[i]);
     }
     (void)add_line(s, "opening", s->since, 0);
     tl_db_each(s->book->db,
