@@ -2548,7 +2548,7 @@ static void set_currency(uint64_t number)
     (void)snprintf(key, sizeof key, "%03" PRIu64, number);
     const char *at = strstr(page.now && strstr(known, key) == NULL ? more : known, key);
     (void)snprintf(page.currency, sizeof page.currency, "%.3s", at == NULL ? "" : at + 3);
-    page.decimals = at == NULL || at[6] == ' ' ? 2 : at[6] & 7u;
+    page.decimals = at == NULL || at[6] == ' ' ? 2u : (unsigned)(at[6] - '0');
 }
 
 /* ---- dossiers ---- */
