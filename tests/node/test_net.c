@@ -158,6 +158,15 @@ static bool arrives(struct party *from, uint32_t to, const char *text, int tries
     return tries < 0;
 }
 
+/* On a busy machine the handshake can outlast the first tries. */
+static void assert_turned_away(const char *text)
+{
+    for (int i = 0; i < 600 && tl_net_strangers(party[0].net) == 0; i++)
+        assert_false(arrives(&party[1], 0, text, 1));
+    assert_true(tl_net_strangers(party[0].net) > 0);
+    assert_false(arrives(&party[1], 0, text, 20));
+}
+
 static void test_members_hear_each_other(void **state)
 {
     struct tl_net_peer peer;
@@ -203,8 +212,7 @@ static void test_another_ledger_gets_nothing(void **state)
     plan = plan_of(&party[1], 1);
     plan.chain_id.b[0] ^= 1;
     start(&party[1], &plan);
-    assert_false(arrives(&party[1], 0, "wrong genesis", 20));
-    assert_true(tl_net_strangers(party[0].net) > 0);
+    assert_turned_away("wrong genesis");
     stop(&party[1]);
     stop(&party[0]);
 }
@@ -232,8 +240,7 @@ static void test_an_unknown_key_gets_nothing(void **state)
     plan = plan_of(&party[1], 1);
     plan.host = &party[MEMBERS];
     start(&party[1], &plan);
-    assert_false(arrives(&party[1], 0, "unknown key", 20));
-    assert_true(tl_net_strangers(party[0].net) > 0);
+    assert_turned_away("unknown key");
     stop(&party[1]);
     stop(&party[0]);
 }
@@ -296,8 +303,7 @@ static void test_the_hello_of_who_was_removed_is_refused(void **state)
     plan = plan_of(&party[1], 1);
     plan.identity = &party[2].identity;
     start(&party[1], &plan);
-    assert_false(arrives(&party[1], 0, "under another's certificate", 20));
-    assert_true(tl_net_strangers(party[0].net) > 0);
+    assert_turned_away("under another's certificate");
     stop(&party[1]);
     stop(&party[0]);
 }
