@@ -1284,8 +1284,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Writes the ledger, personal data, the member's records, keys and configuration into one file that only the
 	secret key can decrypt. TARGET is a directory, in which each backup gets a new name, or a file, which must be
-	new or this member's earlier backup. The command verifies the new backup before it removes an older one. Run
-	it as the node's user or as root. It asks the node with DIR's author-main.key or --key (right operate).
+	new or this member's earlier backup. The command verifies the new backup before it removes an older one. If
+	the member has lost personal data or its records, it removes none and exits with 8. Run it as the node's user
+	or as root. It asks the node with DIR's author-main.key or --key (right operate).
 
 *tally backup verify* FILE [--secret FILE]
 	Check that an encrypted backup is intact.

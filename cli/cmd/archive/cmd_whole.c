@@ -209,7 +209,8 @@ const struct tl_cmd tl_cmd_backup_make = {
         "Writes the ledger, personal data, the member's records, keys and configuration into one\n"
         "file that only the secret key can decrypt.  TARGET is a directory, in which each\n"
         "backup gets a new name, or a file, which must be new or this member's earlier backup.\n"
-        "The command verifies the new backup before it removes an older one.  Run it as the\n"
+        "The command verifies the new backup before it removes an older one.  If the member has\n"
+        "lost personal data or its records, it removes none and exits with 8.  Run it as the\n"
         "node's user or as root.  It asks the node with DIR's author-main.key or --key (right\n"
         "operate).",
     .example = "tally backup make bank /mnt/backups --for backup.key.pub --keep 14",

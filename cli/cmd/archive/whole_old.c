@@ -239,7 +239,7 @@ static enum tl_status publish_in_dir(struct tl_whole_target *t, struct tl_backup
     return status;
 }
 
-/* The name warns whoever restores it, and keeps --keep from counting it as a good backup. */
+/* The name warns the operator at a restore, and --keep does not count such a backup. */
 static enum tl_status name_incomplete(struct tl_whole_target *t, struct tl_why *why)
 {
     const size_t stem = strlen(t->path) - strlen(ENDING);

@@ -7,7 +7,8 @@
  * more, so the order holds whatever the clock does.
  *
  * Retention considers a regular file with a generated name and this ledger and member in its
- * label.  It leaves everything else alone, including backups that a person named.
+ * label.  It leaves everything else alone, including backups that a person named, and
+ * incomplete ones, which are named ...0230Z-incomplete.backup.
  *
  * One thread; the caller keeps other backups of the member out.  Errors as in tl/file.h. */
 #ifndef TL_CLI_WHOLE_OLD_H

@@ -2,7 +2,7 @@
  *
  * Names, addresses, numbers and birthdays of people never stand on a ledger, and
  * some fields of an account are the furnisher's own.  People come from the
- * furnisher's vault (metro2_vault.h); two documents give the rest:
+ * furnisher's vault (metro2_people.h); two documents give the rest:
  *
  *   profile    YAML, once per furnisher: who reports, the header, the account's
  *              fixed fields, segments every tradeline gets (K1), names of members,
@@ -12,7 +12,8 @@
  *              metro2_fields.def; an empty cell sets nothing
  *
  * Both are driven by the table of fields.  What the ledger works out (status,
- * history, balances, dates, the dispute flag) cannot be set.  Ownership: the
+ * history, balances, dates, the dispute flag) cannot be set, but a base row can
+ * correct months of the history (metro2_months.h).  Ownership: the
  * _free functions; one thread.  Failures are said in *why with line and column. */
 #ifndef TL_METRO2_SIDE_H
 #define TL_METRO2_SIDE_H
