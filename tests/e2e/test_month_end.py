@@ -207,6 +207,7 @@ def month_end(build, _rng):
         compare(creditor)
         warned = ["left you" in " ".join(clerk.run("report", "agencies").stderr.split()) for clerk in (creditor, north, south)]
         expect(warned == [False, True, False], f"only the agency that lost an account lacks records: {warned}")
+        expect("left you" in " ".join(north.run("report", "portfolio").stderr.split()), "the portfolio report does not warn")
         refund_under_gross(consortium, south)
     if sized(False, True):
         before_rules_15(build)

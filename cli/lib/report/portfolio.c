@@ -353,6 +353,8 @@ static enum tl_status run_portfolio(const struct tl_report_job *job)
         status = tl_emit(job->sink, job->question->shape, &t.rows, job->why);
     else
         tl_json_free(t.rows);
+    if (status == TL_OK)
+        tl_report_warn_of_gone(job, t.run.book);
     if (status == TL_OK && t.run.figure->days != TL_FIGURE_NOW)
         tl_inform(tl_workspace_listener(job->ws), NULL, "from %s through %s", t.run.date[0],
                   t.run.date[1]);

@@ -125,12 +125,12 @@ static enum tl_status from_past(const struct tl_report_job *job)
 
 /* A node withholds most records of a case that has left an agency, so the database cannot tell
  * whether money moved on it since. */
-static void warn_of_cases_gone(const struct tl_report_job *job, struct tl_casebook *book)
+void tl_report_warn_of_gone(const struct tl_report_job *job, struct tl_casebook *book)
 {
     const enum tl_report_kind report = job->request->report;
 
     if (report != TL_REPORT_AGENCIES && report != TL_REPORT_COLLECTED &&
-        report != TL_REPORT_VINTAGE)
+        report != TL_REPORT_VINTAGE && report != TL_REPORT_PORTFOLIO)
         return;
     if (tl_db_number(book->db,
                      "SELECT 1 FROM placement p JOIN case_now c ON c.case_id = p.case_id"
@@ -168,7 +168,7 @@ static enum tl_status answer_own(const struct tl_report_job *job, struct tl_case
     if (status == TL_OK)
         status = answer(&own, book);
     if (status == TL_OK)
-        warn_of_cases_gone(job, book);
+        tl_report_warn_of_gone(job, book);
     tl_json_free(rivals);
     return status;
 }
