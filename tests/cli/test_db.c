@@ -3,6 +3,7 @@
 #include "call/process_title.h"
 #include "db/db.h"
 #include "db/db_bundle.h"
+#include "db/db_load.h"
 #include "db/db_schema_name.h"
 #include "db/page_pool.h"
 
@@ -11,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -496,6 +498,105 @@ static void texts_may_have_the_size_of_a_page(void **state)
     tl_db_close(db);
 }
 
+/* ---- indexes afterward ---- */
+
+static int64_t indexes(struct tl_db *db)
+{
+    return tl_db_number(db, "SELECT count(*) FROM sqlite_master WHERE type = 'index'", NULL, 0, -1);
+}
+
+static void assert_sound(struct tl_db *db)
+{
+    assert_int_equal(
+        tl_db_number(db, "SELECT integrity_check = 'ok' FROM pragma_integrity_check", NULL, 0, 0),
+        1);
+}
+
+/* Returns how many indexes there were meanwhile.  The last row is `last`. */
+static int64_t load_rows(struct tl_db *db, int64_t first, int64_t rows, int64_t last)
+{
+    struct tl_db_load load;
+    int64_t meanwhile;
+
+    tl_db_begin(db);
+    load = tl_db_load_begin(db, "t", (uint64_t)rows);
+    meanwhile = indexes(db);
+    for (int64_t i = 0; i < rows; i++)
+        put_number(db, "INSERT INTO t VALUES (?)", i + 1 < rows ? first + i : last);
+    tl_db_load_end(&load);
+    tl_db_script(db, "COMMIT");
+    return meanwhile;
+}
+
+static void a_load_leaves_the_indexes_as_they_were(void **state)
+{
+    struct tl_db *db;
+
+    (void)state;
+    assert_int_equal(tl_db_open(&db, NULL, NULL), TL_OK);
+    tl_db_script(db, "CREATE TABLE t (n); CREATE UNIQUE INDEX once ON t (n);"
+                     "create index if not exists \"a \"\"user's\" ON t (-n) WHERE n > 5;"
+                     "CREATE TABLE other (n); CREATE INDEX of_other ON other (n)");
+    tl_db_roomy(db, true);
+    assert_int_equal(load_rows(db, 0, 10, -1), 3);
+    assert_int_equal(load_rows(db, 10, TL_DB_LOAD_ROWS_MIN, -2), 2);
+    assert_int_equal(tl_db_number(db, "PRAGMA cache_size", NULL, 0, 0), -32768);
+    assert_int_equal(load_rows(db, 10000, TL_DB_LOAD_ROWS_MIN, -3), 3); /* the table has more */
+    assert_int_equal(load_rows(db, 20000, 9000, -1), 2);
+    assert_int_equal(tl_db_status(db, NULL), TL_ERR_STORE);
+    tl_db_reset(db);
+    assert_int_equal(indexes(db), 3);
+    assert_int_equal(tl_db_number(db, "SELECT count(*) FROM t", NULL, 0, 0),
+                     10 + 2 * TL_DB_LOAD_ROWS_MIN);
+    assert_sound(db);
+    tl_db_close(db);
+}
+
+/* ---- checkpoints beside the writer ---- */
+
+static off_t size_of(const char *path, const char *ending)
+{
+    char name[512];
+    struct stat about;
+
+    (void)snprintf(name, sizeof name, "%s%s", path, ending);
+    assert_int_equal(stat(name, &about), 0);
+    return about.st_size;
+}
+
+/* With pages this small, each transaction is large. */
+static void large_commits_reach_the_file_while_it_is_written(void **state)
+{
+    char path[256];
+    struct tl_db *db;
+
+    (void)snprintf(path, sizeof path, "%s-small", (const char *)*state);
+    assert_int_equal(tl_db_open(&db, path, NULL), TL_OK);
+    tl_db_script(db, "PRAGMA page_size = 512");
+    tl_db_make(db);
+    tl_db_script(db, "CREATE TABLE t (n PRIMARY KEY, filler)");
+    tl_db_much(db, true);
+    for (int64_t i = 0; i < 20; i++) {
+        tl_db_begin(db);
+        put_number(db, "INSERT INTO t VALUES (?, zeroblob(5000000))", i);
+        put_number(db, "UPDATE t SET filler = NULL WHERE n = ?", i - 1);
+        tl_db_script(db, "COMMIT");
+        if (i > 0)
+            continue;
+        tl_db_much(db, false); /* waits for the thread, and runs no checkpoint of its own */
+        assert_true(size_of(path, "") > 5000000);
+        tl_db_much(db, true);
+    }
+    assert_true(size_of(path, "-wal") < 160000000);
+    tl_db_close(db);
+    assert_int_equal(tl_db_open(&db, path, NULL), TL_OK);
+    assert_int_equal(tl_db_number(db, "SELECT sum(n) + sum(length(filler)) FROM t", NULL, 0, 0),
+                     5000190);
+    assert_sound(db);
+    tl_db_close(db);
+    assert_int_equal(unlink(path), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -513,6 +614,9 @@ int main(void)
         cmocka_unit_test(a_statement_that_fails_halfway_changes_nothing),
         cmocka_unit_test(lent_pages_outlast_the_pools_users),
         cmocka_unit_test(texts_may_have_the_size_of_a_page),
+        cmocka_unit_test(a_load_leaves_the_indexes_as_they_were),
+        cmocka_unit_test_setup_teardown(large_commits_reach_the_file_while_it_is_written, make_file,
+                                        remove_file),
         cmocka_unit_test(a_schema_is_read_from_the_options),
         cmocka_unit_test_setup_teardown(a_writer_that_is_stuck_is_told, make_file, remove_file),
         cmocka_unit_test_setup_teardown(a_writer_that_gets_on_is_waited_for, make_file,

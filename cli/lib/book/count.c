@@ -36,8 +36,7 @@ static const struct tl_listener *listener_of(const struct tl_casebook *book)
 
 /* ---- indexes ---- */
 
-/* One in each transaction, as others wait.  Sorting takes as much memory again as the cache has, so
- * that is small meanwhile. */
+/* One in each transaction, as others wait. */
 enum tl_status tl_book_index(struct tl_casebook *book, struct tl_why *why)
 {
     const size_t missing = tl_book_indexes_missing(book->db);
@@ -46,7 +45,7 @@ enum tl_status tl_book_index(struct tl_casebook *book, struct tl_why *why)
 
     if (missing == 0 || status != TL_OK)
         return status;
-    tl_db_much(book->db, false);
+    tl_db_sorting(book->db);
     tl_progress_start(&progress, listener_of(book), "building indexes", missing);
     for (size_t i = 0; i < missing && status == TL_OK; i++) {
         status = tl_book_begin(book, why);
@@ -195,16 +194,27 @@ static enum tl_status count_some(struct count *count, bool *done, struct tl_why 
     return status;
 }
 
-static enum tl_status count_all(struct count *count, bool new_day, struct tl_why *why)
+/* A batch brings its cases to the day.  In a first build all are pending, which two indexes tell
+ * without reading the large table. */
+static bool any_of_other_day(const struct count *count)
 {
     struct tl_db *db = count->book->db;
     const struct tl_cell day = tl_cell_text(count->day);
+
+    return tl_db_number(db,
+                        "SELECT 1 FROM (SELECT case_id FROM case_now EXCEPT SELECT case_id FROM"
+                        " case_pending WHERE task = 0 ORDER BY 1 LIMIT 1) t",
+                        NULL, 0, 0) == 1 &&
+           tl_db_number(db, "SELECT 1" OF_OTHER_DAY " LIMIT 1", &day, 1, 0) == 1;
+}
+
+static enum tl_status count_all(struct count *count, bool new_day, struct tl_why *why)
+{
+    struct tl_db *db = count->book->db;
     const int64_t pending = tl_db_number(db, "SELECT count(*) FROM case_pending", NULL, 0, 0);
     enum tl_status status = TL_OK;
 
-    /* A first build has none, and this reads the table in its own order. */
-    count->new_day =
-        new_day && tl_db_number(db, "SELECT 1" OF_OTHER_DAY " LIMIT 1", &day, 1, 0) == 1;
+    count->new_day = new_day && any_of_other_day(count);
     tl_progress_start(&count->progress, listener_of(count->book), "updating cases",
                       count->new_day ? 0 : (uint64_t)pending);
     for (bool done = false; status == TL_OK && !done;)

@@ -68,9 +68,6 @@ void tl_book_index_next(struct tl_db *db)
 
     while (i < INDEXES && tl_db_has(db, indexes[i].name))
         i++;
-    if (i == INDEXES)
-        return;
-    tl_db_script(db, "PRAGMA threads = 1"); /* one more, which sorts while the table is read */
-    make(db, &indexes[i]);
-    tl_db_script(db, "PRAGMA threads = 0");
+    if (i < INDEXES)
+        make(db, &indexes[i]);
 }

@@ -95,6 +95,12 @@ void tl_db_much(struct tl_db *db, bool much)
         db->library->room(db, much ? TL_DB_MUCH : TL_DB_LITTLE);
 }
 
+void tl_db_sorting(struct tl_db *db)
+{
+    if (db->library->room != NULL)
+        db->library->room(db, TL_DB_SORTING);
+}
+
 void tl_db_roomy(struct tl_db *db, bool roomy)
 {
     if (db->library->room != NULL)

@@ -63,10 +63,13 @@ void tl_db_script(struct tl_db *db, const char *sql);
 /* tl_db_begin begins a transaction; who else would write waits for its end.  A script ends it:
  * COMMIT or ROLLBACK.  TL_ERR_FULL: another writer has committed nothing for a minute. */
 void tl_db_begin(struct tl_db *db);
-/* tl_db_much: until it is called again with false, writing may take 300 MiB of memory and a
- * second thread. */
+/* tl_db_much: until it is called again with false, writing may take 300 MiB of memory, two more
+ * threads, and 2 GiB more of SQLite's log. */
 void tl_db_much(struct tl_db *db, bool much);
-/* tl_db_roomy is the same with 40 MiB, and 64 more while a query sorts. */
+/* tl_db_sorting is for building indexes, until the next tl_db_much.  The cache is small, because
+ * sorting takes as much memory again. */
+void tl_db_sorting(struct tl_db *db);
+/* tl_db_roomy allows one more thread and 40 MiB, and 64 more while a query sorts. */
 void tl_db_roomy(struct tl_db *db, bool roomy);
 /* tl_db_snapshot saves locking the file for each of many queries, until tl_db_rollback.  They do
  * not see what others write meanwhile, except on a server.  Not in a transaction, and no writes. */

@@ -11,7 +11,7 @@ struct tl_db_question {
     bool few; /* rows in the answer */
 };
 
-enum tl_db_room { TL_DB_LITTLE, TL_DB_ROOMY, TL_DB_MUCH };
+enum tl_db_room { TL_DB_LITTLE, TL_DB_SORTING, TL_DB_ROOMY, TL_DB_MUCH };
 
 /* After a failure only close, rollback and room are called. */
 struct tl_db_library {

@@ -1,4 +1,5 @@
 /* SQLite behind db.h. */
+#include "checkpointer.h"
 #include "db_inside.h"
 #include "db_queue.h"
 #include "page_pool.h"
@@ -35,10 +36,11 @@ struct sqlite {
     struct statement statement[STATEMENTS_MAX];
     uint64_t uses;
     enum tl_db_room room;
-    struct tl_db_queue *queue; /* unless that is little */
+    struct tl_db_queue *queue; /* with a large cache */
     bool queuing;              /* the queue has the handle and the statements */
     struct tl_db queued;       /* takes its failures meanwhile */
     unsigned walks;            /* visitors at work */
+    struct tl_checkpointer *checkpointer;
 };
 
 /* ---- failing ---- */
@@ -318,10 +320,25 @@ static void rollback(struct tl_db *db)
 /* Rows of a case lie all over its tables' indexes: without room for these, each page of them is
  * read and written again and again. */
 static const char *const settings[] = {
-    [TL_DB_LITTLE] = ("PRAGMA cache_size = -2000; PRAGMA wal_autocheckpoint = 1000;"
-                      "PRAGMA threads = 0; PRAGMA shrink_memory"),
+    [TL_DB_LITTLE] = "PRAGMA cache_size = -2000; PRAGMA threads = 0; PRAGMA shrink_memory",
+    [TL_DB_SORTING] = "PRAGMA cache_size = -2000; PRAGMA threads = 1; PRAGMA shrink_memory",
     [TL_DB_ROOMY] = "PRAGMA cache_size = -32768; PRAGMA threads = 1",
-    [TL_DB_MUCH] = "PRAGMA cache_size = -262144; PRAGMA wal_autocheckpoint = 8192"};
+    [TL_DB_MUCH] = "PRAGMA cache_size = -262144; PRAGMA threads = 0"};
+
+static bool has_large_cache(enum tl_db_room room)
+{
+    return room == TL_DB_ROOMY || room == TL_DB_MUCH;
+}
+
+static void set_checkpoints(struct sqlite *lite, enum tl_db_room room)
+{
+    if (room != TL_DB_MUCH && room != TL_DB_SORTING) {
+        tl_checkpointer_free(lite->checkpointer);
+        lite->checkpointer = NULL;
+    } else if (lite->checkpointer == NULL) {
+        lite->checkpointer = tl_checkpointer_new(lite->handle);
+    }
+}
 
 static void set_room(struct tl_db *db, enum tl_db_room room)
 {
@@ -329,15 +346,16 @@ static void set_room(struct tl_db *db, enum tl_db_room room)
 
     (void)catch_up(lite);
     tl_db_queue_free(lite->queue);
-    lite->queue = room != TL_DB_LITTLE ? tl_db_queue_new(run_queued, lite) : NULL;
+    lite->queue = has_large_cache(room) ? tl_db_queue_new(run_queued, lite) : NULL;
     (void)failed(lite, sqlite3_exec(lite->handle, settings[room], NULL, NULL, NULL));
-    if (lite->room != TL_DB_LITTLE)
+    if (has_large_cache(lite->room))
         tl_page_pool_leave();
-    if (room != TL_DB_LITTLE)
+    if (has_large_cache(room))
         tl_page_pool_join();
     /* Neither the pool nor another thread can use what a thread's heap has freed. */
     if (room == TL_DB_MUCH || lite->room == TL_DB_MUCH)
         tl_pages_trim_heap();
+    set_checkpoints(lite, room);
     lite->room = room;
 }
 
@@ -348,10 +366,11 @@ static void close_file(struct tl_db *db)
     struct sqlite *lite = (struct sqlite *)db;
 
     tl_db_queue_free(lite->queue);
+    tl_checkpointer_free(lite->checkpointer);
     for (size_t i = 0; i < STATEMENTS_MAX; i++)
         evict(&lite->statement[i]);
     (void)sqlite3_close(lite->handle);
-    if (lite->room != TL_DB_LITTLE)
+    if (has_large_cache(lite->room))
         tl_page_pool_leave();
     tl_mem_free(lite);
 }

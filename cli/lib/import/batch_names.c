@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "db/db_load.h"
 #include "records/on_ledger.h"
 #include "workspace/map.h"
 
@@ -248,6 +249,8 @@ enum tl_status tl_batch_names_claim(struct tl_batch_names *names,
     struct claiming c = {.claim = claim};
     bool *known = tl_mem_new(names->count + 1u, sizeof *known);
     struct tl_progress progress;
+    struct tl_db_load load;
+    uint64_t fresh = 0;
 
     tl_progress_start(&progress, claim->listener, "noting account numbers", names->count);
     tl_labels_begin(&c.labeling, claim->records);
@@ -255,13 +258,16 @@ enum tl_status tl_batch_names_claim(struct tl_batch_names *names,
     c.time_ms = names->claim = (int64_t)tl_clock_wall_ms();
     for (size_t at = 0; next(names, &at, &c.one);) {
         known[at] = claim_known(&c);
+        fresh += !known[at];
         tl_progress_step(&progress, at / 2u);
     }
+    load = tl_db_load_begin(claim->records->db, "label", fresh);
     for (size_t at = 0; next(names, &at, &c.one);) {
         if (!known[at])
             (void)claim_over(&c, NULL);
         tl_progress_step(&progress, (names->count + at) / 2u);
     }
+    tl_db_load_end(&load);
     tl_progress_end(&progress);
     tl_mem_free(known);
     names->fresh = c.labeling.changed;

@@ -2,11 +2,11 @@
 #define _DEFAULT_SOURCE /* realpath */
 #include "books.h"
 
-#include "base/mem.h"
 #include "labels.h"
 #include "links.h"
 
 #include "base/mem.h"
+#include "db/db_load.h"
 
 #include "tl/file.h"
 
@@ -256,6 +256,26 @@ static int64_t enlist(struct tl_records *records, const char *named, struct list
     return erased < 0 ? 0 : erased;
 }
 
+static void copy_after(struct tl_records *records, struct copying *c, int64_t place)
+{
+    const struct tl_cell after = tl_cell_int(place);
+    const int64_t rows =
+        tl_db_number(records->db, "SELECT count(*) FROM label WHERE place > ?", &after, 1, 0);
+    struct tl_db_load load;
+
+    c->links = tl_links_any(records) ? records : NULL;
+    if (rows >= TL_DB_LOAD_ROWS_MIN)
+        tl_db_much(c->book, true);
+    tl_db_begin(c->book);
+    load = tl_db_load_begin(c->book, "name", (uint64_t)rows);
+    tl_labels_after(records, place, &(struct tl_label_visitor){take_label, c});
+    tl_db_load_end(&load);
+    tl_db_script(c->book, "COMMIT");
+    tl_db_rollback(c->book);
+    if (rows >= TL_DB_LOAD_ROWS_MIN)
+        tl_db_much(c->book, false);
+}
+
 static enum tl_status copy(struct tl_records *records, struct copying *c, struct tl_why *why)
 {
     const struct tl_cell source = tl_cell_text(c->source);
@@ -263,13 +283,8 @@ static enum tl_status copy(struct tl_records *records, struct copying *c, struct
         tl_db_number(c->book, "SELECT max(place) FROM name WHERE source = ?", &source, 1, 0);
     enum tl_status status;
 
-    if (tl_labels_last(records) > place) {
-        c->links = tl_links_any(records) ? records : NULL;
-        tl_db_begin(c->book);
-        tl_labels_after(records, place, &(struct tl_label_visitor){take_label, c});
-        tl_db_script(c->book, "COMMIT");
-        tl_db_rollback(c->book);
-    }
+    if (tl_labels_last(records) > place)
+        copy_after(records, c, place);
     status = tl_db_status(records->db, why);
     return status == TL_OK ? tl_db_status(c->book, why) : status;
 }

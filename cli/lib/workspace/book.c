@@ -10,8 +10,6 @@
 
 /* Enough of the ledger's and the key's hash to tell files apart; the database holds all of both. */
 #define NAME_BYTES 8u
-/* After so many new leaves there may be many account numbers to copy. */
-#define MANY_LEAVES 8192u
 
 /* It lies with the member's records, where an erasure finds it.  Opening those first moves one of
  * release 0.2.0 there. */
@@ -154,18 +152,12 @@ void tl_workspace_book_name(struct tl_workspace *ws, struct tl_casebook *book)
 
 static enum tl_status update(struct tl_workspace *ws, struct tl_why *why)
 {
-    const uint64_t before = ws->book.next;
     enum tl_status status = tl_casebook_update(&ws->book, why);
-    const bool many = ws->book.next > before + MANY_LEAVES;
 
     if (status != TL_OK)
         return status;
     tl_workspace_book_warn(ws);
-    if (many)
-        tl_db_much(ws->book.db, true);
     tl_workspace_book_name(ws, &ws->book);
-    if (many)
-        tl_db_much(ws->book.db, false);
     return TL_OK;
 }
 

@@ -1,0 +1,72 @@
+/* Drops a table's indexes, and makes them again from their texts in SQLite's catalog. */
+#include "db_load.h"
+
+#include "base/mem.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+struct tl_db_load_index {
+    char *drop;
+    char *create;
+};
+
+static char *text_of(const struct tl_cell *cell)
+{
+    return tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len);
+}
+
+static bool take_index(void *host, const struct tl_db_row *row)
+{
+    struct tl_db_load *load = host;
+
+    load->index = tl_mem_grow(load->index, &load->cap, load->count + 1u, sizeof *load->index);
+    load->index[load->count++] =
+        (struct tl_db_load_index){text_of(&row->cell[0]), text_of(&row->cell[1])};
+    return true;
+}
+
+static bool pays(struct tl_db *db, const char *table, uint64_t rows)
+{
+    char sql[128];
+
+    if (rows < TL_DB_LOAD_ROWS_MIN || tl_db_is_far(db))
+        return false;
+    (void)snprintf(sql, sizeof sql, "SELECT max(rowid) FROM \"%s\"", table);
+    return rows > (uint64_t)tl_db_number(db, sql, NULL, 0, 0);
+}
+
+struct tl_db_load tl_db_load_begin(struct tl_db *db, const char *table, uint64_t rows)
+{
+    const struct tl_cell name = tl_cell_text(table);
+    struct tl_db_load load = {.db = db};
+
+    if (pays(db, table, rows))
+        tl_db_each(db,
+                   "SELECT printf('DROP INDEX \"%w\"', name), sql FROM sqlite_master WHERE"
+                   " tbl_name = ? AND sql LIKE 'CREATE INDEX %' ORDER BY rowid",
+                   &name, 1, &(struct tl_db_visitor){take_index, &load});
+    for (size_t i = 0; i < load.count; i++)
+        tl_db_script(db, load.index[i].drop);
+    return load;
+}
+
+/* Sorting takes as much memory again as the cache may have, so that is small meanwhile. */
+void tl_db_load_end(struct tl_db_load *load)
+{
+    char restore[64];
+
+    if (load->count == 0)
+        return;
+    (void)snprintf(restore, sizeof restore, "PRAGMA cache_size = %" PRId64,
+                   tl_db_number(load->db, "PRAGMA cache_size", NULL, 0, 0));
+    tl_db_script(load->db, "PRAGMA cache_size = -4000");
+    for (size_t i = 0; i < load->count; i++) {
+        tl_db_script(load->db, load->index[i].create);
+        tl_mem_free(load->index[i].create);
+        tl_mem_free(load->index[i].drop);
+    }
+    tl_db_script(load->db, restore);
+    tl_mem_free(load->index);
+    *load = (struct tl_db_load){0};
+}
