@@ -20,7 +20,7 @@
 #include <string.h>
 
 /* Those of early.h follow the slots that callers name. */
-#define ALL_SLOTS (TL_CLIENT_SLOTS + 6u)
+#define ALL_SLOTS (TL_CLIENT_SLOTS + 12u)
 
 struct slot {
     nng_ctx ctx;

@@ -26,8 +26,11 @@
 #define NOT_NEXT "the version is not the next one"
 #define ATTEMPTS 4u
 
-#define BATCHES 2u
-#define PAGES   3u
+#define BATCHES          2u
+#define ENVELOPE_ENTRIES 1024u
+/* The node answers only between blocks.  With fewer pages under way, it runs out of entries. */
+#define AHEAD ((size_t)TL_VAULT_ITEMS_MAX / TL_ASKS_PAGE)
+#define PAGES (2u * AHEAD + 1u)
 
 /* ---- by case ----------------------------------------------------------- */
 
@@ -370,7 +373,7 @@ static enum tl_status send_page(struct sending *s, struct kept *kept, uint32_t a
     return status;
 }
 
-/* The node looks at two pages while a third is compared. */
+/* The node looks at the vaults of some pages, and at the data of others, while one is compared. */
 static enum tl_status send_cases(struct sending *s, const uint32_t *first, size_t count,
                                  uint32_t awaited, struct tl_why *why)
 {
@@ -380,13 +383,13 @@ static enum tl_status send_cases(struct sending *s, const uint32_t *first, size_
 
     tl_progress_start(&progress, tl_client_listener(s->client), "storing personal data", count);
     for (size_t n = 0, at = 0, done = 0; done < count && status == TL_OK; n++) {
-        struct kept *newest = &page[(n + 2u) % PAGES];
+        struct kept *newest = &page[(n + 2u * AHEAD) % PAGES];
         struct kept *oldest = &page[n % PAGES];
 
         while (at < count && newest->count < TL_ASKS_PAGE)
             newest->first[newest->count++] = first[at++];
         start_vaults(newest, s->client, s->people);
-        status = start_data(&page[(n + 1u) % PAGES], s->client, s->people, why);
+        status = start_data(&page[(n + AHEAD) % PAGES], s->client, s->people, why);
         done += oldest->count;
         if (status == TL_OK)
             status = send_page(s, oldest, awaited, why);
@@ -478,7 +481,7 @@ static enum tl_status attempt(struct sending *s, const uint32_t *first, size_t c
     enum tl_status status = tl_business_date(s->client, &s->date, why);
 
     if (status == TL_OK)
-        status = tl_submitter_open(&s->submitter, s->client, 256, why);
+        status = tl_submitter_open(&s->submitter, s->client, ENVELOPE_ENTRIES, why);
     if (status != TL_OK)
         return status;
     s->date++;
