@@ -42,7 +42,7 @@ DOORS = {
     "rocksdb/": {"node/host/store/rocksdb_library.h"},
     "sodium": {"ledger/bytes/sign.c", "node/host/vault_box.c", "node/host/backup/backup_box.c", "cli/verify/tally-verify.c",
                "cli/verify/tally-verify-tiles.c", "cli/lib/events/signature.c", "cli/lib/cards/stripe_events.c",
-               "cli/lib/staff/password.c"},
+               "cli/lib/staff/password.c", "cli/lib/base/stash.c"},
     "openssl/": {"ledger/bytes/hash.c", "node/host/tlscert.c", "cli/lib/staff/totp.c"},
     "msgpack": {"ledger/bytes/codec_write.c"},
     # Peers, API server, API client, and the TLS pin they share.

@@ -8,14 +8,15 @@
 #include "tl/check.h"
 #include "tl/file.h"
 #include "tl/read_around.h"
-#include "tl/vault_box.h"
 
 #include <errno.h>
+#include <sodium.h>
 #include <string.h>
 #include <unistd.h>
 
 #define BLOCK_BYTES ((size_t)256 << 10)
 #define HEAD_BYTES  sizeof(uint32_t) /* a record's length */
+#define TAG_BYTES   crypto_aead_chacha20poly1305_IETF_ABYTES
 /* Most records come with their length in one read. */
 #define READ_BYTES 1024u
 
@@ -33,7 +34,7 @@ struct tl_stash_store {
     size_t count;
     size_t cap;
     size_t clear_bytes;
-    struct tl_vault_data_key key;
+    uint8_t key[crypto_aead_chacha20poly1305_IETF_KEYBYTES];
     FILE *file;
     off_t file_bytes;
     int error;
@@ -59,7 +60,32 @@ static bool fail(struct tl_stash_store *s, int error)
     return false;
 }
 
+struct nonce {
+    uint8_t b[crypto_aead_chacha20poly1305_IETF_NPUBBYTES];
+};
+
+/* A store has its own key and writes each place once, so no nonce repeats.  A random one would cost
+ * a system call for each record. */
+static struct nonce nonce_of(uint64_t place)
+{
+    struct nonce nonce = {{0}};
+
+    (void)memcpy(nonce.b, &place, sizeof place);
+    return nonce;
+}
+
 /* ---- writing ---- */
+
+static void seal(struct tl_buf *to, const struct tl_stash_store *s, uint64_t place,
+                 struct tl_bytes record)
+{
+    const struct nonce nonce = nonce_of(place);
+
+    TL_CHECK(crypto_aead_chacha20poly1305_ietf_encrypt(to->ptr + to->len, NULL, record.ptr,
+                                                       record.len, NULL, 0, NULL, nonce.b,
+                                                       s->key) == 0);
+    to->len += record.len + TAG_BYTES;
+}
 
 static void write_out(struct tl_stash *stash, struct block *block)
 {
@@ -107,15 +133,16 @@ uint64_t tl_stash_put(struct tl_stash *stash, struct tl_bytes record)
 
     TL_CHECK(record.len < INT32_MAX);
     if (stash->store == NULL) {
+        TL_CHECK(sodium_init() >= 0);
         stash->store = tl_mem_new(1, sizeof *stash->store);
-        tl_random(stash->store->key.b, sizeof stash->store->key.b);
+        tl_random(stash->store->key, sizeof stash->store->key);
     }
-    block = block_for(stash, HEAD_BYTES + record.len + TL_VAULT_OVERHEAD);
+    block = block_for(stash, HEAD_BYTES + record.len + TAG_BYTES);
     place = (uint64_t)stash->store->count << 32 | block->used;
     to = tl_buf(block->bytes + block->used, block->cap - block->used);
     tl_buf_put(&to, &len, HEAD_BYTES);
     if (block->sealed)
-        tl_vault_encrypt(&to, &stash->store->key, tl_bytes(&place, sizeof place), record);
+        seal(&to, stash->store, place, record);
     else if (record.len > 0)
         tl_buf_put(&to, record.ptr, record.len);
     block->used += to.len;
@@ -156,7 +183,7 @@ static bool read_in(struct tl_stash_store *s, const struct block *block, size_t 
 
     if (!read_at(s, at, left < READ_BYTES ? left : READ_BYTES))
         return false;
-    whole = (uint64_t)len_at(s->sealed.ptr) + HEAD_BYTES + TL_VAULT_OVERHEAD;
+    whole = (uint64_t)len_at(s->sealed.ptr) + HEAD_BYTES + TAG_BYTES;
     if (whole > left)
         return fail(s, EBADMSG);
     return whole <= s->sealed.len || read_at(s, at, (size_t)whole);
@@ -166,6 +193,7 @@ bool tl_stash_get(struct tl_stash *stash, uint64_t place, struct tl_bytes *recor
 {
     struct tl_stash_store *s = stash->store;
     const size_t offset = (uint32_t)place;
+    const struct nonce nonce = nonce_of(place);
     const struct block *block;
     const uint8_t *head;
 
@@ -179,10 +207,11 @@ bool tl_stash_get(struct tl_stash *stash, uint64_t place, struct tl_bytes *recor
         return true;
     }
     room_for(&s->plain, (size_t)len_at(head) + 1u);
-    if (tl_vault_decrypt(&s->plain, &s->key, tl_bytes(&place, sizeof place),
-                         tl_bytes(head + HEAD_BYTES, len_at(head) + TL_VAULT_OVERHEAD)) != TL_OK)
+    if (crypto_aead_chacha20poly1305_ietf_decrypt(s->plain.ptr, NULL, NULL, head + HEAD_BYTES,
+                                                  (size_t)len_at(head) + TAG_BYTES, NULL, 0,
+                                                  nonce.b, s->key) != 0)
         return fail(s, EBADMSG);
-    *record = tl_buf_bytes(&s->plain);
+    *record = tl_bytes(s->plain.ptr, len_at(head));
     return true;
 }
 
