@@ -1,7 +1,9 @@
 /* Gives each row its reference, and claims it against other exports. */
 #include "call_claims.h"
+#include "leaf_order.h"
 #include "outgoing.h"
 
+#include "base/mem.h"
 #include "base/tell.h"
 
 #include "tl/clock.h"
@@ -138,29 +140,48 @@ void tl_outgoing_claim_row(struct tl_outgoing *o, struct tl_outgoing_row *row)
     if (row->json != NULL)
         tl_json_set_str(row->json, "reference", reference);
     else
-        tl_json_add(o->references, tl_json_str(reference));
+        row->reference = tl_json_str(reference);
+}
+
+/* In the order of their references, by which the records are indexed. */
+static enum tl_status claim_packed(struct tl_outgoing *o, struct tl_why *why)
+{
+    struct tl_leaf_turn *turn = tl_mem_new(o->rows + 1u, sizeof *turn);
+    struct tl_progress progress;
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < o->rows; i++)
+        turn[i] = (struct tl_leaf_turn){o->row[i].leaf, i};
+    tl_leaf_order(turn, o->rows);
+    tl_progress_start(&progress, o->listener, "claiming rows", o->rows);
+    for (size_t i = 0; i < o->rows && status == TL_OK; i++) {
+        if (o->row[turn[i].item].packed != 0)
+            tl_outgoing_claim_row(o, &o->row[turn[i].item]);
+        tl_outgoing_tidy(o);
+        status = tl_outgoing_packing_status(o, why);
+        tl_progress_step(&progress, i);
+    }
+    tl_progress_end(&progress);
+    tl_mem_free(turn);
+    for (size_t i = 0; i < o->rows; i++) {
+        if (o->row[i].reference != NULL)
+            tl_json_add(o->references, o->row[i].reference);
+        o->row[i].reference = NULL;
+    }
+    return status;
 }
 
 /* After all requests to the node, so that other exports wait only briefly.  Before any output, so
  * that a reference in a partial file keeps its meaning. */
 enum tl_status tl_outgoing_claim(struct tl_outgoing *o, struct tl_why *why)
 {
-    struct tl_progress progress;
-    enum tl_status status = TL_OK;
+    enum tl_status status;
 
     if (o->preview)
         tl_db_snapshot(o->given.db);
     else
         tl_given_begin(&o->given);
-    tl_progress_start(&progress, o->listener, "claiming rows", o->rows);
-    for (size_t i = 0; i < o->rows && status == TL_OK; i++) {
-        if (o->row[i].packed != 0)
-            tl_outgoing_claim_row(o, &o->row[i]);
-        tl_outgoing_tidy(o);
-        status = tl_outgoing_packing_status(o, why);
-        tl_progress_step(&progress, i);
-    }
-    tl_progress_end(&progress);
+    status = claim_packed(o, why);
     if (status == TL_OK && !o->preview)
         return tl_given_end(&o->given, why);
     tl_db_rollback(o->given.db);

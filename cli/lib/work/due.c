@@ -424,15 +424,20 @@ void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const stru
     " WHERE n.customer = ? AND c.party <> 0"
 
 /* By the bare column, SQLite may sort by reading its index over all customers. */
-void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer)
+void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer,
+                   const struct tl_id *except)
 {
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_hex(hex, tl_bytes(except->b, TL_ID_BYTES));
     load(&(struct loading){.list = list, .book = book, .beside = true},
-         OF_CUSTOMER " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
+         OF_CUSTOMER " AND n.case_id <> ?"
+                     " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
                      " (c.days_past_due > 0 OR c.due_on = p.closed_on)"
                      " AND NOT EXISTS (SELECT 1 FROM next_step x WHERE x.case_id ="
                      " c.case_id AND (x.says_paid_until > p.closed_on OR (x.waiting <> 0 AND"
                      " x.waits_for = 'promise'))) ORDER BY n.number || ''",
-         customer, NULL);
+         customer, hex);
 }
 
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book)

@@ -131,8 +131,9 @@ void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const stru
                   uint8_t kind);
 /* tl_due_beside adds the customer's other debts that are late and with the member, due or not,
  * unless they have a plan or settlement, their reminders are paused, or a collector has yet to send
- * their validation notice. */
-void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer);
+ * their validation notice.  It does not read the case `except`. */
+void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer,
+                   const struct tl_id *except);
 /* tl_due_capped adds the cases, paid or not, that had a contact lately under a state's limit. */
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book);
 /* tl_due_credits adds the customer's cases that hold credit. */

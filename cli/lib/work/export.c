@@ -1,4 +1,5 @@
 /* Runs the stages of an export (outgoing.h), and ends its claim. */
+#include "leaf_order.h"
 #include "list.h"
 #include "outgoing.h"
 
@@ -210,6 +211,26 @@ enum tl_status tl_export_prepare(struct tl_workspace *ws, const struct tl_export
     return status;
 }
 
+static void end_claims(struct tl_given *given, const struct tl_export *export, bool delivered)
+{
+    const size_t count = tl_json_count(export->references);
+    struct tl_leaf_turn *turn = tl_mem_new(count + 1u, sizeof *turn);
+
+    for (size_t i = 0; i < count; i++)
+        turn[i] = (struct tl_leaf_turn){
+            tl_given_leaf(tl_json_chars(tl_json_at(export->references, i))), i};
+    tl_leaf_order(turn, count);
+    for (size_t i = 0; i < count; i++) {
+        const char *reference = tl_json_chars(tl_json_at(export->references, turn[i].item));
+
+        if (delivered)
+            tl_given_confirm(given, reference);
+        else
+            tl_given_release(given, reference, export->claimed);
+    }
+    tl_mem_free(turn);
+}
+
 static enum tl_status finish(struct tl_export *export, bool delivered, struct tl_why *why)
 {
     struct tl_given given = {.taker = export->taker};
@@ -221,14 +242,7 @@ static enum tl_status finish(struct tl_export *export, bool delivered, struct tl
     if (status == TL_OK) {
         tl_db_roomy(given.db, tl_json_count(export->references) > MANY_ROWS);
         tl_given_begin(&given);
-        for (size_t i = 0; i < tl_json_count(export->references); i++) {
-            const char *reference = tl_json_chars(tl_json_at(export->references, i));
-
-            if (delivered)
-                tl_given_confirm(&given, reference);
-            else
-                tl_given_release(&given, reference, export->claimed);
-        }
+        end_claims(&given, export, delivered);
         status = tl_given_end(&given, why);
         tl_db_roomy(given.db, false);
     }

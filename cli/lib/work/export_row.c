@@ -251,7 +251,8 @@ static void load_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
     size_t past_due = 0;
 
     if (more > 0)
-        tl_due_beside(&row->others, o->book, customer);
+        tl_due_beside(&row->others, o->book, customer,
+                      &tl_outgoing_due(o, row->place[0].step)->case_id);
     for (size_t i = from; i < row->others.count; i++)
         past_due += !in_letter(index, &row->others.item[i].case_id);
     row->may_have_credit = row->may_have_credit || past_due != more;

@@ -83,6 +83,11 @@ static const char *suffix_of(const char *reference)
     return more != NULL ? more : "";
 }
 
+uint64_t tl_given_leaf(const char *reference)
+{
+    return strtoull(reference, NULL, 10);
+}
+
 void tl_given_entry_ref(char out[TL_GIVEN_ENTRY_REF], uint64_t leaf, const char *reference,
                         int32_t day)
 {

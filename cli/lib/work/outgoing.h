@@ -53,8 +53,10 @@ struct tl_told_debt {
 struct tl_outgoing_row {
     struct tl_outgoing_place *place;
     size_t count;
-    struct tl_json *json; /* NULL: skipped, or packed */
-    uint64_t packed;      /* its place in the export's `packed`; 0: skipped, or not packed */
+    struct tl_json *json;      /* NULL: skipped, or packed */
+    uint64_t packed;           /* its place in the export's `packed`; 0: skipped, or not packed */
+    uint64_t leaf;             /* of a packed row: what its reference will begin with */
+    struct tl_json *reference; /* of a packed row, while tl_outgoing_claim runs */
     struct tl_due *named; /* other debts that it names, and is recorded on; without their texts */
     size_t names;
     size_t names_cap;

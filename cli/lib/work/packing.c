@@ -114,6 +114,7 @@ void tl_outgoing_row_pack(struct tl_outgoing *o, struct tl_outgoing_row *row)
     p = (struct packing){tl_mem_new(p.len, 1), 0};
     tl_json_each(row->json, put_member, &p);
     row->packed = tl_stash_put(&o->packed, tl_bytes(p.to, p.len));
+    row->leaf = tl_outgoing_due(o, row->place[0].step)->leaf;
     tl_wipe(p.to, p.len);
     tl_mem_free(p.to);
     tl_json_free(row->json);

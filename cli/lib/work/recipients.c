@@ -3,6 +3,7 @@
 
 #include "first_party.h"
 #include "joint.h"
+#include "leaf_order.h"
 #include "returned_mail.h"
 
 #include "base/mem.h"
@@ -219,8 +220,22 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
     return status;
 }
 
+/* The vault stores people about in the order in which their cases were opened. */
+static struct tl_leaf_turn *vault_order(const struct tl_outgoing *o)
+{
+    struct tl_leaf_turn *order = tl_mem_new(o->due.count, sizeof *order);
+
+    for (size_t i = 0; i < o->due.count; i++) {
+        order[i] = (struct tl_leaf_turn){tl_outgoing_due(o, i)->opened_leaf, i};
+        tl_outgoing_tidy(o);
+    }
+    tl_leaf_order(order, o->due.count);
+    return order;
+}
+
 /* How far the steps are read, and how many customers get something. */
 struct reading {
+    struct tl_leaf_turn *order; /* NULL: that of the list */
     size_t at;
     size_t planned; /* steps in pages that are not read yet */
     bool *served;   /* by a customer's first step */
@@ -236,17 +251,18 @@ static void plan_page(struct tl_outgoing *o, struct reading *r, struct page *pag
 
     page->count = page->days = 0;
     for (; r->at < o->due.count && page->count < TL_ASKS_PAGE; r->at++) {
-        const bool served = r->served[o->first[r->at]];
+        const size_t i = r->order != NULL ? r->order[r->at].item : r->at;
+        const bool served = r->served[o->first[i]];
 
-        if (o->step[r->at].out)
+        if (o->step[i].out)
             continue;
         if (!served && r->count >= o->limit) {
-            tl_outgoing_leave(o, r->at);
+            tl_outgoing_leave(o, i);
             continue;
         }
         if (!served && most++ >= o->limit)
             return;
-        plan_step(o, page, r->at);
+        plan_step(o, page, i);
     }
 }
 
@@ -295,6 +311,7 @@ enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why)
     struct tl_progress progress;
 
     o->read = false;
+    r.order = pages > 1 ? vault_order(o) : NULL;
     if (o->limit != UINT64_MAX)
         tl_outgoing_persons(o);
     tl_progress_start(&progress, o->listener, "checking permissions and addresses", o->due.count);
@@ -310,6 +327,7 @@ enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why)
     for (size_t n = 0; n < pages; n++)
         tl_reached_clear(&page[n].reached);
     tl_mem_free(page);
+    tl_mem_free(r.order);
     tl_mem_free(r.served);
     tl_mem_free(r.returned);
     o->read = true;

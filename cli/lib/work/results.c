@@ -2,6 +2,7 @@
 #include "results_inside.h"
 
 #include "consumer_facts.h"
+#include "leaf_order.h"
 
 #include "base/date_read.h"
 #include "base/mem.h"
@@ -650,17 +651,22 @@ static void keep_result(struct tl_given *given, const struct tl_result_taken *ro
 enum tl_status tl_results_done(struct tl_results *results, const struct tl_faults *faults,
                                struct tl_why *why)
 {
+    struct tl_leaf_turn *turn = tl_mem_new(results->taken_count + 1u, sizeof *turn);
     size_t last = 0;
     bool *denied;
 
-    for (size_t i = 0; i < results->taken_count; i++)
+    for (size_t i = 0; i < results->taken_count; i++) {
+        turn[i] = (struct tl_leaf_turn){tl_given_leaf(results->taken[i].reference), i};
         if (results->taken[i].line > last)
             last = results->taken[i].line;
+    }
+    tl_leaf_order(turn, results->taken_count);
     denied = denied_lines(faults, last);
     tl_given_begin(&results->given);
     for (size_t i = 0; i < results->taken_count; i++)
-        if (!denied[results->taken[i].line])
-            keep_result(&results->given, &results->taken[i]);
+        if (!denied[results->taken[turn[i].item].line])
+            keep_result(&results->given, &results->taken[turn[i].item]);
+    tl_mem_free(turn);
     tl_mem_free(denied);
     return tl_given_end(&results->given, why);
 }
