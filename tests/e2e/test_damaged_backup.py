@@ -48,6 +48,12 @@ def lost_blobs(node, folder, key):
     node.consortium.start()
 
 
+def warns(node, *words, key):
+    done = node.consortium.tool(*map(str, words), "--secret", key, "--json")
+    same("incomplete" in json.loads(done.stdout), "is incomplete" in done.stderr, "the JSON field beside the warning")
+    return "is incomplete" in done.stderr
+
+
 def lost_records(node, folder, key):
     records, aside = pathlib.Path(node.dir, "records"), folder.with_name("records")
     shutil.copytree(records, aside)
@@ -65,7 +71,10 @@ def lost_records(node, folder, key):
     incomplete = incomplete.replace(folder / incomplete.name)
     back_up(node.consortium, node, str(folder), key, "--keep", "2")
     expect(backup.exists() and "-incomplete" in incomplete.name, "--keep counted an incomplete backup")
-    incomplete.unlink()
+    renamed = incomplete.replace(folder.with_name("renamed.backup"))
+    same(warns(node, "backup", "verify", backup, key=key), False, "the warning of a complete backup")
+    same(warns(node, "backup", "verify", renamed, key=key), True, "the warning of verify")
+    same(warns(node, "restore", renamed, folder.with_name("elsewhere"), key=key), True, "the warning of restore")
 
 
 def damaged_backup(build, _rng):

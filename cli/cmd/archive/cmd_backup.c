@@ -340,6 +340,7 @@ static void print_restored(const struct tl_call *call, const struct tl_whole_res
     tl_json_set_str(row, "made", done->made);
     tl_json_set_int(row, "height", (int64_t)done->height);
     tl_json_set_int(row, "files", (int64_t)done->files);
+    tl_whole_tell_incomplete(done, row);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
 }

@@ -188,6 +188,7 @@ static enum tl_status verify(struct tl_call *call, struct tl_why *why)
         tl_json_set_str(row, "member", read.member);
         tl_json_set_str(row, "made", read.made);
         tl_json_set_int(row, "files", (int64_t)read.files);
+        tl_whole_tell_incomplete(&read, row);
     }
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);

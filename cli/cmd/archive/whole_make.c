@@ -424,8 +424,9 @@ static enum tl_status create(struct making *m, struct tl_why *why)
     return status;
 }
 
-/* An earlier backup may have the last copy of what this one lacks. */
-static void judge(struct making *m)
+/* An earlier backup may have the last copy of what this one lacks.  The mark is a second "about",
+ * because earlier releases refuse a backup with a name that they do not know. */
+static enum tl_status judge(struct making *m, struct tl_why *why)
 {
     struct tl_whole_made *made = m->made;
 
@@ -434,6 +435,11 @@ static void judge(struct making *m)
     made->incomplete = made->lost_records || made->lost.cases > 0 || made->lost.documents > 0 ||
                        made->lost.unchecked.text[0] != '\0';
     m->target.incomplete = made->incomplete;
+    if (!made->incomplete)
+        return TL_OK;
+    made->files++;
+    return tl_backup_put(m->writer, "about", tl_bytes_str("tallystick backup v1\nincomplete\n"),
+                         why);
 }
 
 static enum tl_status write_all(struct making *m, struct tl_why *why)
@@ -451,13 +457,13 @@ static enum tl_status write_all(struct making *m, struct tl_why *why)
     if (status == TL_OK)
         status = tl_whole_settings_add(m->writer, m->config.genesis.text, &m->made->files, why);
     if (status == TL_OK)
+        status = judge(m, why);
+    if (status == TL_OK)
         status = add(m, "genesis.tally", m->config.genesis.text, why);
     if (status == TL_OK)
         status = tl_backup_complete(m->writer, &m->made->bytes, why);
-    if (status == TL_OK) {
-        judge(m);
+    if (status == TL_OK)
         status = tl_whole_publish(&m->target, m->writer, why);
-    }
     tl_backup_drop(m->writer);
     m->made->written = status == TL_OK;
     m->made->in_dir = m->target.is_dir;

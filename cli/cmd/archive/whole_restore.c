@@ -152,6 +152,7 @@ static enum tl_status take_about(struct tl_backup_reader *reader, struct tl_whol
     if (made != NULL)
         (void)snprintf(done->made, sizeof done->made, "%.*s", (int)strcspn(made + 6, "\n"),
                        made + 6);
+    done->incomplete = done->incomplete || strstr(text.text, "\nincomplete\n") != NULL;
     tl_file_bytes_free(&text);
     return TL_OK;
 }
@@ -402,4 +403,16 @@ enum tl_status tl_whole_read(const char *file, const struct tl_keyfile *key,
     }
     tl_backup_close(reader);
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
+}
+
+void tl_whole_tell_incomplete(const struct tl_whole_restored *read, struct tl_json *row)
+{
+    static const char text[] = "the member had lost personal data or its records, or its vault "
+                               "could not be checked; keep the earlier backups, see "
+                               "docs/operating/backup.md";
+
+    if (!read->incomplete)
+        return;
+    tl_json_set_str(row, "incomplete", text);
+    tl_warning("the backup is incomplete: %s", text);
 }

@@ -7,6 +7,7 @@
 #ifndef TL_CLI_WHOLE_RESTORE_H
 #define TL_CLI_WHOLE_RESTORE_H
 
+#include "tl/json.h"
 #include "tl/keyfile.h"
 
 struct tl_whole_restore {
@@ -20,11 +21,14 @@ struct tl_whole_restored {
     char made[32];
     uint64_t files;
     uint64_t height;
+    bool incomplete; /* as `backup make` found */
 };
 TL_MUST_USE enum tl_status tl_whole_restore(const struct tl_whole_restore *plan,
                                             struct tl_whole_restored *restored, struct tl_why *why);
 /* tl_whole_read opens and reads all of a backup and checks the records in a temporary file. */
 TL_MUST_USE enum tl_status tl_whole_read(const char *file, const struct tl_keyfile *key,
                                          struct tl_whole_restored *read, struct tl_why *why);
+/* Warns of an incomplete backup, and says so in the result's row too. */
+void tl_whole_tell_incomplete(const struct tl_whole_restored *read, struct tl_json *row);
 
 #endif
