@@ -265,6 +265,21 @@ enum tl_status tl_compile_law(const struct compile *c, const struct tl_yaml_node
 
 /* ---- holidays ----------------------------------------------------------- */
 
+/* The contract accepts these, and then counts the day that was meant as a business day. */
+static enum tl_status check_holiday(const struct compile *c, const struct tl_yaml_node *map,
+                                    const struct tl_holiday *day)
+{
+    static const uint8_t days_in[] = {31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31};
+
+    if (day->month > 0 && day->day > days_in[day->month - 1])
+        return tl_yaml_fail(c->doc, map, TL_ERR_ENCODING, c->why, "month %d has no day %d",
+                            day->month, day->day);
+    if (day->day != 0 && day->weekday != 0)
+        return tl_yaml_fail(c->doc, map, TL_ERR_ENCODING, c->why,
+                            "a holiday has either a day, or a weekday and nth");
+    return TL_OK;
+}
+
 static enum tl_status read_holiday(const struct compile *c, const struct tl_yaml_node *map,
                                    struct tl_holiday *day)
 {
@@ -281,7 +296,7 @@ static enum tl_status read_holiday(const struct compile *c, const struct tl_yaml
     }
     *day = (struct tl_holiday){(uint8_t)value[0], (uint8_t)value[1], (uint8_t)value[2],
                                (uint8_t)value[3], (int32_t)value[4]};
-    return status;
+    return status == TL_OK ? check_holiday(c, map, day) : status;
 }
 
 static enum tl_status read_holiday_at(const struct compile *c, const struct tl_yaml_node *element,
