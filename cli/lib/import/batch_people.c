@@ -26,8 +26,11 @@
 #define NOT_NEXT "the version is not the next one"
 #define ATTEMPTS 4u
 
-#define BATCHES          2u
-#define ENVELOPE_ENTRIES 1024u
+#define BATCHES 2u
+/* While closed days have work left, an entry sets off that of its case, and the contract defers the
+ * rest of an envelope that causes too much. */
+#define ENVELOPE_ENTRIES        1024u
+#define ENVELOPE_ENTRIES_BEHIND 256u
 /* The node answers only between blocks.  With fewer pages under way, it runs out of entries. */
 #define AHEAD ((size_t)TL_VAULT_ITEMS_MAX / TL_ASKS_PAGE)
 #define PAGES (2u * AHEAD + 1u)
@@ -478,10 +481,12 @@ static enum tl_status count_misses(struct sending *s, struct tl_why *why)
 static enum tl_status attempt(struct sending *s, const uint32_t *first, size_t count,
                               struct tl_why *why)
 {
-    enum tl_status status = tl_business_date(s->client, &s->date, why);
+    bool behind = false;
+    enum tl_status status = tl_business_work(s->client, &s->date, &behind, why);
 
     if (status == TL_OK)
-        status = tl_submitter_open(&s->submitter, s->client, ENVELOPE_ENTRIES, why);
+        status = tl_submitter_open(&s->submitter, s->client,
+                                   behind ? ENVELOPE_ENTRIES_BEHIND : ENVELOPE_ENTRIES, why);
     if (status != TL_OK)
         return status;
     s->date++;
