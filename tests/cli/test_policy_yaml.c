@@ -197,7 +197,7 @@ static void wrong_documents_are_refused_with_their_place(void **state)
          "p.yaml:7:", "must rise"},
         {HEAD "holidays: [{month: 2, day: 29}, {month: 2, day: 30}]\nrules: []\n",
          "p.yaml:4:", "month 2 has no day 30"},
-        {HEAD "holidays: [{month: 11, day: 4, weekday: 3}]\nrules: []\n",
+        {HEAD "holidays: [{month: 1, day: 3, weekday: 0}]\nrules: []\n",
          "p.yaml:4:", "a weekday and nth"},
         {HEAD "rules: &a []\n", "p.yaml:4:8: ", "anchors"},
         {HEAD "rules: [\n", "p.yaml:5:1: ", "did not find"},

@@ -274,7 +274,7 @@ static enum tl_status check_holiday(const struct compile *c, const struct tl_yam
     if (day->month > 0 && day->day > days_in[day->month - 1])
         return tl_yaml_fail(c->doc, map, TL_ERR_ENCODING, c->why, "month %d has no day %d",
                             day->month, day->day);
-    if (day->day != 0 && day->weekday != 0)
+    if (day->day != 0 && tl_yaml_get(map, "weekday") != NULL)
         return tl_yaml_fail(c->doc, map, TL_ERR_ENCODING, c->why,
                             "a holiday has either a day, or a weekday and nth");
     return TL_OK;
