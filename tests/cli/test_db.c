@@ -581,11 +581,10 @@ static void large_commits_reach_the_file_while_it_is_written(void **state)
         put_number(db, "INSERT INTO t VALUES (?, zeroblob(5000000))", i);
         put_number(db, "UPDATE t SET filler = NULL WHERE n = ?", i - 1);
         tl_db_script(db, "COMMIT");
-        if (i > 0)
-            continue;
-        tl_db_much(db, false); /* waits for the thread, and runs no checkpoint of its own */
-        assert_true(size_of(path, "") > 5000000);
-        tl_db_much(db, true);
+        for (int tries = 0; size_of(path, "") < 5000000; tries++) {
+            assert_true(tries < 60000);
+            (void)nanosleep(&(struct timespec){.tv_nsec = 1000000}, NULL);
+        }
     }
     assert_true(size_of(path, "-wal") < 160000000);
     tl_db_close(db);

@@ -51,7 +51,7 @@ DOORS = {
              "cli/cmd/audit/http_nng.c", "node/host/tls_pin.c"},
     "lz4.h": {"node/host/packing.c"},
     "jansson": {"cli/lib/base/json.c"},
-    "sqlite3.h": {"cli/lib/db/db_sqlite.c", "cli/lib/db/sqlite_start.c"},
+    "sqlite3.h": {"cli/lib/db/db_sqlite.c", "cli/lib/db/sqlite_start.c", "cli/lib/db/checkpointer.c"},
     "libpq": {"cli/lib/db/db_postgres.c", "cli/lib/db/libpq.c"},
     "curl/": {"cli/lib/http/curl_library.h"},
     "microhttpd.h": {"cli/serve/http/listener.c"},

@@ -1,4 +1,4 @@
-/* After a large commit, a thread with a connection of its own runs the checkpoint. */
+/* After a large commit, a thread with connections of its own runs the checkpoint. */
 #include "checkpointer.h"
 
 #include "base/mem.h"
@@ -20,20 +20,32 @@ struct tl_checkpointer {
     pthread_t thread;
     bool started; /* and not joined yet */
     atomic_bool done;
-    int copied; /* pages of the log; the thread's while it runs */
+    int copied; /* pages of the log, as last known; the thread's while it runs */
+    bool large; /* the log has been */
 };
 
+/* The caller closes *out, also after a failure. */
+static bool open_with(sqlite3 **out, const char *path, const char *sql)
+{
+    return sqlite3_open_v2(path, out, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, NULL) ==
+               SQLITE_OK &&
+           sqlite3_exec(*out, sql, NULL, NULL, NULL) == SQLITE_OK;
+}
+
+/* SQLite before 3.51.3 can lose pages if a writer reuses the log just as a checkpoint begins.  An
+ * open read excludes that: it prevents the reuse, or the checkpoint if all is copied already. */
 static void *copy_log(void *context)
 {
     struct tl_checkpointer *c = context;
-    sqlite3 *own = NULL;
+    sqlite3 *reader = NULL;
+    sqlite3 *copier = NULL;
 
     /* A connection opens the log with its first read. */
-    if (sqlite3_open_v2(c->path, &own, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, NULL) ==
-            SQLITE_OK &&
-        sqlite3_exec(own, "PRAGMA schema_version", NULL, NULL, NULL) == SQLITE_OK)
-        (void)sqlite3_wal_checkpoint_v2(own, NULL, SQLITE_CHECKPOINT_PASSIVE, NULL, &c->copied);
-    (void)sqlite3_close(own);
+    if (open_with(&reader, c->path, "BEGIN; PRAGMA schema_version") &&
+        open_with(&copier, c->path, "PRAGMA schema_version"))
+        (void)sqlite3_wal_checkpoint_v2(copier, NULL, SQLITE_CHECKPOINT_PASSIVE, NULL, &c->copied);
+    (void)sqlite3_close(copier);
+    (void)sqlite3_close(reader);
     c->done = true;
     return NULL;
 }
@@ -52,12 +64,11 @@ static bool start(struct tl_checkpointer *c)
     return c->started;
 }
 
-/* No thread starts on a log that is all copied: the writer is about to reuse that one, and
- * SQLite before 3.51.3 can lose pages if a checkpoint begins just then. */
 static int committed(void *context, sqlite3 *handle, const char *name, int pages)
 {
     struct tl_checkpointer *c = context;
 
+    c->large = c->large || pages >= WORTH_PAGES;
     if (c->started && !c->done && pages < LOG_PAGES_MAX)
         return SQLITE_OK;
     join(c);
@@ -85,6 +96,8 @@ void tl_checkpointer_free(struct tl_checkpointer *checkpointer)
     if (checkpointer == NULL)
         return;
     join(checkpointer);
+    if (checkpointer->large) /* so that the next write shrinks it */
+        (void)sqlite3_wal_checkpoint(checkpointer->handle, NULL);
     (void)sqlite3_wal_autocheckpoint(checkpointer->handle, USUAL_PAGES);
     tl_mem_free(checkpointer);
 }

@@ -11,7 +11,7 @@ struct tl_checkpointer;
 
 /* The connection must outlive the result. */
 struct tl_checkpointer *tl_checkpointer_new(struct sqlite3 *handle);
-/* Waits for a checkpoint that is under way, and restores the automatic ones.  NULL does nothing. */
+/* Copies the rest of a large log, and restores the automatic checkpoints.  NULL does nothing. */
 void tl_checkpointer_free(struct tl_checkpointer *checkpointer);
 
 #endif
