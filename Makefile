@@ -15,7 +15,7 @@ CTEST  = ctest --parallel $$(($(JOBS) + 3)) --output-on-failure --no-tests=error
 RELEASES = 7a17442 bba9788
 # All files passed clang-tidy at this commit; `make lint` gives it those changed since.  Move it to a later commit whose
 # CI passed when lint grows slow.
-TIDY_PASSED = 86c2bec1
+TIDY_PASSED = f86cf484
 
 # What people use, without the tests.
 PROGRAMS = tally tally-send tally-serve tally-portal tallyd tally-verify tally-verify-tiles
@@ -79,7 +79,7 @@ asan: ## build all with the second compiler, clang; unit tests under AddressSani
 	cd build/asan && LSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/lsan.supp print_suppressions=0" \
 	  $(CTEST) --label-exclude 'slow|long' --tests-regex '$(SANITIZED)'
 
-THREADED = $(addprefix test_,mailbox mempool net guests resolve cluster signer api_request host_files host_store store_behind host_tls host_yaml)
+THREADED = $(addprefix test_,mailbox mempool net guests resolve cluster signer api_request host_files host_store store_behind host_tls host_yaml db)
 tsan: ## the threaded tests under ThreadSanitizer
 	$(call built,tsan,,,$(THREADED) library_user queue_user tally tallyd)
 	cd build/tsan && TSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/tsan.supp atexit_sleep_ms=0" \
