@@ -338,7 +338,7 @@ def check_creditor(story, server):
     manager, viewer = paging.sign_in(server, "manager"), paging.sign_in(server, "viewer")
     page = manager.get("/portfolio").has("in USD", "Which agency recovers more?", "gentle, version 1", PEOPLE[1])
     dollars = [debt for debt in story.debts if debt.currency == "840" and debt.owed]
-    page.has(f"{len(dollars)} open cases").lacks("may lack payments")
+    page.has(f"{len(dollars)} open cases").lacks("left you may be missing")
     rows = [row for row in report(story.node, "agency") if row["currency"] == "840" and not row["total"]]
     best, second = sorted(rows, key=lambda row: -row["recovery_bp"])
     page.has(f"this period, {best['agency']} recovered the largest share" if best["recovery_bp"] // 10 > second["recovery_bp"] // 10 else "No agency is ahead",
@@ -364,7 +364,7 @@ def check_agency(story, server):
     """It has the whole past of the first debt, with its rival's placement."""
     rival = story.debts[0].placements[0].agency
     manager = paging.sign_in(server, "manager")
-    page = manager.get("/portfolio?period=year").has("By creditor", "Author not known", "may lack payments").lacks(rival, "Which agency")
+    page = manager.get("/portfolio?period=year").has("By creditor", "Author not known", "left you may be missing").lacks(rival, "Which agency")
     same(sum(amount(row[1]) for row in page.rows("Collectors")), story.work["840", server.node.member]["contacts"], "the agency's calls")
     check_lists(manager, page, story.rng, 6)
     manager.get(f"/portfolio/cases?figure=agency&column=worked_minor&row={rival}&currency=840&since={FIRST}").has("No case adds")

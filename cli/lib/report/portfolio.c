@@ -29,16 +29,6 @@ static int32_t today_of(struct tl_casebook *book)
     return today < TL_DATE_MAX ? (int32_t)today : TL_DATE_MAX;
 }
 
-enum tl_status tl_portfolio_may_lack_payments(struct tl_workspace *ws, bool *may,
-                                              struct tl_why *why)
-{
-    struct tl_casebook *book;
-    const enum tl_status status = tl_workspace_book(ws, &book, why);
-
-    *may = status == TL_OK && tl_report_any_gone(book);
-    return status == TL_OK ? tl_casebook_status(book, why) : status;
-}
-
 enum tl_status tl_portfolio_today(struct tl_workspace *ws, int32_t *today, struct tl_why *why)
 {
     struct tl_casebook *book;

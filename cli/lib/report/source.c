@@ -125,14 +125,6 @@ static enum tl_status from_past(const struct tl_report_job *job)
 
 /* A node withholds most records of a case that has left an agency, so the database cannot tell
  * whether money moved on it since. */
-bool tl_report_any_gone(struct tl_casebook *book)
-{
-    return tl_db_number(book->db,
-                        "SELECT 1 FROM placement p JOIN case_now c ON c.case_id = p.case_id"
-                        " WHERE p.agency = (SELECT member FROM progress) AND c.party = 0 LIMIT 1",
-                        NULL, 0, 0) != 0;
-}
-
 void tl_report_warn_of_gone(const struct tl_report_job *job, struct tl_casebook *book)
 {
     const enum tl_report_kind report = job->request->report;
@@ -140,7 +132,10 @@ void tl_report_warn_of_gone(const struct tl_report_job *job, struct tl_casebook 
     if (report != TL_REPORT_AGENCIES && report != TL_REPORT_COLLECTED &&
         report != TL_REPORT_VINTAGE && report != TL_REPORT_PORTFOLIO)
         return;
-    if (tl_report_any_gone(book))
+    if (tl_db_number(book->db,
+                     "SELECT 1 FROM placement p JOIN case_now c ON c.case_id = p.case_id"
+                     " WHERE p.agency = (SELECT member FROM progress) AND c.party = 0 LIMIT 1",
+                     NULL, 0, 0) != 0)
         tl_warn(tl_workspace_listener(job->ws), NULL,
                 "payments and reversals recorded after an account left you may be missing; "
                 "the remittances report has all money that you received");

@@ -16,11 +16,6 @@
 TL_MUST_USE enum tl_status tl_portfolio_today(struct tl_workspace *ws, int32_t *today,
                                               struct tl_why *why);
 
-/* An account has left this agency, so the figures may lack payments and reversals recorded since.
- */
-TL_MUST_USE enum tl_status tl_portfolio_may_lack_payments(struct tl_workspace *ws, bool *may,
-                                                          struct tl_why *why);
-
 /* tl_portfolio_keep_up notes which keys recorded the newest calls and promises.  An agency cannot
  * learn that after a case has left it, so a server calls this every few seconds.  It does a bounded
  * piece of work, and sets *more if some is left. */

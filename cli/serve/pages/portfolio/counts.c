@@ -92,7 +92,6 @@ static enum tl_status count_period(struct tl_workspace *ws, const struct tl_json
     struct counting c = {.ws = ws, .out = tl_json_object(), .why = why};
     int32_t until = 0;
     int32_t since;
-    bool may_lack = false;
 
     c.status = tl_portfolio_today(ws, &until, why);
     since = first_day(period, until);
@@ -110,9 +109,6 @@ static enum tl_status count_period(struct tl_workspace *ws, const struct tl_json
     c.request.until = since - 1;
     c.request.since = since - 1 - (until - since);
     add_report(&c, "before", TL_REPORT_PORTFOLIO, TL_REPORT_BY_MONTH);
-    if (c.status == TL_OK)
-        c.status = tl_portfolio_may_lack_payments(ws, &may_lack, why);
-    tl_json_set(c.out, "may_lack", tl_json_bool(may_lack));
     *out = c.out;
     return c.status;
 }

@@ -137,8 +137,6 @@ static void show_overview(struct tl_page *page)
 
     if (counts.period == NULL)
         return;
-    if (counted)
-        tl_json_set(page->data, "may_lack", tl_json_keep(tl_json_get(counts.then, "may_lack")));
     if (counted && choose_currency(page, &counts)) {
         set_heading(page, &counts);
         set_cards(page, &counts);
