@@ -194,27 +194,16 @@ static enum tl_status count_some(struct count *count, bool *done, struct tl_why 
     return status;
 }
 
-/* A batch brings its cases to the day.  In a first build all are pending, which two indexes tell
- * without reading the large table. */
-static bool any_of_other_day(const struct count *count)
-{
-    struct tl_db *db = count->book->db;
-    const struct tl_cell day = tl_cell_text(count->day);
-
-    return tl_db_number(db,
-                        "SELECT 1 FROM (SELECT case_id FROM case_now EXCEPT SELECT case_id FROM"
-                        " case_pending WHERE task = 0 ORDER BY 1 LIMIT 1) t",
-                        NULL, 0, 0) == 1 &&
-           tl_db_number(db, "SELECT 1" OF_OTHER_DAY " LIMIT 1", &day, 1, 0) == 1;
-}
-
 static enum tl_status count_all(struct count *count, bool new_day, struct tl_why *why)
 {
     struct tl_db *db = count->book->db;
+    const struct tl_cell day = tl_cell_text(count->day);
     const int64_t pending = tl_db_number(db, "SELECT count(*) FROM case_pending", NULL, 0, 0);
     enum tl_status status = TL_OK;
 
-    count->new_day = new_day && any_of_other_day(count);
+    /* A first build has none, and this reads the table in its own order. */
+    count->new_day =
+        new_day && tl_db_number(db, "SELECT 1" OF_OTHER_DAY " LIMIT 1", &day, 1, 0) == 1;
     tl_progress_start(&count->progress, listener_of(count->book), "updating cases",
                       count->new_day ? 0 : (uint64_t)pending);
     for (bool done = false; status == TL_OK && !done;)
