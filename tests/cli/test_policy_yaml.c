@@ -195,7 +195,8 @@ static void wrong_documents_are_refused_with_their_place(void **state)
         {HEAD "tariffs:\n  - name: t\n    default_bp: 1\n    totals: {10: 20, 5: 20}\n"
               "rules: []\n",
          "p.yaml:7:", "must rise"},
-        {HEAD "holidays: [{month: 2, day: 29}, {month: 2, day: 30}]\nrules: []\n",
+        {HEAD
+         "holidays: [{month: 2, day: 29, weekday: 0, nth: 0}, {month: 2, day: 30}]\nrules: []\n",
          "p.yaml:4:", "month 2 has no day 30"},
         {HEAD "holidays: [{month: 1, day: 3, weekday: 0}]\nrules: []\n",
          "p.yaml:4:", "a weekday and nth"},

@@ -274,7 +274,8 @@ static enum tl_status check_holiday(const struct compile *c, const struct tl_yam
     if (day->month > 0 && day->day > days_in[day->month - 1])
         return tl_yaml_fail(c->doc, map, TL_ERR_ENCODING, c->why, "month %d has no day %d",
                             day->month, day->day);
-    if (day->day != 0 && tl_yaml_get(map, "weekday") != NULL)
+    /* `nth: 0` says that the weekday is not meant. */
+    if (day->day != 0 && tl_yaml_get(map, "weekday") != NULL && tl_yaml_get(map, "nth") == NULL)
         return tl_yaml_fail(c->doc, map, TL_ERR_ENCODING, c->why,
                             "a holiday has either a day, or a weekday and nth");
     return TL_OK;
