@@ -21,7 +21,7 @@ struct tl_checkpointer {
     bool started; /* and not joined yet */
     atomic_bool done;
     int copied; /* pages of the log, as last known; the thread's while it runs */
-    bool large; /* the log has been */
+    bool large; /* the log has reached WORTH_PAGES */
 };
 
 /* The caller closes *out, also after a failure. */

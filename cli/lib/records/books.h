@@ -9,7 +9,7 @@
 
 /* tl_books_copy gives a reporting database the labels that it lacks, and deletes those that were
  * erased.  `named` is its location, unless it is a default one.  It is listed before it gets any.
- */
+ * Many labels take the memory and threads of tl_db_much, which is off afterward. */
 TL_MUST_USE enum tl_status tl_books_copy(struct tl_records *records, struct tl_db *book,
                                          const char *named, struct tl_why *why);
 /* tl_books_erase removes erased labels from the reporting databases in `folder` (NULL: none) and
