@@ -1,4 +1,4 @@
-/* After a large commit, a thread with connections of its own runs the checkpoint. */
+/* Runs a checkpoint after a commit: at once, or on a thread with connections of its own. */
 #include "checkpointer.h"
 
 #include "base/mem.h"
@@ -21,7 +21,8 @@ struct tl_checkpointer {
     bool started; /* and not joined yet */
     atomic_bool done;
     int copied; /* pages of the log, as last known; the thread's while it runs */
-    bool large; /* the log has reached WORTH_PAGES */
+    int pages;  /* in the log after the last commit */
+    bool behind;
 };
 
 /* The caller closes *out, also after a failure. */
@@ -33,19 +34,28 @@ static bool open_with(sqlite3 **out, const char *path, const char *sql)
 }
 
 /* SQLite before 3.51.3 can lose pages if a writer reuses the log just as a checkpoint begins.  An
- * open read excludes that: it prevents the reuse, or the checkpoint if all is copied already. */
+ * open read excludes that: it prevents the reuse, or the checkpoint if all is copied already.
+ * Returns how many pages of the log are copied now. */
+static int checkpoint(sqlite3 *handle, const char *path)
+{
+    sqlite3 *reader = NULL;
+    int copied = 0;
+
+    if (open_with(&reader, path, "BEGIN; PRAGMA schema_version"))
+        (void)sqlite3_wal_checkpoint_v2(handle, "main", SQLITE_CHECKPOINT_PASSIVE, NULL, &copied);
+    (void)sqlite3_close(reader);
+    return copied;
+}
+
 static void *copy_log(void *context)
 {
     struct tl_checkpointer *c = context;
-    sqlite3 *reader = NULL;
     sqlite3 *copier = NULL;
 
     /* A connection opens the log with its first read. */
-    if (open_with(&reader, c->path, "BEGIN; PRAGMA schema_version") &&
-        open_with(&copier, c->path, "PRAGMA schema_version"))
-        (void)sqlite3_wal_checkpoint_v2(copier, NULL, SQLITE_CHECKPOINT_PASSIVE, NULL, &c->copied);
+    if (open_with(&copier, c->path, "PRAGMA schema_version"))
+        c->copied = checkpoint(copier, c->path);
     (void)sqlite3_close(copier);
-    (void)sqlite3_close(reader);
     c->done = true;
     return NULL;
 }
@@ -68,15 +78,17 @@ static int committed(void *context, sqlite3 *handle, const char *name, int pages
 {
     struct tl_checkpointer *c = context;
 
-    c->large = c->large || pages >= WORTH_PAGES;
-    if (c->started && !c->done && pages < LOG_PAGES_MAX)
+    (void)name;
+    c->pages = pages;
+    if (c->behind && c->started && !c->done && pages < LOG_PAGES_MAX)
         return SQLITE_OK;
     join(c);
     if (pages < c->copied)
         c->copied = 0;
-    if (pages >= LOG_PAGES_MAX || (pages - c->copied >= WORTH_PAGES && !start(c))) {
-        (void)sqlite3_wal_checkpoint(handle, name);
-        c->copied = 0;
+    if (pages >= (c->behind ? LOG_PAGES_MAX : USUAL_PAGES) ||
+        (pages - c->copied >= WORTH_PAGES && !start(c))) {
+        (void)checkpoint(handle, c->path);
+        c->copied = c->pages = 0;
     }
     return SQLITE_OK;
 }
@@ -91,13 +103,24 @@ struct tl_checkpointer *tl_checkpointer_new(sqlite3 *handle)
     return c;
 }
 
+/* The rest of a large log is copied, so that the next write shrinks it. */
+void tl_checkpointer_behind(struct tl_checkpointer *checkpointer, bool behind)
+{
+    if (checkpointer == NULL)
+        return;
+    if (checkpointer->behind && !behind && checkpointer->pages >= WORTH_PAGES &&
+        (!checkpointer->started || checkpointer->done)) {
+        join(checkpointer);
+        (void)start(checkpointer);
+    }
+    checkpointer->behind = behind;
+}
+
 void tl_checkpointer_free(struct tl_checkpointer *checkpointer)
 {
     if (checkpointer == NULL)
         return;
     join(checkpointer);
-    if (checkpointer->large) /* so that the next write shrinks it */
-        (void)sqlite3_wal_checkpoint(checkpointer->handle, NULL);
-    (void)sqlite3_wal_autocheckpoint(checkpointer->handle, USUAL_PAGES);
+    (void)sqlite3_wal_hook(checkpointer->handle, NULL, NULL);
     tl_mem_free(checkpointer);
 }

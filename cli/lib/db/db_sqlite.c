@@ -330,16 +330,6 @@ static bool has_large_cache(enum tl_db_room room)
     return room == TL_DB_ROOMY || room == TL_DB_MUCH;
 }
 
-static void set_checkpoints(struct sqlite *lite, enum tl_db_room room)
-{
-    if (room != TL_DB_MUCH && room != TL_DB_SORTING) {
-        tl_checkpointer_free(lite->checkpointer);
-        lite->checkpointer = NULL;
-    } else if (lite->checkpointer == NULL) {
-        lite->checkpointer = tl_checkpointer_new(lite->handle);
-    }
-}
-
 static void set_room(struct tl_db *db, enum tl_db_room room)
 {
     struct sqlite *lite = (struct sqlite *)db;
@@ -355,7 +345,7 @@ static void set_room(struct tl_db *db, enum tl_db_room room)
     /* Neither the pool nor another thread can use what a thread's heap has freed. */
     if (room == TL_DB_MUCH || lite->room == TL_DB_MUCH)
         tl_pages_trim_heap();
-    set_checkpoints(lite, room);
+    tl_checkpointer_behind(lite->checkpointer, room == TL_DB_MUCH || room == TL_DB_SORTING);
     lite->room = room;
 }
 
@@ -421,6 +411,7 @@ void tl_db_open_sqlite(struct tl_db **out, const char *path)
         failed(lite, sqlite3_open_v2(path != NULL ? path : "", &lite->handle,
                                      SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, NULL)))
         return;
+    lite->checkpointer = tl_checkpointer_new(lite->handle);
     (void)failed(lite, sqlite3_busy_timeout(lite->handle, BUSY_MS));
     /* A power cut may take the last transactions, whole: who wrote them has lost his place in the
      * same ones, so nobody waits for the disk. */
