@@ -34,4 +34,8 @@ void tl_book_entry_of(struct tl_casebook *book, const struct tl_book_leaf *decis
 bool tl_book_entry_is(const struct tl_book_entry *entry, const char *type);
 void tl_book_entry_free(struct tl_book_entry *entry);
 
+/* With the amounts, a case's balance needs no visit to the table, where its rows lie far apart. */
+#define TL_BOOK_POSTING_INDEX                                                                      \
+    "CREATE INDEX posting_of_case ON posting (case_id, day, amount_minor, stated_minor, kind);"
+
 #endif

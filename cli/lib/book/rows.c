@@ -105,7 +105,7 @@ static bool undoes_debt(const struct tl_book_leaf *leaf)
 {
     const char *about;
 
-    if (leaf->is_void || strcmp(leaf->type, "UNDO") != 0)
+    if (leaf->is_void || !tl_book_type_is(leaf, "UNDO"))
         return false;
     about = tl_json_chars(tl_json_get(leaf->body, "about"));
     return about != NULL ? strcmp(about, "AGREEMENT") == 0

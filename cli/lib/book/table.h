@@ -14,6 +14,8 @@
 
 #include "casebook.h"
 
+#include <string.h>
+
 /* A leaf as the tables take it. */
 struct tl_book_leaf {
     uint64_t index;
@@ -35,6 +37,12 @@ struct tl_book_leaf {
     char case_text[2 * TL_ID_BYTES + 1]; /* what cells point to */
     char date_text[11];
 };
+
+/* The tables try each leaf for about a hundred types, and the first letter rules out most. */
+static inline bool tl_book_type_is(const struct tl_book_leaf *leaf, const char *type)
+{
+    return leaf->type[0] == type[0] && strcmp(leaf->type, type) == 0;
+}
 
 struct tl_table {
     const char *tables; /* CREATE TABLE, and the indexes that are not in indexes.c */

@@ -131,7 +131,7 @@ static void put_contact(struct tl_casebook *book, const struct tl_book_leaf *lea
     if (!tl_book_is(channel, spoken)) {
         if (strcmp(outcome, "bounced") == 0)
             put_returned(book, leaf);
-        else if (strcmp(leaf->type, "CONTACT_ATTEMPT") == 0 && !is_answer(leaf))
+        else if (tl_book_type_is(leaf, "CONTACT_ATTEMPT") && !is_answer(leaf))
             put_answers(book, leaf, &wrote);
     } else if (tl_book_is(outcome, vain)) {
         put_answer(book, leaf, "call", true);
@@ -174,14 +174,14 @@ static void put_entry(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 
     if (strncmp(leaf->type, "CONTACT_", 8) == 0)
         put_contact(book, leaf);
-    else if (strcmp(leaf->type, "RECORD") == 0)
+    else if (tl_book_type_is(leaf, "RECORD"))
         put_record(book, leaf);
     else if (word != NULL && strcmp(word, "undeliverable") == 0)
         put_returned(book, leaf);
-    else if (strcmp(leaf->type, "DELIVERY_RESULT") == 0 && !tl_book_truth(leaf->body, "delivered"))
+    else if (tl_book_type_is(leaf, "DELIVERY_RESULT") && !tl_book_truth(leaf->body, "delivered"))
         put_returned(book, leaf);
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
-        if (strcmp(leaf->type, entries[i].type) == 0 &&
+        if (tl_book_type_is(leaf, entries[i].type) &&
             (entries[i].word == NULL || (word != NULL && strcmp(word, entries[i].word) == 0)))
             put_answers(book, leaf, &entries[i].answers);
 }
@@ -210,9 +210,9 @@ static void put_stage(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 
 static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
-    if (strcmp(leaf->type, "ACTION_DUE") == 0)
+    if (tl_book_type_is(leaf, "ACTION_DUE"))
         put_due(book, leaf);
-    else if (strcmp(leaf->type, "STAGE_CHANGED") == 0)
+    else if (tl_book_type_is(leaf, "STAGE_CHANGED"))
         put_stage(book, leaf);
     else
         put_entry(book, leaf);

@@ -4,9 +4,9 @@
 #include <string.h>
 
 /* An agreement may bring the first charge with it. */
-static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
+static void put_charge(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
-    bool first = strcmp(leaf->type, "AGREEMENT") == 0;
+    bool first = tl_book_type_is(leaf, "AGREEMENT");
     struct tl_cell due_on = tl_book_word(leaf->body, "due_on");
     const struct tl_cell cells[] = {
         leaf->leaf,
@@ -17,12 +17,16 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         due_on,
         tl_book_day(&due_on)};
 
-    if (leaf->is_void || (!first && strcmp(leaf->type, "CHARGE") != 0))
-        return;
     TL_BOOK_RUN(book,
                 "INSERT INTO charge (leaf, case_id, date, bucket, amount_minor, due_on, due_day)"
                 " VALUES (?, ?, ?, ?, ?, ?, ?)",
                 cells);
+}
+
+static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
+{
+    if (!leaf->is_void && (tl_book_type_is(leaf, "AGREEMENT") || tl_book_type_is(leaf, "CHARGE")))
+        put_charge(book, leaf);
 }
 
 const struct tl_table tl_table_charge = {

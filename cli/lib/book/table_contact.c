@@ -50,10 +50,10 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     if (!leaf->entry || leaf->is_void)
         return;
-    if (strcmp(leaf->type, "DELIVERY_RESULT") == 0)
+    if (tl_book_type_is(leaf, "DELIVERY_RESULT"))
         put_delivery(book, leaf);
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
-        if (strcmp(leaf->type, entries[i].type) == 0)
+        if (tl_book_type_is(leaf, entries[i].type))
             put_contact(book, leaf, i);
 }
 

@@ -6,7 +6,7 @@
 static void put_dispute(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                         const char *regime)
 {
-    bool bureau = strcmp(leaf->type, "ACDV_REQUEST") == 0;
+    bool bureau = tl_book_type_is(leaf, "ACDV_REQUEST");
     struct tl_cell name = tl_book_word(leaf->body, bureau ? "control" : "dispute");
     const struct tl_cell cells[] = {leaf->leaf,
                                     leaf->case_id,
@@ -64,17 +64,17 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 
     if (!leaf->entry || leaf->is_void)
         return;
-    if (strcmp(leaf->type, "DISPUTE_OPENED") == 0)
+    if (tl_book_type_is(leaf, "DISPUTE_OPENED"))
         put_dispute(book, leaf, NULL);
-    else if (strcmp(leaf->type, "BILLING_ERROR") == 0)
+    else if (tl_book_type_is(leaf, "BILLING_ERROR"))
         put_dispute(book, leaf, "fcba");
-    else if (strcmp(leaf->type, "ACDV_REQUEST") == 0)
+    else if (tl_book_type_is(leaf, "ACDV_REQUEST"))
         put_dispute(book, leaf, "fcra_acdv");
-    else if (strcmp(leaf->type, "DISPUTE_RESOLVED") == 0)
+    else if (tl_book_type_is(leaf, "DISPUTE_RESOLVED"))
         put_answer(book, leaf, tl_book_word(leaf->body, "outcome"));
     else if (tl_book_is(leaf->type, rejections))
         put_answer(book, leaf, tl_cell_text("rejected"));
-    else if (strcmp(leaf->type, "DELIVERY_RESULT") == 0 && !tl_book_truth(leaf->body, "delivered"))
+    else if (tl_book_type_is(leaf, "DELIVERY_RESULT") && !tl_book_truth(leaf->body, "delivered"))
         put_returned(book, leaf);
 }
 

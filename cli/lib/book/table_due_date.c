@@ -64,11 +64,11 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     if (leaf->is_void || leaf->case_id.kind != TL_CELL_TEXT || leaf->date.kind != TL_CELL_TEXT)
         return;
-    if (strcmp(leaf->type, "DUE_DATE") == 0)
+    if (tl_book_type_is(leaf, "DUE_DATE"))
         put_entry(book, leaf);
-    else if (strcmp(leaf->type, "LISTED") == 0)
+    else if (tl_book_type_is(leaf, "LISTED"))
         put_listed(book, leaf);
-    else if (strcmp(leaf->type, "UNDO") == 0)
+    else if (tl_book_type_is(leaf, "UNDO"))
         put_undo(book, leaf);
     else if (tl_book_alerts(leaf, "the due date stays"))
         tl_db_put(book->db, "UPDATE due_date SET due_day = NULL WHERE leaf = ?", &leaf->cause, 1);

@@ -186,7 +186,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
     bool reversed;
     bool restored;
 
-    if (strcmp(leaf->type, "ALLOCATION") != 0)
+    if (!tl_book_type_is(leaf, "ALLOCATION"))
         return;
     tl_book_entry_of(book, leaf, &entry);
     reversed = tl_book_truth(leaf->body, "reversed");

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
+static void put_begun(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     const struct tl_cell begun[] = {leaf->leaf,
                                     leaf->case_id,
@@ -11,14 +11,20 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
                                     tl_book_day(&leaf->date),
                                     tl_book_word(leaf->body, "agency"),
                                     tl_book_number(leaf->body, "balance_minor")};
+
+    TL_BOOK_RUN(book,
+                "INSERT INTO placement (leaf, case_id, placed_on, placed_day, agency,"
+                " placed_minor) VALUES (?, ?, ?, ?, ?, ?)",
+                begun);
+}
+
+static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
+{
     const struct tl_cell ended[] = {leaf->leaf, leaf->date, leaf->rule, leaf->case_id};
 
-    if (strcmp(leaf->type, "PLACEMENT_ACCEPTED") == 0)
-        TL_BOOK_RUN(book,
-                    "INSERT INTO placement (leaf, case_id, placed_on, placed_day, agency,"
-                    " placed_minor) VALUES (?, ?, ?, ?, ?, ?)",
-                    begun);
-    else if (strcmp(leaf->type, "PLACEMENT_RECALLED") == 0)
+    if (tl_book_type_is(leaf, "PLACEMENT_ACCEPTED"))
+        put_begun(book, leaf);
+    else if (tl_book_type_is(leaf, "PLACEMENT_RECALLED"))
         TL_BOOK_RUN(book,
                     "UPDATE placement SET ended_leaf = ?, ended_on = ?, ended_by = ? WHERE case_id"
                     " = ? AND ended_leaf IS NULL",

@@ -270,13 +270,13 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
     if (leaf->is_void)
         return;
     /* The contract posts only a part of an entry that takes off or pays back too much. */
-    if (strcmp(leaf->type, "VIOLATION") == 0 && leaf->cause.kind == TL_CELL_INT)
+    if (tl_book_type_is(leaf, "VIOLATION") && leaf->cause.kind == TL_CELL_INT)
         tl_db_put(book->db,
                   "UPDATE posting SET stated_minor = amount_minor WHERE leaf = ? AND stated_minor"
                   " IS NULL",
                   &leaf->cause, 1);
     for (size_t i = 0; i < sizeof sources / sizeof sources[0]; i++)
-        if (strcmp(leaf->type, sources[i].type) == 0)
+        if (tl_book_type_is(leaf, sources[i].type))
             put_source(book, leaf, &sources[i]);
 }
 
@@ -284,8 +284,7 @@ const struct tl_table tl_table_posting = {
     /* ref: a payment's name.  stated_minor: of a loose row, what its leaf states. */
     .tables = "CREATE TABLE posting (leaf INTEGER NOT NULL, case_id TEXT NOT NULL, kind TEXT NOT"
               " NULL, date TEXT NOT NULL, day INTEGER NOT NULL, ref TEXT, amount_minor INTEGER NOT"
-              " NULL, stated_minor INTEGER, PRIMARY KEY (leaf, kind));"
-              "CREATE INDEX posting_of_case ON posting (case_id, day);",
+              " NULL, stated_minor INTEGER, PRIMARY KEY (leaf, kind));" TL_BOOK_POSTING_INDEX,
     .forget = "DELETE FROM posting WHERE case_id = ?",
     .of_debt = true,
     .put = put,

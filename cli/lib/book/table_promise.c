@@ -42,7 +42,7 @@ static void make(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                  const struct event *event)
 {
     const struct tl_cell before[] = {leaf->case_id, tl_cell_text(event->kind)};
-    int64_t parts = strcmp(leaf->type, "PLAN_OFFER") == 0 ? tl_book_amount(leaf->body, "parts") : 1;
+    int64_t parts = tl_book_type_is(leaf, "PLAN_OFFER") ? tl_book_amount(leaf->body, "parts") : 1;
     int64_t amount = tl_book_amount(leaf->body, event->amount) * parts;
     const struct tl_cell cells[] = {
         leaf->leaf,
@@ -110,10 +110,10 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     if (leaf->is_void)
         return;
-    if (strcmp(leaf->type, "STAGE_CHANGED") == 0)
+    if (tl_book_type_is(leaf, "STAGE_CHANGED"))
         end_with_debt(book, leaf);
     for (size_t i = 0; i < sizeof events / sizeof events[0]; i++) {
-        if (strcmp(leaf->type, events[i].type) != 0)
+        if (!tl_book_type_is(leaf, events[i].type))
             continue;
         if (events[i].what == MADE)
             make(book, leaf, &events[i]);

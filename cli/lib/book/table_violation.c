@@ -44,7 +44,7 @@ static void put_violation(struct tl_casebook *book, const struct tl_book_leaf *l
 
 static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
-    if (strcmp(leaf->type, "VIOLATION") == 0)
+    if (tl_book_type_is(leaf, "VIOLATION"))
         put_violation(book, leaf);
 }
 

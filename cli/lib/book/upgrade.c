@@ -142,6 +142,8 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
         pend_moved(book);
     if (from < 23)
         pend_findings(book);
+    if (from >= 14 && from < 24)
+        tl_db_script(book->db, "DROP INDEX posting_of_case;" TL_BOOK_POSTING_INDEX);
     tl_book_indexes_make(book->db);
     tl_book_pend_uncounted(book);
     replace_views(book->db, tl_book_figures);

@@ -73,7 +73,7 @@ struct tl_cell tl_book_date_cell(char room[11], int32_t date)
 bool tl_book_alerts(const struct tl_book_leaf *leaf, const char *begins)
 {
     const char *why =
-        strcmp(leaf->type, "ALERT") == 0 ? tl_json_chars(tl_json_get(leaf->body, "why")) : NULL;
+        tl_book_type_is(leaf, "ALERT") ? tl_json_chars(tl_json_get(leaf->body, "why")) : NULL;
 
     return why != NULL && leaf->cause.kind == TL_CELL_INT &&
            strncmp(why, begins, strlen(begins)) == 0;
@@ -81,7 +81,7 @@ bool tl_book_alerts(const struct tl_book_leaf *leaf, const char *begins)
 
 bool tl_book_is(const char *word, const char *const *list)
 {
-    while (*list != NULL && strcmp(*list, word) != 0)
+    while (*list != NULL && (**list != word[0] || strcmp(*list, word) != 0))
         list++;
     return *list != NULL;
 }
