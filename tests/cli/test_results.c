@@ -90,7 +90,6 @@ static void an_export_yields_to_what_came_after_its_start(void **state)
     assert_int_equal(tl_given_open(&first, &records, &why), TL_OK);
     tl_given_begin(&first);
     tl_given_mark(&first, &due, "21-20250601", &due.step, &due.step);
-    tl_given_claim(&first, "21-20250601");
     assert_int_equal(tl_given_end(&first, &why), TL_OK);
     assert_int_equal(tl_given_open(&second, &records, &why), TL_OK);
     assert_int_equal(tl_given_status(&second, &due, TL_WAY_LETTERS).state, TL_GIVEN_CLAIMED);

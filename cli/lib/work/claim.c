@@ -132,9 +132,9 @@ void tl_outgoing_claim_row(struct tl_outgoing *o, struct tl_outgoing_row *row)
         make_reference(o, row, reference);
         if (!o->preview)
             keep_steps(o, row, reference);
-    }
-    if (!o->preview)
+    } else if (!o->preview) {
         tl_given_claim(&o->given, reference);
+    }
     if (o->at_once)
         tl_given_confirm(&o->given, reference);
     if (row->json != NULL)

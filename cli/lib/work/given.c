@@ -361,10 +361,11 @@ struct tl_given_status tl_given_status(struct tl_given *given, const struct tl_d
 void tl_given_mark(struct tl_given *given, const struct tl_due *due, const char *reference,
                    const struct tl_hash *said, const struct tl_hash *address)
 {
-    const struct tl_cell key[] = {tl_cell_text(reference), tl_cell_int((int64_t)due->leaf),
-                                  step_of(due)};
-    const struct tl_cell cells[] = {key[0],
-                                    key[1],
+    const struct tl_cell claim[] = {tl_cell_text(reference), tl_cell_int((int64_t)due->leaf),
+                                    step_of(due), tl_cell_int(given->tick),
+                                    tl_cell_int(given->tick)};
+    const struct tl_cell cells[] = {claim[0],
+                                    claim[1],
                                     case_of(due),
                                     mark_of(due, said, SAID_BYTES),
                                     mark_of(due, address, ADDRESS_BYTES),
@@ -375,9 +376,10 @@ void tl_given_mark(struct tl_given *given, const struct tl_due *due, const char 
               " VALUES (?, ?, ?, ?, ?, ?, 0)",
               cells, 6);
     tl_db_put(given->db,
-              "INSERT INTO given_claim VALUES (?, ?, ?, 0, 0, 0, 0) ON CONFLICT (reference, leaf)"
-              " DO UPDATE SET step = excluded.step, taker = 0",
-              key, 3);
+              "INSERT INTO given_claim VALUES (?, ?, ?, ?, ?, 1, 0) ON CONFLICT (reference, leaf)"
+              " DO UPDATE SET step = excluded.step, claimed = excluded.claimed,"
+              " changed = excluded.changed, held = 1, taker = 0",
+              claim, 5);
 }
 
 void tl_given_only_named(struct tl_given *given, const struct tl_due *due, const char *reference)

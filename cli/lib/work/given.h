@@ -80,11 +80,12 @@ TL_MUST_USE enum tl_status tl_given_end(struct tl_given *given, struct tl_why *w
 /* Stores a step under a new reference.  `pay_by` is the deadline in the letter, or TL_DATE_NONE. */
 void tl_given_put(struct tl_given *given, const struct tl_due *due, enum tl_way way,
                   const char *reference, int32_t pay_by);
-/* Adds checksums of its content and address. */
+/* Adds checksums of its content and address, and claims it. */
 void tl_given_mark(struct tl_given *given, const struct tl_due *due, const char *reference,
                    const struct tl_hash *said, const struct tl_hash *address);
 /* The row names this debt, and completes no step of it.  Its leaf is the one that opened it. */
 void tl_given_only_named(struct tl_given *given, const struct tl_due *due, const char *reference);
+/* Claims a stored reference again. */
 void tl_given_claim(struct tl_given *given, const char *reference);
 void tl_given_confirm(struct tl_given *given, const char *reference);
 /* `claimed` is the tick of the claim: a later claim by another export stays. */
