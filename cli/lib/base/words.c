@@ -9,8 +9,9 @@
 
 uint32_t tl_word_next(struct tl_bytes *rest)
 {
-    utf8proc_int32_t character = -1;
-    utf8proc_ssize_t used = utf8proc_iterate(rest->ptr, (utf8proc_ssize_t)rest->len, &character);
+    utf8proc_int32_t character = rest->len > 0 && rest->ptr[0] < 0x80 ? rest->ptr[0] : -1;
+    utf8proc_ssize_t used =
+        character >= 0 ? 1 : utf8proc_iterate(rest->ptr, (utf8proc_ssize_t)rest->len, &character);
 
     if (used <= 0 || character < 0) {
         used = 1;
@@ -36,6 +37,10 @@ uint32_t tl_word_base(uint32_t character)
 
 enum tl_letter_kind tl_word_letter(uint32_t character)
 {
+    if (character >= 'a' && character <= 'z')
+        return TL_LETTER_SMALL;
+    if (character >= '0' && character <= '9')
+        return TL_LETTER_DIGIT;
     if (character == '\t' || character == '\r' || character == '\n')
         return TL_LETTER_BLANK;
     switch ((int)utf8proc_category((utf8proc_int32_t)character)) {

@@ -35,11 +35,10 @@ void tl_batch_names_add(struct tl_batch_names *names, const struct tl_map_result
     const struct tl_batch_name *last = names->count > 0 ? &names->item[names->count - 1u] : NULL;
     struct tl_batch_name name = {.case_id = row->case_id,
                                  .order = (uint32_t)names->count,
+                                 .opens = tl_map_agreement(row) != NULL,
                                  .personal = row->texts > 0,
                                  .at = names->used};
 
-    for (uint32_t i = 0; i < row->count; i++)
-        name.opens = name.opens || row->made[i].type->code == TL_ENTRY_AGREEMENT;
     /* Most files have the rows of a case together. */
     if (last != NULL && !name.personal && !name.opens &&
         memcmp(last->case_id.b, row->case_id.b, TL_ID_BYTES) == 0)

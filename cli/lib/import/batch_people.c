@@ -268,7 +268,7 @@ static enum tl_status compare(struct person *person, const struct kept *kept, si
     stored_read(&stored, now.fields);
     if (person->renewed && is_other_person(&stored, person->fields))
         forget_person(&stored);
-    else if (tl_own_data_any(now.fields))
+    else if (tl_own_data_any(stored.text, stored.count))
         drop_debtors_own(person, &stored);
     fields = person->fields;
     while (!person->changed && tl_list_next(&fields, &tl_vault_text_record, &text))

@@ -7,16 +7,6 @@
 
 #include <string.h>
 
-static bool find_agreement(const struct tl_map_result *result, union tl_body *body)
-{
-    struct tl_entry entry;
-
-    for (uint32_t i = 0; i < result->count; i++)
-        if (result->made[i].type->code == TL_ENTRY_AGREEMENT)
-            return tl_entry_decode(&entry, body, NULL, result->made[i].bytes) == TL_OK;
-    return false;
-}
-
 static bool misses_city(const struct tl_map_result *result, const struct tl_body_agreement *debt)
 {
     bool in_city = false;
@@ -51,13 +41,13 @@ static void count(struct tl_doubtful_rows *rows, size_t line)
 void tl_doubtful_places_add(struct tl_doubtful_places *places, const struct tl_map_result *result,
                             size_t line)
 {
-    union tl_body body;
+    const struct tl_body_agreement *agreement = tl_map_agreement(result);
 
-    if (!find_agreement(result, &body))
+    if (agreement == NULL)
         return;
-    if (misses_city(result, &body.agreement))
+    if (misses_city(result, agreement))
         count(&places->city, line);
-    if (names_no_state(body.agreement.jurisdiction))
+    if (names_no_state(agreement->jurisdiction))
         count(&places->no_state, line);
 }
 

@@ -8,25 +8,16 @@
 
 uint32_t tl_opened_in(const struct tl_map_result *row)
 {
-    for (uint32_t i = 0; i < row->count; i++) {
-        struct tl_entry entry;
-        union tl_body body;
+    const struct tl_body_agreement *agreement = tl_map_agreement(row);
 
-        if (row->made[i].type->code == TL_ENTRY_AGREEMENT &&
-            tl_entry_decode(&entry, &body, NULL, row->made[i].bytes) == TL_OK)
-            return body.agreement.currency;
-    }
-    return 0;
+    return agreement != NULL ? agreement->currency : 0;
 }
 
 void tl_opened_look(struct tl_opened *opened, const struct tl_map_result *row)
 {
     struct tl_opened_debt debt = {.case_id = row->case_id, .order = (uint32_t)opened->count};
-    bool opens = false;
 
-    for (uint32_t i = 0; i < row->count; i++)
-        opens = opens || row->made[i].type->code == TL_ENTRY_AGREEMENT;
-    if (!opens)
+    if (tl_map_agreement(row) == NULL)
         return;
     debt.currency = (uint16_t)tl_opened_in(row);
     if (debt.currency != 0 && row->currency != NULL && row->currency->number != debt.currency)

@@ -30,12 +30,10 @@ static bool covers(struct tl_bytes marked, struct tl_bytes field)
     return false;
 }
 
-bool tl_own_data_any(struct tl_list stored)
+bool tl_own_data_any(const struct tl_vault_text *stored, size_t count)
 {
-    struct tl_personal_field mark;
-
-    while (tl_list_next(&stored, &tl_personal_field_record, &mark))
-        if (mark.value.len > 0 && ends_with(mark.name, TL_OWN_MARK))
+    for (size_t i = 0; i < count; i++)
+        if (stored[i].value.len > 0 && ends_with(stored[i].name, TL_OWN_MARK))
             return true;
     return false;
 }

@@ -11,7 +11,7 @@
 #define TL_OWN_MARK "_from_debtor"
 
 /* One of the `stored` fields is such a mark. */
-bool tl_own_data_any(struct tl_list stored);
+bool tl_own_data_any(const struct tl_vault_text *stored, size_t count);
 /* The field is such a mark, or one of the `stored` fields (tl_personal_field) marks it.  Pure. */
 bool tl_own_data_has(struct tl_list stored, struct tl_bytes field);
 

@@ -2,6 +2,7 @@
 #include "runs.h"
 
 #include "base/mem.h"
+#include "db/db_load.h"
 #include "records/labels.h"
 
 #include "tl/clock.h"
@@ -114,22 +115,47 @@ static void note_entry(const struct tl_import_run *run, const struct tl_batch_it
               cells, 4);
 }
 
+static int by_number(const void *left, const void *right)
+{
+    const uint64_t a = *(const uint64_t *)left;
+    const uint64_t b = *(const uint64_t *)right;
+
+    return (a > b) - (a < b);
+}
+
+/* The new entries in the order of the table's key: the start of each one's hash, above its index.
+ */
+static uint64_t *new_by_hash(const struct tl_batch *batch, size_t *count)
+{
+    uint64_t *turn = tl_mem_new(batch->count, sizeof *turn);
+    struct tl_hash hash;
+
+    *count = 0;
+    for (uint32_t i = 0; i < batch->count; i++) {
+        if (batch->item[i].known != 0)
+            continue;
+        tl_hash_plain(&hash, tl_batch_entry(batch, i));
+        turn[(*count)++] = (uint64_t)tl_get_u32be(hash.b) << 32 | i;
+    }
+    qsort(turn, *count, sizeof *turn, by_number);
+    return turn;
+}
+
 enum tl_status tl_run_note(struct tl_import_run *run, const struct tl_batch *batch,
                            struct tl_why *why)
 {
-    uint32_t *by_case = tl_batch_by_case(batch); /* the order of an index */
+    size_t count;
+    uint64_t *turn = new_by_hash(batch, &count);
+    struct tl_db_load load;
 
     tl_db_begin(run->records->db);
-    for (size_t k = 0; k < batch->count; k++) {
-        const size_t i = by_case[k];
-
-        if (batch->item[i].known != 0)
-            continue;
-        if (run->number == 0)
-            tl_run_begin(run);
-        note_entry(run, &batch->item[i], tl_batch_entry(batch, i));
-    }
-    tl_mem_free(by_case);
+    if (count > 0 && run->number == 0)
+        tl_run_begin(run);
+    load = tl_db_load_begin(run->records->db, "run_entry", count);
+    for (size_t k = 0; k < count; k++)
+        note_entry(run, &batch->item[(uint32_t)turn[k]], tl_batch_entry(batch, (uint32_t)turn[k]));
+    tl_mem_free(turn);
+    tl_db_load_end(&load);
     return tl_why_wrap(why, tl_records_commit(run->records->db, why),
                        "cannot note the run in the member's records");
 }

@@ -176,6 +176,7 @@ struct tl_map_result {
     /* Each entry's reference with `hashed` or hide_number the other way, if that differs. */
     struct tl_bytes other_ref[TL_MAP_MADE_MAX];
     uint32_t count;
+    struct tl_body_agreement agreement;             /* see tl_map_agreement */
     struct tl_vault_text text_of[TL_MAP_TEXTS_MAX]; /* for the vault of that case */
     uint32_t texts;
     struct tl_id case_id;
@@ -203,6 +204,8 @@ struct tl_map_result {
 #define TL_MAP_TEXT_BYTES (256u * 1024u)
 TL_MUST_USE enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row,
                                       struct tl_map_result *result);
+/* The debt that the row opens, borrowed from the result; or NULL. */
+const struct tl_body_agreement *tl_map_agreement(const struct tl_map_result *result);
 
 /* tl_map_settled takes what the first look found, before the rows are read. */
 TL_MUST_USE enum tl_status tl_map_settled(struct tl_map *map, const struct tl_map_columns *columns,

@@ -585,11 +585,13 @@ static enum tl_status entry_make(struct work *w, const struct tl_map_entry *plan
     *made = (struct tl_map_made){plan->type, entry.case_id, entry.value_date, entry.ext_ref,
                                  tl_bytes(result->text.ptr + start, result->text.len - start)};
     /* What the ledger would refuse is refused here, with the row's number. */
-    if (tl_entry_decode(&entry, NULL, NULL, made->bytes) != TL_OK)
+    if (tl_entry_decode(&entry, &body, NULL, made->bytes) != TL_OK)
         return tl_map_refuse(w, w->odd_amount, TL_ERR_RANGE,
                              w->odd_amount != NULL ? "the amount is below zero or too large for"
                                                    : "an amount, date or text is out of range for",
                              tl_bytes_str(plan->type->name));
+    if (entry.type == TL_ENTRY_AGREEMENT && tl_map_agreement(result) == NULL)
+        result->agreement = body.agreement;
     result->count++;
     return TL_OK;
 }
@@ -704,4 +706,12 @@ enum tl_status tl_map_row(const struct tl_map *map, const struct tl_csv_row *row
     else if (result->count == 0)
         result->skipped = true;
     return status;
+}
+
+const struct tl_body_agreement *tl_map_agreement(const struct tl_map_result *result)
+{
+    for (uint32_t i = 0; i < result->count; i++)
+        if (result->made[i].type->code == TL_ENTRY_AGREEMENT)
+            return &result->agreement;
+    return NULL;
 }

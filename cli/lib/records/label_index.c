@@ -1,9 +1,12 @@
-/* A sorted array with the start of each label's mark and case id. */
+/* Sorted arrays of the labels' marks and case ids. */
 #include "label_index.h"
 
 #include "base/mem.h"
 
+#include "tl/pages.h"
+
 #include <stdlib.h>
+#include <string.h>
 
 #define LOOKUPS_MIN 2048u
 /* A lookup costs about as much as loading this many labels. */
@@ -52,14 +55,12 @@ static void load(struct tl_label_index *index, struct tl_db *db)
     index->loaded = tl_db_status(db, NULL) == TL_OK;
 }
 
-static void load_if_due(struct tl_label_index *index, struct tl_db *db)
+/* Counts a lookup, and is true for one of them. */
+static bool is_load_due(struct tl_label_lookups *lookups, struct tl_db *db)
 {
-    if (++index->asked == LOOKUPS_MIN)
-        index->load_at =
-            LOOKUPS_MIN +
-            (uint64_t)tl_db_number(db, "SELECT count(*) FROM label", NULL, 0, 0) / LABELS_A_LOOKUP;
-    if (index->asked == index->load_at)
-        load(index, db);
+    if (++lookups->asked == LOOKUPS_MIN)
+        lookups->labels = (size_t)tl_db_number(db, "SELECT count(*) FROM label", NULL, 0, 0);
+    return lookups->asked == LOOKUPS_MIN + lookups->labels / LABELS_A_LOOKUP;
 }
 
 /* The first pair whose mark is not below this one. */
@@ -84,7 +85,8 @@ bool tl_label_index_alone(struct tl_label_index *index, struct tl_records *recor
     struct tl_hash hash;
     uint64_t mark;
 
-    load_if_due(index, records->db);
+    if (is_load_due(&index->lookups, records->db))
+        load(index, records->db);
     if (!index->loaded)
         return false;
     mark = tl_get_u64be(tl_label_mark(&hash, records, number).bytes.ptr);
@@ -98,4 +100,45 @@ void tl_label_index_free(struct tl_label_index *index)
 {
     tl_mem_free(index->pair);
     *index = (struct tl_label_index){0};
+}
+
+/* ---- cases ---- */
+
+static bool take_id(void *host, const struct tl_db_row *row)
+{
+    struct tl_labeled *labeled = host;
+
+    labeled->count += tl_cell_to_case(&labeled->id[labeled->count], &row->cell[0]);
+    return labeled->count < labeled->cap;
+}
+
+/* In pages of their own: after freeing so large a block, the C library keeps more for reuse. */
+static void load_ids(struct tl_labeled *labeled, struct tl_db *db)
+{
+    labeled->cap = labeled->lookups.labels + 1u;
+    labeled->id = tl_pages_new(labeled->cap * sizeof *labeled->id);
+    if (labeled->id != NULL)
+        tl_db_each(db, "SELECT case_id FROM label ORDER BY case_id", NULL, 0,
+                   &(struct tl_db_visitor){take_id, labeled});
+}
+
+static int by_id(const void *left, const void *right)
+{
+    return memcmp(left, right, TL_ID_BYTES);
+}
+
+/* The records are asked about any id that is not found, so a server's collation cannot mislead. */
+bool tl_labeled_has(struct tl_labeled *labeled, struct tl_records *records, const struct tl_id *id)
+{
+    if (is_load_due(&labeled->lookups, records->db))
+        load_ids(labeled, records->db);
+    return (labeled->count > 0 &&
+            bsearch(id, labeled->id, labeled->count, sizeof *id, by_id) != NULL) ||
+           tl_label_is_there(records, id);
+}
+
+void tl_labeled_free(struct tl_labeled *labeled)
+{
+    tl_pages_free(labeled->id, labeled->cap * sizeof *labeled->id);
+    *labeled = (struct tl_labeled){0};
 }

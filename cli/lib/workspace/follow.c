@@ -8,6 +8,7 @@
 #include "records/books.h"
 #include "records/debtors.h"
 #include "records/exported.h"
+#include "records/label_index.h"
 #include "records/labels.h"
 #include "records/messages.h"
 #include "records/register.h"
@@ -132,21 +133,21 @@ struct following {
     const struct tl_genesis *names;
     uint32_t self;
     bool erased;
+    struct tl_labeled labeled;
 };
 
 /* What the member put there itself came from these records, unless they lack the case. */
-static bool is_known(const struct following *f, const struct tl_vault *vault,
-                     const struct tl_cell *id)
+static bool is_known(struct following *f, const struct tl_vault *vault, const struct tl_cell *id)
 {
     struct tl_records *records = &f->ws->records;
 
     if (vault->put_by == f->self)
-        return tl_label_is_there(records, &vault->case_id);
+        return tl_labeled_has(&f->labeled, records, &vault->case_id);
     return tl_db_number(records->db, "SELECT version FROM label WHERE case_id = ?", id, 1, -1) >=
            (int64_t)vault->version;
 }
 
-static void want(const struct following *f, const struct tl_vault *vault)
+static void want(struct following *f, const struct tl_vault *vault)
 {
     struct tl_db *db = f->ws->records.db;
     char hex[2u * TL_ID_BYTES + 1u];
@@ -227,6 +228,7 @@ static enum tl_status follow_vaults(struct following *f, struct tl_why *why)
     }
     if (status == TL_OK)
         status = take_page(f, page.cases, why);
+    tl_labeled_free(&f->labeled);
     if (pages >= MANY_PAGES)
         tl_db_roomy(f->ws->records.db, false);
     return status == TL_OK ? tl_followed_write(f->ws, "vaults", &followed, why) : status;
