@@ -368,6 +368,9 @@ static void returns_are_told_by_their_words(void **state)
                 {"CASHED/DEPOSITED ITEM RETN UNPAID", -1, true},
                 {"DEP ITEM RTND", -1, true},
                 {"CHRGBK", -1, true},
+                {"DEPOSIT REVERSED", -1, true},
+                {"DEPOSITED ITEM RETURNED - FEE WAIVED", -1, true},
+                {"FEE REVERSED", 1, false},
                 {"DEP ITEM RTND FEE", -1, false},
                 {"CASHED/DEPOSITED ITEM RETN UNPAID FEE", -1, false},
                 {"RETURNED ITEM FEE", -1, false},
@@ -404,6 +407,33 @@ static void a_correction_of_a_deposit_is_left_to_a_person(void **state)
     for (size_t i = 0; i < 3; i++)
         has(file.line[i].doubt, "reversed a deposit");
     line_is(3, "2026-03-03 -400 text=RDI FEE");
+}
+
+static void keep_warning(void *host, const struct tl_message *message)
+{
+    if (message->warning)
+        (void)snprintf(host, TL_WHY_MAX, "%s", message->text);
+}
+
+static void a_payer_may_write_previous_balance(void **state)
+{
+    static char warned[TL_WHY_MAX];
+    static const struct tl_listener listener = {.message = keep_warning, .host = warned};
+
+    (void)state;
+    request.listener = &listener;
+    request.currency = 840;
+    amounts_are("Date,Name,Memo,Amount\n2026-03-02,Birch Tools,Previous balance,4\n"
+                "2026-03-03,Elm,rent,-1\n",
+                "400 -100");
+    amounts_are("Date,Name,Memo,Amount\n2026-03-02,Opening balance,Opening balance,4\n"
+                "2026-03-03,Elm,rent,-1\n2026-03-03,,Closing balance,3\n",
+                "-100");
+    assert_string_equal(warned, "");
+    amounts_are("Date,Memo,Amount\n2026-03-02,x,-1\n2026-03-02,Previous balance,4\n"
+                "2026-03-03,y,2\n",
+                "-100 200");
+    has(warned, "line 3 of");
 }
 
 static void a_row_that_is_not_final_never_posts(void **state)
@@ -478,6 +508,7 @@ int main(void)
         TEST(a_table_is_never_guessed_at),
         TEST(returns_are_told_by_their_words),
         TEST(a_correction_of_a_deposit_is_left_to_a_person),
+        TEST(a_payer_may_write_previous_balance),
         TEST(a_row_that_is_not_final_never_posts),
         TEST(no_cut_file_passes_for_a_whole_one),
         TEST(too_many_rows_are_refused)};

@@ -35,6 +35,7 @@ static void customers(void)
     (void)world_debt(&all, "L-78", "", "", 2200);
     (void)world_debt(&all, "2026", "C9", "Gum Supply", 55500);
     (void)world_debt(&all, "INV-1020", "C10", "Rapid Refund LLC", 6100);
+    (void)world_debt(&all, "INV-1021", "C11", "Northern Virginia Roofing LLC", 51500);
 }
 
 static const char *outcome_of(const struct tl_item *item)
@@ -83,6 +84,14 @@ static void each_line_posts_or_says_why_not(void **state)
         {"RG RE2024007", 64012, "RE-2024-007=64012"},
         {"SMITH, JOHN acct 815", 1000, "000815=1000"},
         {"ORIG CO NAME:DOGWOOD FLORISTS DESCR:PAYABLES", 31415, "INV-1010=31415"},
+        {"DOGWOOD FLORISTS SUPPLY INC", 31415, "names no customer"},
+        {"NORTHERN VIRGINIA PLUMBING", 51500, "names no customer"},
+        {"NORTHERN VIRGINIA ROOF PAYABLES", 51500, "INV-1021=51500"},
+        {"NORTHERN VIRGINIA RO INV 1021", 100, "INV-1021=100"},
+        {"NORTHERN VIRGINIA R", 51500, "INV-1021=51500"},
+        {"ZELLE FROM JOHN B SMITH", 7700, "another middle initial"},
+        {"ZELLE FROM JOHN A SMITH", 7700, "000815=7700"},
+        {"ZELLE FROM JOHN SMITH", 7700, "000815=7700"},
         {"ANN LEE 000817", 100, "000817=100"},
         {"FIR FOODS INV-1013", 4242, "INV-1013=4242"},
         {"L-77 L-78", 3300, "L-77=1100 L-78=2200"},
@@ -390,6 +399,23 @@ static void each_decrease_is_one_payment_oldest_first(void **state)
     tl_items_free(&all);
 }
 
+static void an_old_payment_stays_while_a_newer_one_waits(void **state)
+{
+    (void)state;
+    for (int waits = 0; waits < 2; waits++) {
+        const struct tl_item *item;
+
+        customers();
+        all.first_on = TODAY - 40;
+        (void)world_line(&all, "WIRE ALDER CAFE INV-1001", 30000, 20);
+        (void)world_line(&all, "MOBILE DEPOSIT", waits ? 30000 : 30001, 4);
+        item = world_line(&all, "RETURNED CHECK ALDER CAFE", -30000, 1);
+        world_match(&all);
+        check(item, waits ? "a newer receipt" : "INV-1001=30000");
+        tl_items_free(&all);
+    }
+}
+
 static void a_return_goes_by_its_check_number(void **state)
 {
     static const struct {
@@ -400,6 +426,8 @@ static void a_return_goes_by_its_check_number(void **state)
     } rows[] = {{"RETURNED ITEM", "9999", 7700, "check number differs"},
                 {"RETURNED ITEM CHECK 9999", "", 7700, "check number differs"},
                 {"RETURNED ITEM", "000883", 7700, "000815=7700"},
+                {"RETURNED ITEM JOHN SMITH", "883", 7700, "000815=7700"},
+                {"RETURNED ITEM ELM PRINT", "883", 7700, "different payments"},
                 {"RETURNED CHECK 77.00", "", 7700, "000815=7700"},
                 {"RETURNED CHECK NO. 7002", "", 5000, "INV-1004=5000"},
                 {"RETURNED CHECK 7002 ALDER CAFE", "", 5000, "check number differs"}};
@@ -632,6 +660,7 @@ int main(void)
         cmocka_unit_test(weekly_installments_post_beside_weekly_lists),
         cmocka_unit_test(the_amount_alone_decides_nothing_else),
         cmocka_unit_test(each_decrease_is_one_payment_oldest_first),
+        cmocka_unit_test(an_old_payment_stays_while_a_newer_one_waits),
         cmocka_unit_test(a_return_goes_by_its_check_number),
         cmocka_unit_test(a_return_waits_with_its_payment),
         cmocka_unit_test(a_deposit_is_offered_the_invoices_that_fell_together),

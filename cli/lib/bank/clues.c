@@ -51,6 +51,21 @@ static void payers_add(struct tl_clues *clues, const struct tl_bank_debts *d, st
     }
 }
 
+/* A word that follows continues another firm's name, unless a bank's field ends just there: ACH has
+ * 22 characters for a person, and a wire 35. */
+static bool may_be_cut(const struct tl_tokens *t, size_t from, size_t last)
+{
+    const struct tl_token *token = &t->token[last];
+    const size_t width = (size_t)(token->to - t->token[from].from);
+
+    if (width < CUT_NAME || token->ends_name)
+        return false;
+    if (last + 1u == t->count || token[1].digits || token[1].gap != 1 ||
+        tl_token_is_among(t, last + 1u, " INV INVOICE INVOICES PAYMENT PMT "))
+        return true;
+    return !token[1].ends_name && (width <= CUT_NAME + 1u || width == 22 || width == 35);
+}
+
 /* The longest name that begins at a token; *next is the token after it. */
 static struct tl_places name_at(const struct tl_bank_debts *d, const struct tl_tokens *t,
                                 const char *kind, size_t from, size_t *next)
@@ -60,7 +75,6 @@ static struct tl_places name_at(const struct tl_bank_debts *d, const struct tl_t
     for (size_t last = from; last < t->count && last < from + WINDOW; last++) {
         const struct tl_token *token = &t->token[last];
         const int len = token->at + token->len - t->token[from].at;
-        const bool cut = (size_t)(token->to - t->token[from].from) >= CUT_NAME && !token->ends_name;
         char key[TL_TOKEN_KEY];
         struct tl_places span;
 
@@ -70,7 +84,7 @@ static struct tl_places name_at(const struct tl_bank_debts *d, const struct tl_t
         span = tl_index_find(&d->index, key, true);
         if (span.from == span.to)
             break;
-        span = cut ? span : tl_index_find(&d->index, key, false);
+        span = may_be_cut(t, from, last) ? span : tl_index_find(&d->index, key, false);
         if (span.from < span.to) {
             best = span;
             *next = last + 1u;
@@ -132,6 +146,31 @@ bool tl_clues_name(const struct tl_clues *clues, const struct tl_bank_debt *debt
 {
     for (size_t i = 0; i < clues->payers; i++)
         if (tl_payer_has(&clues->payer[i], debt))
+            return true;
+    return false;
+}
+
+/* Of a word and the next, without the initial between them. */
+static struct tl_bytes pair_at(const struct tl_tokens *t, size_t at)
+{
+    return tl_bytes(t->folded + t->token[at].at, (size_t)t->token[at].len + t->token[at + 1u].len);
+}
+
+bool tl_clues_other_initial(const struct tl_bank_line *line, const struct tl_bank_debt *debt)
+{
+    struct tl_tokens name;
+    struct tl_tokens text;
+
+    tl_tokens_read(&name, debt->name);
+    tl_tokens_of_name(&name);
+    if (name.count < 2 || name.token[0].initial == '\0')
+        return false;
+    tl_tokens_read(&text, line->payer);
+    tl_tokens_add(&text, line->text);
+    tl_tokens_of_name(&text);
+    for (size_t i = 0; i + 1u < text.count; i++)
+        if (text.token[i].initial != '\0' && text.token[i].initial != name.token[0].initial &&
+            tl_bytes_eq(pair_at(&text, i), pair_at(&name, 0)))
             return true;
     return false;
 }

@@ -41,6 +41,8 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
                    const struct tl_bank_line *line);
 /* The text names the debt's customer, or a payer who was confirmed for it. */
 bool tl_clues_name(const struct tl_clues *clues, const struct tl_bank_debt *debt);
+/* It has "John B Smith" for a debt of "John A. Smith". */
+bool tl_clues_other_initial(const struct tl_bank_line *line, const struct tl_bank_debt *debt);
 /* The text says that money comes back, and not only in the name of the debt's customer. */
 bool tl_clues_refund(const struct tl_clues *clues, const struct tl_bank_line *line,
                      const struct tl_bank_debt *debt);

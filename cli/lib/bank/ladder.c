@@ -474,7 +474,10 @@ static void by_name(struct climb *c)
         struct tl_choice found[TL_CANDIDATES];
         const size_t count = tl_fit_sets(&fit, found);
 
-        if (alone && count == 1) {
+        if (count == 1 && clues->payer[i].called[0] != '\0' &&
+            tl_clues_other_initial(&c->item->line, &c->d->debt[found[0].share[0].debt])) {
+            wait_for(c, "the payer has another middle initial");
+        } else if (alone && count == 1) {
             (void)settle(c, found[0]);
             return;
         }

@@ -214,6 +214,32 @@ static bool is_other_check(const struct search *s, const struct tl_item *credit)
            tl_clues_check_number(&credit->line) != s->check;
 }
 
+/* Two customers can use the same check number. */
+static bool names_another(const struct search *s, const struct tl_item *credit)
+{
+    for (size_t i = 0; i < credit->chosen.count; i++) {
+        const uint32_t debt = credit->chosen.share[i].debt;
+
+        if (debt == TL_NO_DEBT || tl_clues_mention(s->clues, debt) ||
+            tl_clues_name(s->clues, &s->all->debts.debt[debt]))
+            return false;
+    }
+    return credit->chosen.count > 0 && (s->clues->named || s->clues->strong);
+}
+
+/* A credit of its amount waits, and may turn out to be its payment. */
+static bool may_be_waiting(const struct search *s)
+{
+    const struct tl_bank_line *line = &s->item->line;
+    const struct tl_places span = tl_items_credits(s->all, line, -line->amount_minor,
+                                                   line->booked_on - SOON_DAYS, line->booked_on);
+
+    for (size_t i = span.from; i < span.to && i - span.from < LOOK_MOST; i++)
+        if (s->all->credit[i]->state == TL_ITEM_WAITING)
+            return true;
+    return false;
+}
+
 static const char *objection_to(const struct search *s)
 {
     const struct tl_bank_debts *d = &s->all->debts;
@@ -232,6 +258,11 @@ static const char *objection_to(const struct search *s)
         return "several payments fit this return";
     if (is_other_check(s, credit))
         return "its check number differs from the payment's";
+    if (s->sign == SAME_ID && names_another(s, credit))
+        return "its number and its text point to different payments";
+    if (s->sign == NAME && line->booked_on - credit->line.booked_on > SOON_DAYS &&
+        may_be_waiting(s))
+        return "a newer receipt of this amount waits, and may be its payment";
     if (line->booked_on > s->all->today)
         return "it is dated in the future";
     if (s->sign == AMOUNT && (line->booked_on - credit->line.booked_on > SOON_DAYS ||
@@ -307,19 +338,6 @@ static void suggest_payment(const struct search *s, const struct tl_item *credit
     choice.listed_on = listed->listed_on;
     tl_item_suggest(s->item, choice);
     tl_item_suggest(s->item, choice_for(s, credit, ", which no list shows; the balance stays"));
-}
-
-/* A credit of its amount waits, and may turn out to be its payment. */
-static bool may_be_waiting(const struct search *s)
-{
-    const struct tl_bank_line *line = &s->item->line;
-    const struct tl_places span = tl_items_credits(s->all, line, -line->amount_minor,
-                                                   line->booked_on - SOON_DAYS, line->booked_on);
-
-    for (size_t i = span.from; i < span.to && i - span.from < LOOK_MOST; i++)
-        if (s->all->credit[i]->state == TL_ITEM_WAITING)
-            return true;
-    return false;
 }
 
 static void leave(const struct search *s, const char *objection)

@@ -6,7 +6,7 @@
 /* ---- returns ---- */
 
 #define RETURN_WORDS                                                                               \
-    "returned|chargeback|chargebacks|charge back|charged back|chgbk|reversal|dishonored|"          \
+    "returned|chargeback|chargebacks|charge back|charged back|chgbk|reversal|reversed|dishonored|" \
     "dishonoured|bounced|ach return|ach rtn|ach ret|return item|return of|return check|"           \
     "return deposit|return deposited|return ach|deposit return|item return|check return|"          \
     "cheque return|payment return|wire return|rtn item|ret item|rtd chq|rtn chq|"                  \
@@ -30,7 +30,8 @@
 
 static bool is_fee(const char *word)
 {
-    return tl_bank_opens(word, FEE_WORDS) > 0 && tl_bank_opens(word, "charge back") == 0;
+    return tl_bank_opens(word, FEE_WORDS) > 0 &&
+           tl_bank_opens(word, "charge back|fee waived|charge waived") == 0;
 }
 
 static const char *word_before(const char *text, const char *word)

@@ -195,6 +195,21 @@ static bool continues_text(const struct tl_bank_table *t, const struct tl_bank_r
            t->entry[t->entries - 1u].row + t->entry[t->entries - 1u].more_rows + 1 == row;
 }
 
+/* A payer may write "previous balance" too. */
+static bool has_payer(const struct tl_bank_table *t, const struct tl_bank_row *row)
+{
+    for (enum tl_bank_role role = TL_BANK_PARTY; role <= TL_BANK_SENDER; role++) {
+        const char *words = tl_bank_cell_words(t, tl_bank_cell_of(t, row, role));
+        bool is_name = words[0] != '\0';
+
+        for (enum tl_bank_figure figure = 0; figure < TL_BANK_FIGURES; figure++)
+            is_name = is_name && !is_label(words, figure_labels[figure]);
+        if (is_name)
+            return true;
+    }
+    return false;
+}
+
 enum kind { ENTRY, LABELED, MORE_TEXT, NOTE };
 
 static enum kind kind_of(struct tl_bank_table *t, const struct tl_bank_row *row)
@@ -208,8 +223,9 @@ static enum kind kind_of(struct tl_bank_table *t, const struct tl_bank_row *row)
     const enum tl_bank_figure figure = figure_of(t, row, &column);
 
     if (figure != TL_BANK_FIGURES &&
-        !(dated && has_amount(t, row) && balance[0] != '\0' && strcmp(balance, amount) != 0 &&
-          strpbrk(amount, "123456789") != NULL)) {
+        !(dated && has_amount(t, row) &&
+          (has_payer(t, row) || (balance[0] != '\0' && strcmp(balance, amount) != 0 &&
+                                 strpbrk(amount, "123456789") != NULL)))) {
         figure_note(t, row, figure, column);
         return LABELED;
     }
@@ -258,6 +274,20 @@ static void entry_add(struct tl_bank_table *t, const struct tl_bank_row *row)
     t->entry[t->entries++] = (struct tl_bank_entry){.row = row, .pending = is_pending(t, row)};
 }
 
+/* Between two entries, and without a running balance, such a row may be a receipt. */
+static void warn_of_inner_figure(const struct tl_bank_table *t)
+{
+    for (size_t i = 1; i < t->entries && t->of[TL_BANK_BALANCE] == TL_BANK_NO_COLUMN; i++)
+        for (const struct tl_bank_row *row = t->entry[i - 1u].row + 1; row < t->entry[i].row; row++)
+            if (has_amount(t, row) && tl_bank_is_day(tl_bank_cell_of(t, row, TL_BANK_BOOKED_ON))) {
+                tl_warn(t->r->request->listener, NULL,
+                        "line %zu of '%s' and any like it count as balances; if it is a receipt, "
+                        "change its text",
+                        row->line, t->r->request->path);
+                return;
+            }
+}
+
 void tl_bank_rows_sort(struct tl_bank_table *t)
 {
     struct tl_bank_reading *r = t->r;
@@ -288,6 +318,8 @@ void tl_bank_rows_sort(struct tl_bank_table *t)
         if (kind == NOTE)
             note_check(t, row);
     }
+    if (r->status == TL_OK)
+        warn_of_inner_figure(t);
     if (notes > 0 && r->status == TL_OK)
         tl_warn(r->request->listener, NULL,
                 "'%s' has %zu row%s without an amount, the first on line %zu: skipped",
