@@ -25,7 +25,7 @@
 
 #define REMINDS "reminder", "predue_reminder", "campaign"
 #define KINDS   6u
-/* Any letter says the right amount again. */
+/* Any later letter says the right amount again.  The wrong one may have the same date. */
 #define LETTER "letter"
 
 struct answers {
@@ -224,6 +224,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 #define ANSWERED                                                                                   \
     " FROM answer t WHERE t.case_id = action.case_id AND t.date >= action.date AND t.kind ="       \
     " CASE WHEN action.rule = 'engine.correction' THEN '" LETTER "' ELSE action.kind END"          \
+    " AND (t.kind <> '" LETTER "' OR t.leaf > action.leaf)"                                        \
     " AND (action.next_leaf IS NULL OR t.leaf < action.next_leaf)"                                 \
     " AND NOT EXISTS (SELECT 1 FROM leaf d WHERE d.case_id = t.case_id AND d.void = 1 AND"         \
     " d.leaf + 0 = t.leaf)"                                                                        \

@@ -144,6 +144,10 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
         pend_findings(book);
     if (from >= 14 && from < 24)
         tl_db_script(book->db, "DROP INDEX posting_of_case;" TL_BOOK_POSTING_INDEX);
+    if (from < 24)
+        tl_db_script(book->db,
+                     "INSERT INTO case_pending (task, case_id) SELECT 0, case_id FROM action"
+                     " WHERE rule = 'engine.correction' AND done_leaf < leaf");
     tl_book_indexes_make(book->db);
     tl_book_pend_uncounted(book);
     replace_views(book->db, tl_book_figures);

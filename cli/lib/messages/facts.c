@@ -198,10 +198,20 @@ static struct tl_json *debts_of(struct tl_outgoing *o, const struct tl_outgoing_
     return debts;
 }
 
+/* The first of `debts`. */
+static const struct tl_due *first_asked(const struct tl_outgoing_row *row)
+{
+    size_t i = 0;
+
+    while (row->told[i].coming && i + 1u < row->tolds)
+        i++;
+    return &row->told[i].due;
+}
+
 static void set_letter(struct tl_json *facts, const struct tl_outgoing_row *row,
                        const struct tl_work_person *person)
 {
-    const struct tl_due *due = &row->told[0].due;
+    const struct tl_due *due = first_asked(row);
 
     set_text(facts, "street", person->street);
     set_text(facts, "street2", person->street2);
@@ -276,7 +286,8 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     tl_json_set(facts, "collector", tl_json_bool(due->collector && due->consumer));
     set_text(facts, "name", person->name);
     set_text(facts, "customer", due->customer);
-    set_text(facts, "joint_debtors", person->joint);
+    if (!row->told[0].coming) /* else they are not those of the debt that it asks for */
+        set_text(facts, "joint_debtors", person->joint);
     set_text(facts, "creditor", text_in(tl_json_at(debts, 0), "creditor"));
     tl_json_set_int(facts, "currency", due->currency);
     set_text(facts, "payment_reference", text_in(row->json, "payment_reference"));

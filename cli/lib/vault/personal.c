@@ -9,6 +9,7 @@
 #include "client/person_zones.h"
 #include "client/requests.h"
 #include "client/vault_send.h"
+#include "records/labels.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
@@ -47,7 +48,8 @@ struct putting {
     bool first;        /* the case may have no data yet */
     struct tl_buf buf; /* personal data: wipe it */
     struct tl_submitted_counts counts;
-    const char *state; /* its postal code, if a field names one; static */
+    const char *state;     /* its postal code, if a field names one; static */
+    struct tl_label given; /* its texts, if the request has any; borrowed */
     struct tl_why *why;
     enum tl_status status;
 };
@@ -73,10 +75,21 @@ static void gather(struct putting *p, struct tl_bytes name, struct tl_bytes valu
         tl_list_add(&p->fields, &p->buf, &tl_vault_text_record, &text);
 }
 
+static void gather_given(struct putting *p, const char *name, struct tl_bytes value)
+{
+    if (strcmp(name, TL_LABEL_NUMBER) == 0)
+        p->given.number = value;
+    else if (strcmp(name, TL_LABEL_CUSTOMER) == 0)
+        p->given.customer = value;
+    else if (strcmp(name, TL_LABEL_CREDITOR) == 0)
+        p->given.creditor = value;
+    gather(p, tl_bytes_str(name), value);
+}
+
 static void gather_text(struct putting *p, const char *name, const char *value)
 {
     if (name != NULL && value != NULL)
-        gather(p, tl_bytes_str(name), tl_bytes_str(value));
+        gather_given(p, name, tl_bytes_str(value));
     else if (p->status == TL_OK)
         p->status = tl_why_set(p->why, TL_ERR_USAGE, "field \"%s\" must be text, in quotes",
                                name != NULL ? name : "");
@@ -201,6 +214,48 @@ static bool has_data(const struct putting *p)
            tl_record_decode(&tl_vault_record, &vault, item.value) == TL_OK && vault.version != 0;
 }
 
+struct relabeling {
+    struct tl_labeling labeling;
+    const struct tl_label *given;
+    bool renumbered;
+};
+
+static bool relabel_over(void *host, const struct tl_label *known)
+{
+    struct relabeling *r = host;
+    const struct tl_label *given = r->given;
+
+    r->renumbered = (given->number.len > 0 && !tl_bytes_eq(given->number, known->number)) ||
+                    (given->customer.len > 0 && !tl_bytes_eq(given->customer, known->customer));
+    tl_label_keep_over(&r->labeling,
+                       &(struct tl_label){.case_id = known->case_id,
+                                          .creditor = given->creditor,
+                                          .shared = known->shared},
+                       known);
+    return false;
+}
+
+/* Letters take these texts from the member's records, which do not follow its own writes.  The
+ * numbers stay, because lists and payments find the debt by them. */
+static enum tl_status relabel(struct tl_workspace *ws, const struct putting *p, struct tl_why *why)
+{
+    struct relabeling r = {.given = &p->given};
+    struct tl_records *records;
+    enum tl_status status;
+
+    if (p->given.number.len + p->given.customer.len + p->given.creditor.len == 0)
+        return TL_OK;
+    status = tl_workspace_records(ws, &records, why);
+    if (status != TL_OK)
+        return status;
+    tl_labels_begin(&r.labeling, records);
+    tl_label_of(records, &p->id, &(struct tl_label_visitor){relabel_over, &r});
+    if (r.renumbered)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "your lists and letters keep the case's imported account and customer numbers");
+    return tl_records_commit(records->db, why);
+}
+
 enum tl_status tl_personal_put(struct tl_workspace *ws,
                                const struct tl_personal_put_request *request, struct tl_sink *sink,
                                struct tl_why *why)
@@ -224,6 +279,10 @@ enum tl_status tl_personal_put(struct tl_workspace *ws,
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot store the personal data of case '%s'",
                            request->case_name.name);
+    status = relabel(ws, &p, why);
+    if (status != TL_OK)
+        return tl_why_wrap(why, status,
+                           "the vault has the data, but your letters do not; store it again");
     row = tl_json_object();
     tl_json_set_int(row, "fields", p.fields.count);
     tl_json_set_int(row, "leaf", (int64_t)p.counts.first_leaf);

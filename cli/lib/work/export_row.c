@@ -35,9 +35,10 @@ struct beside {
     const char *disclosure;       /* for them; NULL: none */
     bool asks_coming;             /* nothing late is left to ask for */
     struct named others;
-    struct named coming;  /* mentioned, and not asked for */
-    int64_t asked_minor;  /* of the first debt and the others in its currency */
-    int64_t credit_minor; /* that goes against it */
+    struct named coming;     /* mentioned, and not asked for */
+    int64_t asked_minor;     /* of the first debt and the others in its currency */
+    struct tl_id paid_first; /* the first of those, which the payment reference names */
+    int64_t credit_minor;    /* that goes against it */
     struct creditor_part of[TL_MEMBERS_MAX];
 };
 
@@ -78,7 +79,7 @@ static void note_barred(struct beside *beside, const struct tl_due *due)
     if (!due->barred)
         return;
     name_debt(&beside->barred, due);
-    if (due->consumer && (beside->disclosure == NULL || beside->disclosure[0] == '\0'))
+    if (due->consumer)
         beside->disclosure = tl_disclosure_of(beside->wording, due);
 }
 
@@ -104,6 +105,8 @@ void tl_outgoing_row_untell(struct tl_outgoing_row *row)
 
 static void ask_for(struct beside *beside, const struct tl_due *due)
 {
+    if (beside->asked_minor == 0)
+        beside->paid_first = due->case_id;
     beside->asked_minor += due->asked_minor;
     beside->of[due->owner].asked_minor += due->asked_minor;
 }
@@ -332,7 +335,8 @@ static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
     for (size_t i = row->reached; i < row->reached_end && status == TL_OK; i++) {
         bool may = false;
 
-        status = may_name(o, reached, i, row->place[0].step, &may, why);
+        if (tl_outgoing_words_fit(o, beside->first, beside->disclosure, reached->debt[i].due))
+            status = may_name(o, reached, i, row->place[0].step, &may, why);
         if (!may)
             continue;
         name_beside(beside, reached->debt[i].due);
@@ -432,7 +436,7 @@ static bool set_creditor(void *host, const struct tl_label *label)
     return false;
 }
 
-static void set_debt(struct tl_json *row, const struct tl_due *due)
+static void set_debt(struct tl_json *row, const struct tl_due *due, const struct tl_id *paid_first)
 {
     char reference[TL_PAY_REFERENCE_TEXT];
     char currency[12];
@@ -442,7 +446,7 @@ static void set_debt(struct tl_json *row, const struct tl_due *due)
                     due->debit ? "debit_notice" : tl_name_of(&tl_action_kind_names, due->kind));
     tl_json_set_str(row, "number", due->number);
     tl_json_set_str(row, "customer", due->customer != NULL ? due->customer : "");
-    tl_json_set_str(row, "payment_reference", tl_pay_reference(reference, &due->case_id));
+    tl_json_set_str(row, "payment_reference", tl_pay_reference(reference, paid_first));
     tl_json_set_str(row, "currency", currency);
     set_money(row, "owed", due->sums.owed_minor, due->currency);
     set_day(row, "due_on", due->due_on);
@@ -606,7 +610,7 @@ static void set_row(struct tl_outgoing *o, struct tl_outgoing_row *out, struct b
 
     out->pay_by = first->debit ? first->debit_on : pay_by_of(o, out);
     tl_json_set_str(row, "reference", ""); /* follows from all the rest */
-    set_debt(row, first);
+    set_debt(row, first, &beside->paid_first);
     tl_label_of(o->records, &first->case_id, &(struct tl_label_visitor){set_creditor, row});
     set_person(row, &one->person, &one->permission, tl_ways[o->request.way].like);
     if (o->request.way == TL_WAY_LETTERS) {
@@ -644,6 +648,8 @@ static void drop_skipped(struct tl_outgoing *o, struct tl_outgoing_row *row)
 enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *out,
                                 struct tl_why *why)
 {
+    if (tl_outgoing_defer_other_words(o, out))
+        drop_skipped(o, out);
     while (out->count > 0) {
         const struct tl_due *first = tl_outgoing_due(o, out->place[0].step);
         struct beside beside = {.first = first};

@@ -254,6 +254,12 @@ void tl_outgoing_statements(struct tl_outgoing *o, struct tl_json *row,
                             const struct tl_outgoing_place *first, const char *disclosure);
 /* The debt must not be mentioned: its state requires a disclosure, and the words are not known. */
 bool tl_outgoing_lacks_words(const struct tl_outgoing *o, const struct tl_due *due);
+/* A row has one disclosure, with the creditor of its first debt.  Whether `due` can be in a row
+ * that has `disclosure` so far, or NULL. */
+bool tl_outgoing_words_fit(struct tl_outgoing *o, const struct tl_due *first,
+                           const char *disclosure, const struct tl_due *due);
+/* Defers the row's steps that cannot, and says whether there were any. */
+bool tl_outgoing_defer_other_words(struct tl_outgoing *o, const struct tl_outgoing_row *row);
 void tl_outgoing_tell_statements(const struct tl_outgoing *o);
 
 /* claim.c: the packed rows, in one transaction.  A preview gets its references and writes nothing.

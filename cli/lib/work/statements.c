@@ -6,6 +6,7 @@
 #include "base/money_text.h"
 #include "base/tell.h"
 #include "client/names.h"
+#include "records/labels.h"
 
 #include <string.h>
 
@@ -125,6 +126,17 @@ static void set_letter(struct tl_outgoing *o, struct tl_json *row, const struct 
     tl_json_set_str(row, "prompts", PROMPTS);
 }
 
+/* An import without a creditor's name stores the member's id, which debtors do not know. */
+static void set_disclosure(const struct tl_outgoing *o, struct tl_json *row,
+                           const struct tl_due *due, const char *disclosure, struct blanks blanks)
+{
+    char id[TL_MEMBER_ID_MAX + 1];
+
+    if (!due->agency && strcmp(blanks.value[1], name_or_id(id, o, NULL, due->owner)) == 0)
+        blanks.value[1] = blanks.value[0];
+    set_filled(row, "time_barred_disclosure", disclosure, &blanks);
+}
+
 void tl_outgoing_statements(struct tl_outgoing *o, struct tl_json *row,
                             const struct tl_outgoing_place *first, const char *disclosure)
 {
@@ -142,7 +154,7 @@ void tl_outgoing_statements(struct tl_outgoing *o, struct tl_json *row,
         set_filled(row, "collector_statement", due->validation ? FIRST_STATEMENT : LATER_STATEMENT,
                    &blanks);
     if (disclosure != NULL)
-        set_filled(row, "time_barred_disclosure", disclosure, &blanks);
+        set_disclosure(o, row, due, disclosure, blanks);
     if (o->request.way == TL_WAY_LETTERS)
         set_letter(o, row, due, &tl_outgoing_to(o, first->step)->person, &blanks);
     if (due->collector && tl_json_get(row, "creditor") == NULL)
@@ -152,6 +164,55 @@ void tl_outgoing_statements(struct tl_outgoing *o, struct tl_json *row,
 bool tl_outgoing_lacks_words(const struct tl_outgoing *o, const struct tl_due *due)
 {
     return due->barred && due->consumer && tl_disclosure_of(o->wording, due) == NULL;
+}
+
+static bool hash_creditor(void *host, const struct tl_label *label)
+{
+    tl_hash_plain(host, label->creditor);
+    return false;
+}
+
+static bool same_creditor(struct tl_outgoing *o, const struct tl_due *a, const struct tl_due *b)
+{
+    struct tl_hash name[2] = {{{0}}, {{0}}};
+
+    tl_label_of(o->records, &a->case_id, &(struct tl_label_visitor){hash_creditor, &name[0]});
+    tl_label_of(o->records, &b->case_id, &(struct tl_label_visitor){hash_creditor, &name[1]});
+    return a->owner == b->owner && tl_hash_eq(&name[0], &name[1]);
+}
+
+static const char *disclosure_for(const struct tl_outgoing *o, const struct tl_due *due)
+{
+    return due->barred && due->consumer ? tl_disclosure_of(o->wording, due) : NULL;
+}
+
+bool tl_outgoing_words_fit(struct tl_outgoing *o, const struct tl_due *first,
+                           const char *disclosure, const struct tl_due *due)
+{
+    const char *own = disclosure_for(o, due);
+
+    return own == NULL || ((disclosure == NULL || strcmp(own, disclosure) == 0) &&
+                           (strstr(own, "{creditor}") == NULL || same_creditor(o, first, due)));
+}
+
+bool tl_outgoing_defer_other_words(struct tl_outgoing *o, const struct tl_outgoing_row *row)
+{
+    const char *disclosure = NULL;
+    bool any = false;
+
+    for (size_t i = 0; i < row->count; i++) {
+        const struct tl_due *due = tl_outgoing_due(o, row->place[i].step);
+
+        if (!tl_outgoing_words_fit(o, tl_outgoing_due(o, row->place[0].step), disclosure, due)) {
+            tl_outgoing_defer(o, row->place[i].step,
+                              "it needs another time-barred disclosure, and goes out separately",
+                              0);
+            any = true;
+        } else if (disclosure == NULL) {
+            disclosure = disclosure_for(o, due);
+        }
+    }
+    return any;
 }
 
 void tl_outgoing_tell_statements(const struct tl_outgoing *o)
