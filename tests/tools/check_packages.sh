@@ -4,7 +4,7 @@
 # Usage: check_packages.sh SUITE       (as root)
 #   SUITE       bookworm (Debian 12) or trixie (Debian 13)
 #   WORK=DIR    where its roots are made and left (default build/packages); some 3 GB
-#   BEFORE=REV  the build that is upgraded from (default: the commit before HEAD)
+#   BEFORE=REV  the build that is upgraded from (default: the last commit that is older than HEAD)
 #   ROOTS, MIRROR: see bare_root.sh
 #
 # One fresh root builds the packages of both commits, by `make deb` in a clone.  Another one boots
@@ -395,7 +395,9 @@ trap 'exit 1' HUP INT TERM
 root_copy "$builder"
 root_mount "$builder"
 cached
-build "${BEFORE:-HEAD~1}" before
+# A package's version has its commit's time, which several commits can share.
+earlier=$(($(git -C "$source" log -1 --format=%ct) - 1))
+build "${BEFORE:-$(git -C "$source" rev-list -1 --before="@$earlier" HEAD)}" before
 build HEAD now
 lint
 boot
