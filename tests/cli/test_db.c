@@ -596,6 +596,21 @@ static void large_commits_reach_the_file_while_it_is_written(void **state)
     assert_int_equal(unlink(path), 0);
 }
 
+static void small_commits_reuse_the_log(void **state)
+{
+    struct tl_db *db;
+
+    assert_int_equal(tl_db_open(&db, *state, NULL), TL_OK);
+    tl_db_make(db);
+    tl_db_script(db, "CREATE TABLE filled (n PRIMARY KEY, filler)");
+    for (int64_t i = 0; i < 300; i++)
+        put_number(db, "INSERT INTO filled VALUES (?, zeroblob(100000))", i);
+    assert_true(size_of(*state, "") > 20000000);
+    assert_true(size_of(*state, "-wal") < 10000000);
+    assert_sound(db);
+    tl_db_close(db);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -616,6 +631,7 @@ int main(void)
         cmocka_unit_test(a_load_leaves_the_indexes_as_they_were),
         cmocka_unit_test_setup_teardown(large_commits_reach_the_file_while_it_is_written, make_file,
                                         remove_file),
+        cmocka_unit_test_setup_teardown(small_commits_reuse_the_log, make_file, remove_file),
         cmocka_unit_test(a_schema_is_read_from_the_options),
         cmocka_unit_test_setup_teardown(a_writer_that_is_stuck_is_told, make_file, remove_file),
         cmocka_unit_test_setup_teardown(a_writer_that_gets_on_is_waited_for, make_file,
