@@ -22,6 +22,9 @@ struct following {
     uint64_t next;   /* where this program left the book; UINT64_MAX: it has not begun */
     uint64_t height; /* where it stopped before the ledger's end; 0: it did not */
     bool to_the_end;
+    uint64_t named;        /* the height of the page for which the members' names were last read */
+    struct tl_early guess; /* the request for a later page, */
+    uint64_t guess_from;   /* which begins here */
     struct tl_progress progress;
 };
 
@@ -111,9 +114,31 @@ static enum tl_status prepare_page(struct following *f, struct tl_why *why)
         if (f->page.leaves.count != leaves) /* its cases have grown, and fewer fit */
             f->stop.height = 0;
     }
+    if (status != TL_OK || f->page.next == f->book->next || f->page.height == f->named)
+        return status;
     /* Tables store members by name, and the page may have one that just joined. */
-    return status == TL_OK && f->page.next != f->book->next ? tl_names_renew(f->book->client, why)
-                                                            : status;
+    f->named = f->page.height;
+    return tl_names_renew(f->book->client, why);
+}
+
+/* The request for the next page.  After a page that passed over no leaf, the one after the next
+ * likely begins a full page later.  Asking for it now hides the node's sync of its read log. */
+static struct tl_early ask_early(struct following *f)
+{
+    struct tl_feed_query query = {.from = f->page.next};
+    const struct tl_exchange exchange = feed_exchange(&query, NULL);
+    struct tl_early next = f->guess;
+
+    f->guess = (struct tl_early){0};
+    if (next.client == NULL || f->guess_from != query.from) {
+        tl_early_drop(&next);
+        tl_early_send(&next, f->book->client, &exchange);
+    }
+    f->guess_from = query.from += TL_FEED_LEAVES_MAX;
+    if (f->page.leaves.count == TL_FEED_LEAVES_MAX &&
+        f->page.next - f->book->next == TL_FEED_LEAVES_MAX && query.from < f->stop.needed)
+        tl_early_send(&f->guess, f->book->client, &exchange);
+    return next;
 }
 
 /* The node makes the next page while this one is stored; that one then takes its place. */
@@ -123,12 +148,13 @@ static enum tl_status turn_page(struct following *f, struct tl_why *why)
     const struct tl_feed_query query = {.from = f->page.next};
     struct tl_feed_page answer;
     const struct tl_exchange exchange = feed_exchange(&query, &answer);
-    struct tl_early early = {0};
+    struct tl_early early = ask_early(f);
     enum tl_status status;
 
-    tl_early_send(&early, book->client, &exchange);
     put_page(f);
     status = tl_early_take(&early, book->client, &exchange, why);
+    if (status == TL_OK && answer.height < f->page.height) /* it overtook the page before */
+        status = tl_client_call(book->client, &exchange, why);
     if (status != TL_OK || f->height != 0)
         return status;
     keep_page(&f->page, &answer);
@@ -231,6 +257,7 @@ static enum tl_status follow(struct following *f, struct tl_why *why)
             book->height = f->page.height;
         else
             status = take_pages(f, &over, why);
+        tl_early_drop(&f->guess);
     }
     return status;
 }
