@@ -53,12 +53,15 @@ def free_ports(count):
     """Ports nobody listens on now.  All are held open together so that none comes twice.
 
     They lie below those a system takes for connections going out: a node that lets go of its port
-    for a moment, as at a restart or a new epoch, must find it free again.
+    for a moment, as at a restart or a new epoch, must find it free again. The stored ledgers of
+    earlier releases have fixed ports from 17101 on.
     """
     with contextlib.ExitStack() as stack:
         ports = []
         while len(ports) < count:
             held, port = stack.enter_context(socket.socket()), random.SystemRandom().randrange(10000, 32768)
+            if 17100 <= port < 17300:
+                continue
             with contextlib.suppress(OSError):
                 held.bind(("127.0.0.1", port))
                 ports.append(port)
