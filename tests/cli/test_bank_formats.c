@@ -370,7 +370,7 @@ static void returns_are_told_by_their_words(void **state)
                 {"CHRGBK", -1, true},
                 {"DEPOSIT REVERSED", -1, true},
                 {"DEPOSITED ITEM RETURNED - FEE WAIVED", -1, true},
-                {"FEE REVERSED", 1, false},
+                {"INTEREST REVERSED", -1, false},
                 {"DEP ITEM RTND FEE", -1, false},
                 {"CASHED/DEPOSITED ITEM RETN UNPAID FEE", -1, false},
                 {"RETURNED ITEM FEE", -1, false},
@@ -427,7 +427,10 @@ static void a_payer_may_write_previous_balance(void **state)
                 "2026-03-03,Elm,rent,-1\n",
                 "400 -100");
     amounts_are("Date,Name,Memo,Amount\n2026-03-02,Opening balance,Opening balance,4\n"
-                "2026-03-03,Elm,rent,-1\n2026-03-03,,Closing balance,3\n",
+                "2026-03-03,Elm,rent,-1\n2026-03-03,N/A,Closing balance,3\n",
+                "-100");
+    amounts_are("Date,Name,Memo,Amount,Balance\n2026-03-02,Acme,Opening balance,4,4\n"
+                "2026-03-03,Elm,rent,-1,3\n",
                 "-100");
     assert_string_equal(warned, "");
     amounts_are("Date,Memo,Amount\n2026-03-02,x,-1\n2026-03-02,Previous balance,4\n"

@@ -55,13 +55,17 @@ static void payers_add(struct tl_clues *clues, const struct tl_bank_debts *d, st
  * 22 characters for a person, and a wire 35. */
 static bool may_be_cut(const struct tl_tokens *t, size_t from, size_t last)
 {
+    static const char after[] =
+        " ACH AP BILL CCD CHECK CK CONF CTX DEPOSIT DES DESC DESCR EDI EFT FOR ID"
+        " INV INVOICE INVOICES ON ORIG PAYABLES PAYMENT PAYMENTS PMT PPD REF RF"
+        " TRANSFER VENDOR WIRE ";
     const struct tl_token *token = &t->token[last];
     const size_t width = (size_t)(token->to - t->token[from].from);
 
     if (width < CUT_NAME || token->ends_name)
         return false;
     if (last + 1u == t->count || token[1].digits || token[1].gap != 1 ||
-        tl_token_is_among(t, last + 1u, " INV INVOICE INVOICES PAYMENT PMT "))
+        tl_token_is_among(t, last + 1u, after))
         return true;
     return !token[1].ends_name && (width <= CUT_NAME + 1u || width == 22 || width == 35);
 }
@@ -150,10 +154,39 @@ bool tl_clues_name(const struct tl_clues *clues, const struct tl_bank_debt *debt
     return false;
 }
 
-/* Of a word and the next, without the initial between them. */
-static struct tl_bytes pair_at(const struct tl_tokens *t, size_t at)
+struct initialed {
+    struct tl_bytes first;
+    struct tl_bytes last;
+    char initial; /* 0: there is no such name */
+};
+
+static struct tl_bytes word_at(const struct tl_tokens *t, size_t at)
 {
-    return tl_bytes(t->folded + t->token[at].at, (size_t)t->token[at].len + t->token[at + 1u].len);
+    return tl_bytes(t->folded + t->token[at].at, t->token[at].len);
+}
+
+/* Three tokens like "John A Smith" or "Smith John A". */
+static struct initialed initialed_at(const struct tl_tokens *t, size_t at)
+{
+    const bool turned = t->token[at + 1u].len > 1;
+    const struct tl_token *letter = &t->token[at + (turned ? 2u : 1u)];
+
+    if (letter->digits || letter->len != 1 || letter->mark != ' ')
+        return (struct initialed){.initial = '\0'};
+    return (struct initialed){word_at(t, turned ? at + 1u : at), word_at(t, turned ? at : at + 2u),
+                              t->folded[letter->at]};
+}
+
+static bool has_other_initial(const struct tl_tokens *text, struct initialed own)
+{
+    for (size_t i = 0; own.initial != '\0' && i + 2u < text->count; i++) {
+        const struct initialed its = initialed_at(text, i);
+
+        if (its.initial != '\0' && its.initial != own.initial &&
+            tl_bytes_eq(its.first, own.first) && tl_bytes_eq(its.last, own.last))
+            return true;
+    }
+    return false;
 }
 
 bool tl_clues_other_initial(const struct tl_bank_line *line, const struct tl_bank_debt *debt)
@@ -162,15 +195,10 @@ bool tl_clues_other_initial(const struct tl_bank_line *line, const struct tl_ban
     struct tl_tokens text;
 
     tl_tokens_read(&name, debt->name);
-    tl_tokens_of_name(&name);
-    if (name.count < 2 || name.token[0].initial == '\0')
-        return false;
     tl_tokens_read(&text, line->payer);
     tl_tokens_add(&text, line->text);
-    tl_tokens_of_name(&text);
-    for (size_t i = 0; i + 1u < text.count; i++)
-        if (text.token[i].initial != '\0' && text.token[i].initial != name.token[0].initial &&
-            tl_bytes_eq(pair_at(&text, i), pair_at(&name, 0)))
+    for (size_t i = 0; i + 2u < name.count; i++)
+        if (has_other_initial(&text, initialed_at(&name, i)))
             return true;
     return false;
 }

@@ -122,8 +122,6 @@ void tl_tokens_of_name(struct tl_tokens *t)
 
         if (form && last != NULL)
             last->ends_name = true;
-        if (initial)
-            last->initial = t->folded[token.at];
         if (form || initial || tl_token_is_among(t, i, " THE AND UND MR MRS MS DR "))
             continue;
         move_folded(t, &token, t->len);

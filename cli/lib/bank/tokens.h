@@ -19,7 +19,6 @@ struct tl_token {
     char mark;   /* the last of those, if it is ASCII */
     bool digits;
     bool ends_name; /* a legal form, such as LLC, followed it */
-    char initial;   /* the middle initial that followed it, if any */
 };
 
 struct tl_tokens {

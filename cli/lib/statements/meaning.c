@@ -6,10 +6,11 @@
 /* ---- returns ---- */
 
 #define RETURN_WORDS                                                                               \
-    "returned|chargeback|chargebacks|charge back|charged back|chgbk|reversal|reversed|dishonored|" \
+    "returned|chargeback|chargebacks|charge back|charged back|chgbk|reversal|dishonored|"          \
     "dishonoured|bounced|ach return|ach rtn|ach ret|return item|return of|return check|"           \
     "return deposit|return deposited|return ach|deposit return|item return|check return|"          \
     "cheque return|payment return|wire return|rtn item|ret item|rtd chq|rtn chq|"                  \
+    "deposit reversed|check reversed|cheque reversed|payment reversed|ach credit reversed|"        \
     "chrgbk|chrgback|chgback|item retn|item rtnd|item rtn|retn item|rtnd item|retn unpaid|"        \
     "rtn dep|ret dep|retn dep|rtnd dep|check rtnd|rtnd check|ach retn|ach rtnd|"                   \
     "unpaid item|unpaid cheque|unpaid check|unpaid direct debit|unpaid dd|"                        \

@@ -200,7 +200,7 @@ static bool has_payer(const struct tl_bank_table *t, const struct tl_bank_row *r
 {
     for (enum tl_bank_role role = TL_BANK_PARTY; role <= TL_BANK_SENDER; role++) {
         const char *words = tl_bank_cell_words(t, tl_bank_cell_of(t, row, role));
-        bool is_name = words[0] != '\0';
+        bool is_name = words[0] != '\0' && !tl_bank_among(words, "n a|na|none");
 
         for (enum tl_bank_figure figure = 0; figure < TL_BANK_FIGURES; figure++)
             is_name = is_name && !is_label(words, figure_labels[figure]);
@@ -224,8 +224,9 @@ static enum kind kind_of(struct tl_bank_table *t, const struct tl_bank_row *row)
 
     if (figure != TL_BANK_FIGURES &&
         !(dated && has_amount(t, row) &&
-          (has_payer(t, row) || (balance[0] != '\0' && strcmp(balance, amount) != 0 &&
-                                 strpbrk(amount, "123456789") != NULL)))) {
+          (balance[0] == '\0'
+               ? has_payer(t, row)
+               : strcmp(balance, amount) != 0 && strpbrk(amount, "123456789") != NULL))) {
         figure_note(t, row, figure, column);
         return LABELED;
     }
