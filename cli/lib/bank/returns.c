@@ -240,11 +240,27 @@ static bool may_be_waiting(const struct search *s)
     return false;
 }
 
+/* Why the return may be of another payment; or NULL. */
+static const char *rival_of(const struct search *s, const struct tl_item *credit)
+{
+    if (s->count > 1)
+        return "several payments fit this return";
+    if (is_other_check(s, credit))
+        return "its check number differs from the payment's";
+    if (s->sign == SAME_ID && names_another(s, credit))
+        return "its number and its text point to different payments";
+    if (s->sign == NAME && s->item->line.booked_on - credit->line.booked_on > SOON_DAYS &&
+        may_be_waiting(s))
+        return "a newer receipt of this amount waits, and may be its payment";
+    return NULL;
+}
+
 static const char *objection_to(const struct search *s)
 {
     const struct tl_bank_debts *d = &s->all->debts;
     const struct tl_bank_line *line = &s->item->line;
     const struct tl_item *credit = s->best[0];
+    const char *rival;
 
     if (line->doubt[0] != '\0')
         return line->doubt;
@@ -254,15 +270,9 @@ static const char *objection_to(const struct search *s)
         return "no payment fits this return";
     if (line->kind != TL_LINE_RETURN)
         return "money went out to a customer: it may be a return or a refund";
-    if (s->count > 1)
-        return "several payments fit this return";
-    if (is_other_check(s, credit))
-        return "its check number differs from the payment's";
-    if (s->sign == SAME_ID && names_another(s, credit))
-        return "its number and its text point to different payments";
-    if (s->sign == NAME && line->booked_on - credit->line.booked_on > SOON_DAYS &&
-        may_be_waiting(s))
-        return "a newer receipt of this amount waits, and may be its payment";
+    rival = rival_of(s, credit);
+    if (rival != NULL)
+        return rival;
     if (line->booked_on > s->all->today)
         return "it is dated in the future";
     if (s->sign == AMOUNT && (line->booked_on - credit->line.booked_on > SOON_DAYS ||
