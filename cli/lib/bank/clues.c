@@ -157,7 +157,7 @@ bool tl_clues_name(const struct tl_clues *clues, const struct tl_bank_debt *debt
 struct initialed {
     struct tl_bytes first;
     struct tl_bytes last;
-    char initial; /* 0: there is no such name */
+    char initial; /* 0: the tokens have no initial */
 };
 
 static struct tl_bytes word_at(const struct tl_tokens *t, size_t at)

@@ -16,6 +16,7 @@ struct tl_personal_put_request {
     bool first;                   /* with `add`: the case may have no data yet */
 };
 extern const struct tl_shape tl_personal_put_shape;
+/* A creditor_name then goes to the member's records.  If that fails, the vault keeps the data. */
 TL_MUST_USE enum tl_status tl_personal_put(struct tl_workspace *ws,
                                            const struct tl_personal_put_request *request,
                                            struct tl_sink *sink, struct tl_why *why);
