@@ -260,7 +260,34 @@ def equal_amounts(node):
           "INV-3010": 115, "INV-3012": 500, "INV-3013": 210, "INV-3014": 260}, "money collected")
 
 
+def interim_reports(node):
+    day, earlier = (ago(days).replace("-", "")[2:] for days in (50, 52))
+    head = ":20:S1\n:25:55501234\n:28C:1\n"
+    lines = ":61:{0}{1}C100,00NTRFNONREF//{2}\n:86:ALDER CAFE INV-1001\n:61:{3}C70,00NTRFNONREF//B2\n:86:CEDAR DENTAL INV-1010\n"
+    interim = f"{head}:34F:USD0,\n:13D:{day}1200+0000\n{lines.format(day, day[2:], 'I001', earlier)}:90C:2USD170,00\n"
+    final = (f"{head}:60F:C{day}USD0,00\n{lines.format(day, day[2:], 'P9981', earlier + day[2:])}"
+             f":61:{day}C200,00NCHK1002//B3\n:86:ALDER CAFE\n:62F:C{day}USD370,00\n")
+    for text in (interim, final):
+        proven(tally(node, "bank", written(node, "day.sta", text)))
+    same(collected(node), 17000, "two receipts in both files, and a check whose number is an invoice's")
+    same(sorted(entry["amount_minor"] for entry in node.ask("bank", "inbox")), [7000, 10000, 20000], "entries that wait")
+
+
+def assigned_to_customers(node):
+    def shares(text, *targets):
+        row, = node.ask("bank", "assign", inbox(node)[text]["entry"], *targets, "--once")
+        return {share["number"]: share["amount_minor"] for share in row["shares"]}
+
+    node.run("dispute", "INV-1009")
+    bank(node, [(45, "WIRE ONE", 400), (45, "WIRE TWO", 75.25)])
+    same(shares("WIRE ONE", "INV-1004=250", "C2"), {"INV-1004": 25000, "INV-1005": 15000}, "an invoice and its customer")
+    same(shares("WIRE TWO", "C4"), {"INV-1008": 7525}, "the amount of a disputed invoice")
+
+
 def bank_day(build, _):
+    with banker(build, INVOICES) as node:
+        interim_reports(node)
+        assigned_to_customers(node)
     with banker(build, equal_rows(1)) as node:
         equal_amounts(node)
     with banker(build, {**INVOICES, **OWED}) as node:

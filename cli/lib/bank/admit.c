@@ -200,11 +200,11 @@ static bool references_differ(const struct entry *a, const struct entry *b)
            strcmp(a->line->bank_ref, b->line->bank_ref) != 0;
 }
 
-/* A final BAI2 file may give an intraday entry a new reference, but so does a second payment. */
+/* A final file may give an intraday entry a new reference, but so does a second payment. */
 static bool may_be_renumbered(const struct entry *a, const struct entry *b)
 {
-    return strcmp(a->format, "BAI2") == 0 && strcmp(b->format, "BAI2") == 0 &&
-           references_differ(a, b);
+    return (strcmp(a->format, "BAI2") == 0 || strcmp(a->format, "MT940") == 0) &&
+           strcmp(a->format, b->format) == 0 && references_differ(a, b);
 }
 
 /* The bank gives two entries of one kind of file different references.  OFX's change at times. */

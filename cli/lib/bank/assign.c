@@ -95,6 +95,27 @@ static int64_t owed_by(const struct tl_fit *fit)
     return owed;
 }
 
+static bool is_named(const struct assigning *a, const struct tl_bank_debt *debt)
+{
+    for (const struct target *t = a->target; t < a->target + a->request->target_count; t++)
+        if (!t->customer && t->count > 0 && memcmp(t->id[0].b, debt->id.b, TL_ID_BYTES) == 0)
+            return true;
+    return false;
+}
+
+/* A customer stands for its undisputed debts that no other target names, if any of them is open. */
+static void narrow(const struct assigning *a, struct tl_fit *fit)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < fit->count; i++)
+        if (!fit->debt[i]->disputed && !is_named(a, fit->debt[i]) &&
+            tl_fit_whole(fit->debt[i], fit->on) > 0)
+            fit->debt[kept++] = fit->debt[i];
+    if (kept > 0)
+        fit->count = kept;
+}
+
 static void give(struct tl_choice *choice, const struct tl_fit *fit, bool customer)
 {
     struct tl_choice found[TL_CANDIDATES];
@@ -137,6 +158,8 @@ static struct tl_choice divide(struct assigning *a)
     for (size_t i = 0; i < r->target_count && a->d.status == TL_OK && left >= 0; i++) {
         struct tl_fit fit = fit_of(a, &a->target[i]);
 
+        if (a->target[i].customer)
+            narrow(a, &fit);
         fit.minor = a->target[i].minor;
         if (fit.minor == 0) {
             fit.minor = i == last || owed_by(&fit) > left ? left : owed_by(&fit);

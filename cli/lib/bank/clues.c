@@ -578,7 +578,8 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
     payers_find(clues, d, line, &t);
     tl_tokens_read(&t, line->reference);
     tl_tokens_add(&t, line->text);
-    tl_tokens_add(&t, line->our_ref);
+    if (strcmp(line->our_ref, line->check) != 0)
+        tl_tokens_add(&t, line->our_ref);
     tl_tokens_add(&t, line->payer); /* some banks have no other field for the payer's words */
     clues->strangers = t.cut;
     clues->nameless = line->payer_account[0] == '\0';
