@@ -176,12 +176,57 @@ static void follow(struct forecasting *f, const struct tl_debit *debit)
     f->noticed_on = later(f->noticed_on, debit->notice_on);
 }
 
+/* The last debit of an installment that the bank executed or may execute. */
+static const struct tl_debit *last_try(const struct forecasting *f, int64_t due_on)
+{
+    for (size_t i = f->rows.count; i-- > 0;)
+        if (f->rows.item[i].due_on == due_on && f->rows.item[i].state != TL_DEBIT_CANCELED)
+            return &f->rows.item[i];
+    return NULL;
+}
+
+/* What is unpaid of the installments up to that one.  Debits of later ones do not pay it. */
+static int64_t missing_of(const struct forecasting *f, int64_t due_on)
+{
+    int64_t missing = 0;
+
+    for (size_t i = 0; i < f->parts.count; i++) {
+        const struct tl_installment *part = &f->parts.item[i];
+        const struct tl_debit *last = last_try(f, part->due_on);
+
+        if (part->due_on <= due_on)
+            missing = part->missing_minor;
+        else if (last != NULL && last->state == TL_DEBIT_SENT)
+            missing += last->amount_minor;
+    }
+    return missing - f->pending_minor;
+}
+
+/* Why money that the ledger does not count as paid may leave less than the debit to pay; or NULL.
+ */
+static const char *doubt_of(const struct forecasting *f, const struct tl_debit *debit)
+{
+    const int64_t spare = missing_of(f, debit->due_on) - debit->amount_minor;
+    int64_t owed = tl_case_net(&f->debt.c) - f->pending_minor;
+
+    if (f->debt.c.deal == TL_DEAL_SETTLEMENT)
+        owed = lesser(owed, missing_of(f, TL_DATE_MAX));
+    if (f->waiting_minor > 0 && debit->amount_minor > owed - f->waiting_minor)
+        return "a receipt that may pay this debt off waits in the bank inbox";
+    if (f->waiting_minor > 0 && debit->retry > 0 && f->waiting_minor > spare)
+        return "a receipt that may replace the returned debit waits in the bank inbox";
+    if (f->parts.listed_minor > 0 && f->parts.listed_minor > spare)
+        return "a list shows a decrease that may be its payment; record that payment or credit";
+    return NULL;
+}
+
 static void schedule(struct forecasting *f, struct tl_debit debit, int32_t from_on,
                      int32_t until_on)
 {
     const int32_t day =
         tl_scheme_day_from(f->o->scheme, later(from_on, later(f->first_day, f->free_on)));
     const struct term term = term_of(f, debit.amount_minor, day);
+    const char *doubt = doubt_of(f, &debit);
     struct tl_next_debit coming = {.state = TL_NEXT_DEBIT_LATER, .debit = debit};
 
     coming.debit.settle_on = day;
@@ -196,9 +241,8 @@ static void schedule(struct forecasting *f, struct tl_debit debit, int32_t from_
         refuse(f, debit, f->stop != NULL ? f->stop : "it is too late to debit this installment");
         return;
     }
-    if (f->waiting_minor > 0 &&
-        debit.amount_minor > tl_case_net(&f->debt.c) - f->pending_minor - f->waiting_minor) {
-        refuse(f, debit, "a receipt that may pay this debt off waits in the bank inbox");
+    if (doubt != NULL) {
+        refuse(f, debit, doubt);
         return;
     }
     tell(f, &coming);
@@ -217,15 +261,6 @@ int32_t tl_debit_retry_on(const struct tl_originator *o, int32_t due_on)
         o->scheme, returned_on + later(RETRY_WAIT_DAYS, tl_originator_number(o->notice_days)));
 }
 
-/* The last debit of an installment that the bank executed or may execute. */
-static const struct tl_debit *last_try(const struct forecasting *f, int64_t due_on)
-{
-    for (size_t i = f->rows.count; i-- > 0;)
-        if (f->rows.item[i].due_on == due_on && f->rows.item[i].state != TL_DEBIT_CANCELED)
-            return &f->rows.item[i];
-    return NULL;
-}
-
 static int32_t first_try_on(const struct forecasting *f, const struct tl_debit *debit)
 {
     const struct tl_debit *first = debit;
@@ -241,14 +276,21 @@ static bool is_still_missing(const struct forecasting *f, const struct tl_debit 
     char hex[2u * TL_ID_BYTES + 1u];
     char day[11];
     int64_t missing = 0;
+    int64_t others = 0; /* later returns, whose own codes decide whether they are tried again */
 
     if (tl_case_net(&f->debt.c) - f->pending_minor < debit->amount_minor)
         return false;
-    for (size_t i = 0; i < f->parts.count; i++)
-        if (f->parts.item[i].due_on <= f->d->today || last_try(f, f->parts.item[i].due_on) != NULL)
-            missing = f->parts.item[i].missing_minor;
+    for (size_t i = 0; i < f->parts.count; i++) {
+        const struct tl_installment *part = &f->parts.item[i];
+        const struct tl_debit *last = last_try(f, part->due_on);
+
+        if (part->due_on <= f->d->today || last != NULL)
+            missing = part->missing_minor;
+        if (part->due_on > debit->due_on && last != NULL && last->state == TL_DEBIT_RETURNED)
+            others += last->amount_minor;
+    }
     if (f->parts.count > 0)
-        return missing - f->pending_minor >= debit->amount_minor;
+        return missing - others - f->pending_minor >= debit->amount_minor;
     tl_date_text(day, first_try_on(f, debit));
     return tl_db_number(
                f->d->book->db,

@@ -178,6 +178,18 @@ static bool may_be_lost(struct tl_carding *k, const struct tl_mandate *m, const 
                         TL_CELLS(tl_cell_text(id)), 0) > 0;
 }
 
+/* Payments go to the oldest installment, so one decrease holds no more charges than it can pay. */
+static bool may_be_listed(const struct tl_arranged *plan, const struct tl_arranged_payment *part)
+{
+    int64_t left = plan->listed_minor;
+
+    for (const struct tl_arranged_payment *earlier = plan->payment; earlier < part; earlier++)
+        left -= earlier->open_minor;
+    return left > 0;
+}
+
+static const char listed[] = "is not charged, because a list shows a decrease that may be its "
+                             "payment. Record that payment or credit";
 /* A pause, a hold or an outage outlasted the days that the authorization allows. */
 static const char too_late[] = "was not charged to the card, and it is too late to charge it. Ask "
                                "the debtor to pay it, or move it";
@@ -218,6 +230,8 @@ static void charge(struct tl_carding *k, const struct charging *ch)
     if (!tl_checkout_load(k, id, &checkout) && tl_carding_ok(k) && amount >= TL_CARD_LEAST_MINOR) {
         if (may_be_lost(k, m, id, part->due_on))
             tell_uncharged(k, m, id, part->due_on, in_doubt);
+        else if (may_be_listed(&ch->debt->plan, part))
+            tell_uncharged(k, m, id, part->due_on, listed);
         else if (in_time)
             intend(k, ch, id, amount);
         else

@@ -142,6 +142,21 @@ static bool went_to_another(struct tl_answering *a, const struct tl_debit *debit
                         cells, 3, 0) > 0;
 }
 
+/* A statement's entry with neither id nor code was taken for the latest of equal debits. */
+static bool was_taken_for_another(struct tl_answering *a, const struct tl_debit *debit, int32_t on)
+{
+    const struct tl_cell cells[] = {tl_cell_text(debit->id), tl_cell_int(on - CHARGE_DAYS),
+                                    tl_cell_int(on + CHARGE_DAYS)};
+
+    return debit->state == TL_DEBIT_SENT &&
+           tl_db_number(a->d.db,
+                        "SELECT count(*) FROM debit own JOIN debit t ON t.case_id = own.case_id AND"
+                        " t.amount_minor = own.amount_minor AND t.settle_on > own.settle_on JOIN"
+                        " debit_doubt q ON q.entry = t.charged AND q.debit = t.id WHERE own.id = ?"
+                        " AND t.state = 1 AND t.code = '' AND t.returned_on BETWEEN ? AND ?",
+                        cells, 3, 0) > 0;
+}
+
 /* The line may include the bank's fee, which is not the debtor's cost. */
 static struct tl_debit_answer judge(struct tl_answering *a, const struct tl_debit *debit,
                                     const struct tl_bank_line *line, const char *entry)
@@ -162,6 +177,8 @@ static struct tl_debit_answer judge(struct tl_answering *a, const struct tl_debi
         return TL_DOUBT("it names a debit that another entry has reversed");
     if (entry == NULL && went_to_another(a, debit, line->booked_on))
         return TL_DOUBT("it may be the return that a person assigned to another debit");
+    if (entry == NULL && was_taken_for_another(a, debit, line->booked_on))
+        return TL_DOUBT("it may be the statement's return that reversed a later debit");
     return TL_TAKEN(entry != NULL && debit->state == TL_DEBIT_RETURNED ? is_known_return
                                                                        : is_return);
 }

@@ -69,6 +69,15 @@ static void confirm(struct tl_answering *a, const struct tl_debit *debit, const 
               (const struct tl_cell[]){tl_cell_text(entry), tl_cell_text(debit->id)}, 2);
 }
 
+static const char replaces[] = "it fits a returned debit, but may be the debtor's own payment";
+
+/* A debtor who makes up for a debit often quotes it. */
+static bool follows_return(const struct tl_bank_line *line, const struct tl_debit *debit)
+{
+    return debit->state == TL_DEBIT_RETURNED && line->booked_on > debit->returned_on &&
+           line->booked_on > debit->settle_on;
+}
+
 /* ---- lump sums ---- */
 
 static bool fits(const struct tl_lump *lump, const struct tl_bank_line *line)
@@ -122,11 +131,14 @@ static struct tl_debit_answer take_lump_sum(struct tl_answering *a, const struct
         TL_TAKEN("it is the sum of debits, which are posted one by one");
     bool live = false;
     bool open = true;
+    bool all_back = true;
     bool foreign = true; /* the line names a customer or an invoice, and none of these */
 
     for (size_t i = 0; i < list.count; i++) {
         live = live || list.item[i].state != TL_DEBIT_CANCELED;
         open = open && list.item[i].credit[0] == '\0';
+        all_back = all_back &&
+                   (list.item[i].state == TL_DEBIT_CANCELED || follows_return(line, &list.item[i]));
         foreign = foreign && tl_answer_tie(a, &list.item[i]) > TL_TIE_ITS;
     }
     if (!named && !is_collection(a, line, lump->scheme))
@@ -139,6 +151,8 @@ static struct tl_debit_answer take_lump_sum(struct tl_answering *a, const struct
         answer = TL_DOUBT("it fits debits that were canceled here, and may be debited again");
     else if (!open)
         answer = TL_DOUBT("it fits debits that another entry has confirmed");
+    else if (!named && all_back)
+        answer = TL_DOUBT(replaces);
     for (size_t i = 0; answer.kind == TL_ANSWER_TAKEN && i < list.count; i++)
         if (list.item[i].state != TL_DEBIT_CANCELED)
             confirm(a, &list.item[i], entry);
@@ -181,6 +195,8 @@ static struct tl_debit_answer by_id(struct tl_answering *a, const struct tl_debi
         return TL_DOUBT("it names a debit of another amount");
     if (debit->credit[0] != '\0' || debit->charged[0] != '\0')
         return TL_DOUBT("it names a debit that another entry has confirmed or reversed");
+    if (follows_return(line, debit))
+        return TL_DOUBT(replaces);
     confirm(a, debit, entry);
     return TL_TAKEN("it confirms a debit");
 }

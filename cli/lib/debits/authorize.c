@@ -227,14 +227,18 @@ static void check_sent(struct authorizing *z, const struct tl_act_debt *debt)
                 debt->number, day);
 }
 
-/* The contract takes the entry that comes last, whatever its date. */
+/* The contract takes the entry that comes last, whatever its date.  A return such as R07 revokes
+ * without an entry of that type. */
 static void check_revoked(struct authorizing *z, const struct tl_act_debt *debt)
 {
+    const int32_t revoked_on = facet_of(&debt->c).autopay_revoked_on;
     char hex[TL_ACT_HEX];
     char day[11];
 
     tl_date_text(day, z->a.on);
-    if (z->request->target.on.given &&
+    if (!z->request->target.on.given)
+        return;
+    if ((revoked_on != TL_DATE_NONE && revoked_on > z->a.on) ||
         tl_db_number(
             z->a.book->db,
             "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'AUTOPAY_REVOKE' AND"

@@ -1,0 +1,54 @@
+"""No installment is debited after the debtor has paid it or revoked the debits, and no return counts twice."""
+from debiting import office, returns, statement
+from receivables import same
+from test_debit_lookalikes import debts, entry, owed
+
+FEE = ("SERVICE FEE", -500)
+DEBTS = [("INV-1", "Ann Lee", 10000), ("INV-2", "Bo Crane", 11000), ("INV-3", "Di Eaton", 12000), ("INV-4", "Flo Grant", 13000)]
+
+
+def first_week(o):
+    """INV-2 makes up for its return by a transfer, INV-3 by a check, and INV-4 revokes at its bank."""
+    sent = o.collect("06-09", debts(o, DEBTS))
+    o.go("06-11")
+    o.bank(returns(o.today, (sent["INV-2"], "R01"), (sent["INV-3"], "R01"), (sent["INV-4"], "R07")))
+    o.go("06-12")
+    o.bank(statement(o.today, ("BO CRANE INV-2 INSTEAD OF DIRECT DEBIT", 11000), FEE))
+    same(entry(o, 11000)["state"], "waiting", "a transfer that quotes the returned debit")
+    o.tally("pay", "INV-3", "120")
+    o.authorize("INV-4", "--keep-account", "--date", "2070-06-02", code=6, says=("revoked",))
+    o.collect("06-13", {}, {"INV-2": "may replace the returned debit"})
+    o.tally("bank", "assign", entry(o, 11000)["entry"], "INV-2")
+    return sent
+
+
+def second_week(o, first):
+    """The statement's returns have no codes.  INV-1's is that of the first debit."""
+    o.collect("06-16", {"INV-1": 10000, "INV-2": 11000, "INV-3": 12000})
+    o.go("06-20")
+    o.bank(statement(o.today, ("ACH RETURN ANN LEE", -10000), ("ACH RETURN DI EATON", -12000)))
+    taken = entry(o, -10000)["entry"]
+    o.collect("06-20", {}, {"INV-3": "no return code"})
+    o.bank(returns(o.today, (first["INV-1"], "R10")))
+    owed(o, N1=30000, N2=22000, N3=36000)
+    same([row["reason"] for row in o.tally("bank", "inbox")], ["it may be the statement's return that reversed a later debit"], "the inbox")
+    o.tally("bank", "undo", taken)
+    o.tally("bank")
+    same([(row["state"], row.get("code")) for row in o.tally("debit", "list", "INV-1")["debits"]], [("returned", "R10"), ("posted", None)],
+         "the debits after the undo")
+    owed(o, N1=30000)
+
+
+def settlement(o):
+    debts(o, [("INV-5", "Hal Ives", -100000)])
+    o.tally("settle", "INV-5", "600", "2070-06-10")
+    o.authorize("INV-5")
+    o.bank(statement(o.today, ("WIRE HAL IVES", 35000), FEE))
+    o.collect("06-09", {}, {"INV-5": "may pay this debt off"})
+
+
+def debit_twice(build, _rng):
+    with office(build) as o:
+        second_week(o, first_week(o))
+    with office(build) as o:
+        settlement(o)
