@@ -31,10 +31,12 @@ def pause(node):
 def erasure(node):
     lines = [(50, "BIRCH TOOLS INV-1003", 900), (50, "ALDER CAFE INV-1001", 500)]
     bank(node, lines)
+    bank(node, [(49, "BIRCH TOOLS INV-1003 AGAIN", 77)])
+    bank(node, [(48, "RETURNED ITEM BIRCH TOOLS INV-1003 AGAIN", -77)])
     node.run("erasure", "request", "INV-1003", ground="consent")
     wait_until(lambda: "copies" in node.run("erasure", "attest", "--all", json=True, check=False).stdout, 30, "the attestation")
     same(bank(node, lines)["totals"][0]["known_minor"], 140000, "the same file after the erasure")
-    same(sorted(entry["text"] for entry in node.ask("bank", "list")), ["", "ALDER CAFE INV-1001"], "the bank's texts")
+    same(sorted(entry["text"] for entry in node.ask("bank", "list")), ["", "", "", "ALDER CAFE INV-1001"], "the bank's texts")
     bank(node, [(40, "BIRCH TOOLS", 5)])
     same(inbox(node)["BIRCH TOOLS"]["candidates"], [], "candidates by the erased name")
 

@@ -123,6 +123,14 @@ def things_end(ledger, portal):
     revoked.get(newer).has("Confirm it’s you")
 
 
+def requests_stay_private(portal):
+    kim = paging.Visitor(portal)
+    kim.get(portal.link("F-1111", debtor=1)).submit("Continue", month="2", day="2", year="1971")
+    kim.get("/complain").submit("Review", words="You called me in the hospital.").submit("Send")
+    portal.sign_in("F-1111").get("/ask").lacks("hospital")
+    kim.get("/ask").has("hospital")
+
+
 def after_custody(ledger, portal):
     """The agency loses the person's data with the debt.  A debtor who paid still gets in, and the payment can be proven."""
     paid, recalled = portal.link("F-1111"), portal.link("S-3333")
@@ -157,6 +165,7 @@ def portal(build, rng):
             notify(ledger)
             before_the_second_fact(running)
             each_sees_their_own(running, {row["number"]: row["case"] for row in ledger.ask(AGENCY, "query")})
+            requests_stay_private(running)
             guessing_is_slowed(ledger, running)
             revoking_covers_the_person(running)
             after_custody(ledger, running)

@@ -37,6 +37,7 @@ def ask(acme, portal):
     send(debtor[NEW_EMAIL], "/contact/email", email="new@example.com", consent="give").has("Anyone who can read your email")
     address = {"street": "9 Oak Lane", "city": "Waco", "state": "Texas", "postcode": "76701"}
     debtor[MOVED].get("/contact/address").submit("Review", 422, **address | {"postcode": "767"}).has("ZIP code of 5 digits")
+    acme.tally("vault", "put", f"INV-{MOVED}", "--add", "--field", "address2=Apt 4B")
     send(debtor[MOVED], "/contact/address", **address)
     send(debtor[PAUSED], "/pause", length="short")
     send(debtor[CEASED], "/contact/stop", sure="yes")
@@ -102,7 +103,7 @@ def portal_contact(build, rng):
         emails = acme.send()
         same(recipients(emails), sorted(["new", *(f"ap{n}" for n in (CONTROL, SPANISH, BACK))]), "emails on Monday morning")
         same(recipients(email for email in emails if "Hola" in text_of(email) or " su " in text_of(email)), [f"ap{SPANISH}"], "Spanish")
-        same({int(n): row["street"] for n, row in letters(acme).items()}.get(MOVED), "9 Oak Lane", "the letter's address")
+        same({int(n): row["street"] + row["street2"] for n, row in letters(acme).items()}.get(MOVED), "9 Oak Lane", "the letter's address")
         same({int(n) for n in letters(acme)}, {DAYS, NO_EMAIL, MOVED}, "letters")
         acme.go(0, 15)
         same(recipients(acme.send()), [f"ap{HOURS}"], "emails on Monday afternoon")

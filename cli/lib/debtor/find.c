@@ -158,8 +158,14 @@ enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor 
     if (status == TL_OK)
         tl_same_person(f->first, f->identity, f->list.count, f->marks, f->mark_count);
     for (size_t i = 0; i < f->list.count && status == TL_OK; i++)
-        if (is_theirs(f, i))
+        if (is_theirs(f, i) &&
+            !(f->gone[i] && tl_label_is_erased(f->records, &f->list.item[i].case_id)))
             who->debt[who->debts++] = f->list.item[i].case_id;
+    if (status == TL_OK && who->debts == 0)
+        status = tl_why_set(why, TL_ERR_NOT_FOUND, "the debtor's data was erased");
+    /* No later erasure would remove what a session stores under an erased debt. */
+    if (status == TL_OK)
+        who->case_id = who->debt[0];
     tl_due_free(&f->list);
     tl_wipe(f, sizeof *f);
     tl_mem_free(f);

@@ -211,12 +211,6 @@ static void release_names(struct job *job, bool in_vault)
                 why.text);
 }
 
-static bool take_erased(void *host, const struct tl_label *label)
-{
-    *(bool *)host = label->erased;
-    return false;
-}
-
 /* An erasure takes the salt of a case's subject with it, so the subject cannot be compared. */
 static void excuse_erased(struct job *job)
 {
@@ -224,12 +218,10 @@ static void excuse_erased(struct job *job)
     size_t kept = 0;
 
     for (size_t i = 0; i < batch->changes; i++) {
-        bool erased = false;
+        const bool erased = batch->change[i].known == TL_BATCH_ON_LEDGER &&
+                            strcmp(batch->change[i].what, "subject differs") == 0 &&
+                            tl_label_is_erased(&job->ws->records, &batch->change[i].case_id);
 
-        if (batch->change[i].known == TL_BATCH_ON_LEDGER &&
-            strcmp(batch->change[i].what, "subject differs") == 0)
-            tl_label_of(&job->ws->records, &batch->change[i].case_id,
-                        &(struct tl_label_visitor){take_erased, &erased});
         if (!erased)
             batch->change[kept++] = batch->change[i];
     }

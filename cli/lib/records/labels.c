@@ -102,6 +102,20 @@ void tl_label_of(struct tl_records *records, const struct tl_id *id,
               &(struct tl_db_visitor){take, &(struct reading){records, visitor}});
 }
 
+static bool take_erased(void *host, const struct tl_label *label)
+{
+    *(bool *)host = label->erased;
+    return false;
+}
+
+bool tl_label_is_erased(struct tl_records *records, const struct tl_id *id)
+{
+    bool erased = false;
+
+    tl_label_of(records, id, &(struct tl_label_visitor){take_erased, &erased});
+    return erased;
+}
+
 void tl_labels_numbered(struct tl_records *records, struct tl_bytes number,
                         const struct tl_label_visitor *visitor)
 {

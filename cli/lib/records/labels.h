@@ -36,6 +36,7 @@ struct tl_label_visitor {
 };
 void tl_label_of(struct tl_records *records, const struct tl_id *id,
                  const struct tl_label_visitor *visitor);
+bool tl_label_is_erased(struct tl_records *records, const struct tl_id *id);
 void tl_labels_numbered(struct tl_records *records, struct tl_bytes number,
                         const struct tl_label_visitor *visitor);
 /* tl_label_mark is the keyed hash of a number, in the form that its case id is made of.  The cell

@@ -55,6 +55,9 @@ void tl_register_forget(struct tl_records *records, const struct tl_cell *id)
     tl_db_put(records->db, "DELETE FROM bank_payer WHERE case_id = ?", id, 1);
 }
 
+#define OF_CASE                                                                                    \
+    " IN (SELECT entry FROM bank_share WHERE case_id = ? AND (choice = 0 OR named <> 0))"
+
 /* Amounts, days and identities stay, or the entries would be posted again. */
 void tl_register_erase(struct tl_records *records, const struct tl_id *id)
 {
@@ -63,9 +66,11 @@ void tl_register_erase(struct tl_records *records, const struct tl_id *id)
 
     if (!tl_register_exists(records))
         return;
+    tl_db_put(records->db, "UPDATE bank_entry SET sealed = NULL WHERE id" OF_CASE, &cell, 1);
+    /* The return of a receipt that never posted has no shares of its own. */
     tl_db_put(records->db,
-              "UPDATE bank_entry SET sealed = NULL WHERE id IN (SELECT entry FROM bank_share WHERE"
-              " case_id = ? AND (choice = 0 OR named <> 0))",
+              "UPDATE bank_entry SET sealed = NULL WHERE id IN (SELECT other FROM bank_entry WHERE"
+              " id" OF_CASE ")",
               &cell, 1);
     tl_register_forget(records, &cell);
 }

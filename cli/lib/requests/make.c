@@ -131,6 +131,29 @@ static void take_results(struct tl_request_run *r)
     r->a.status = tl_casebook_status(r->a.book, r->a.why);
 }
 
+/* The debtor sees the debts that are found from the message's first one, which may have another
+ * customer number than the request's. */
+static enum tl_status find_from_message(struct tl_workspace *ws, struct tl_debtor_visitor *who,
+                                        struct tl_why *why)
+{
+    struct tl_journal_row message;
+    struct tl_records *records;
+    const enum tl_status status = tl_workspace_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    if (!tl_message_tables_exist(records) ||
+        !tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", who->message, &message))
+        return tl_db_status(records->db, why);
+    for (uint32_t i = 1; i < who->debts; i++) {
+        if (memcmp(who->debt[i].b, message.case_id.b, TL_ID_BYTES) != 0)
+            continue;
+        who->case_id = message.case_id;
+        return tl_debtor_find(ws, who, why);
+    }
+    return TL_OK;
+}
+
 /* Without personal data, nothing shows that another debt is the same person's. */
 static enum tl_status begin(struct tl_request_run *r, struct tl_workspace *ws, struct tl_why *why)
 {
@@ -140,6 +163,8 @@ static enum tl_status begin(struct tl_request_run *r, struct tl_workspace *ws, s
 
     (void)snprintf(who.message, sizeof who.message, "%s", q->message != NULL ? q->message : "");
     status = tl_debtor_find(ws, &who, why);
+    if (status == TL_OK)
+        status = find_from_message(ws, &who, why);
     if (status == TL_ERR_NOT_FOUND) {
         *why = (struct tl_why){0};
         status = TL_OK;
@@ -218,6 +243,7 @@ static enum tl_status ask(struct tl_request_run *r, struct tl_workspace *ws, str
     note = tl_request_staff_note(r, task);
     status = tl_debtor_asks(ws,
                             &(struct tl_ask){.case_id = q->case_id,
+                                             .debtor = q->debtor,
                                              .message = q->message,
                                              .key = r->name,
                                              .topic = duties[q->kind].topic,

@@ -8,6 +8,7 @@
 #include "base/date_read.h"
 #include "base/words.h"
 #include "client/requests.h"
+#include "import/own_data.h"
 
 #include <stddef.h>
 #include <stdio.h>
@@ -273,6 +274,9 @@ static void take_values(struct tl_work_person *person, const struct values *data
             person->cut =
                 !take(out, fields[i].cap, value_of(data, fields[i].names[n])) || person->cut;
     }
+    /* The debtor gave the whole address, so a unit under another name is that of the old one. */
+    if (person->street2[0] != '\0' && value_of(data, "street" TL_OWN_MARK).len > 0)
+        (void)take(person->street2, sizeof person->street2, value_of(data, "street2"));
     if (person->name[0] == '\0') {
         person->cut = !take(first, sizeof first, value_of(data, "first_name")) || person->cut;
         person->cut = !take(last, sizeof last, value_of(data, "surname")) || person->cut;

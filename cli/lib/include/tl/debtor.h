@@ -28,7 +28,8 @@ struct tl_debtor_visitor {
 /* tl_debtor_find fills in the rest from `case_id`, `debtor` and `message`.  A debt is listed only
  * if a message could name it beside the first.  The vault logs a read of each with the purpose
  * "portal".  TL_ERR_NOT_FOUND: the member does not have that person's data now, and the
- * debtor never signed in while it did.  If the debtor did, the name is empty. */
+ * debtor never signed in while it did.  If the debtor did, the name is empty.  An erased debt is
+ * left out, and if it is `case_id`, the next debt takes its place. */
 TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor *who,
                                           struct tl_why *why);
 

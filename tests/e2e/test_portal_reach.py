@@ -1,0 +1,61 @@
+"""A link from a message about several debts: a request covers all that the debtor sees, and an erasure all that they wrote."""
+import pathlib
+import re
+import tempfile
+
+from consortium import wait_until
+from debiting import SHIPPED
+from mailserver import MailServer
+from paging import Visitor
+from portaling import ZIP, Portal, answer
+from sending import Sender, invoice, text_of
+from test_portal_rights import entries, same, send
+
+ONE_PERSON = {key: value for key, value in invoice(1, 1).items() if key in ("Customer", "Email", "Phone", "Street")}
+
+
+def erase(acme, number):
+    acme.tally("pay", number, "100.00")
+    acme.tally("erasure", "request", number, "--ground", "not_needed")
+    wait_until(lambda: "copies" in acme.tally("erasure", "attest", "--all", "--json", code=None), 30, "the attestation")
+
+
+def two_customer_numbers(acme, portal, link):
+    acme.tally("pay", "INV-1", "100.00")
+    debtor = Visitor(portal)
+    answer(debtor.get(link)).has("$22.00", "$33.00")
+    send(debtor, "/contact/stop", sure="yes")
+    same([len(entries(acme.node, number, "CEASE_COMMUNICATION")) for number in ("INV-2", "INV-3")], [1, 1], "the debts that the debtor saw")
+
+
+def one_erasure_after_another(acme, portal, link):
+    erase(acme, "INV-4")
+    debtor = Visitor(portal)
+    answer(debtor.get(link))
+    debtor.get("/ask").submit("Send", message="My sister Wilma has the papers.")
+    reply, = acme.ask("send", "replies")
+    erase(acme, "INV-5")
+    acme.tally("send", "show", reply["id"], code=3)
+    Visitor(portal).post(link, fact=ZIP).has("no longer show anything")
+
+
+def without_retention(folder):
+    path = pathlib.Path(folder, "policy.yaml")
+    path.write_text(SHIPPED.replace('    if: ["today > activity_on + 1_096"]\n', ""))
+    return str(path)
+
+
+def portal_reach(build, _):
+    with (tempfile.TemporaryDirectory() as folder, MailServer(None) as server,
+          Sender(build, server, ("--policy", without_retention(folder))) as acme):
+        acme.morning(0)
+        acme.set("portal: https://pay.example.com")
+        older = {"Due Date": "2070-05-24"}
+        acme.load([invoice(1, 1, **older), invoice(2, 2, "22.00", **ONE_PERSON), invoice(3, 1, "33.00", **{"Due Date": "2070-07-20"}),
+                   invoice(4, 4, **older), invoice(5, 4)])
+        for number in ("INV-1", "INV-2", "INV-3"):
+            acme.tally("vault", "put", number, "--add", "--field", "birth_date=1985-03-27")
+        links = {email.recipients[0]: re.search(r"/l/\w+", text_of(email))[0] for email in acme.send()}
+        with Portal(acme.node) as portal:
+            two_customer_numbers(acme, portal, links["ap1@example.com"])
+            one_erasure_after_another(acme, portal, links["ap4@example.com"])
