@@ -262,15 +262,21 @@ def equal_amounts(node):
 
 def interim_reports(node):
     day, earlier = (ago(days).replace("-", "")[2:] for days in (50, 52))
-    head = ":20:S1\n:25:55501234\n:28C:1\n"
-    lines = ":61:{0}{1}C100,00NTRFNONREF//{2}\n:86:ALDER CAFE INV-1001\n:61:{3}C70,00NTRFNONREF//B2\n:86:CEDAR DENTAL INV-1010\n"
-    interim = f"{head}:34F:USD0,\n:13D:{day}1200+0000\n{lines.format(day, day[2:], 'I001', earlier)}:90C:2USD170,00\n"
-    final = (f"{head}:60F:C{day}USD0,00\n{lines.format(day, day[2:], 'P9981', earlier + day[2:])}"
-             f":61:{day}C200,00NCHK1002//B3\n:86:ALDER CAFE\n:62F:C{day}USD370,00\n")
-    for text in (interim, final):
-        proven(tally(node, "bank", written(node, "day.sta", text)))
-    same(collected(node), 17000, "two receipts in both files, and a check whose number is an invoice's")
-    same(sorted(entry["amount_minor"] for entry in node.ask("bank", "inbox")), [7000, 10000, 20000], "entries that wait")
+
+    def load(opening, closing, *rows):
+        lines = "".join(f":61:{days}C{amount},00N{reference}\n:86:{text}\n" for days, amount, reference, text in rows)
+        proven(tally(node, "bank", written(node, "day.sta", f":20:S1\n:25:55501234\n:28C:1\n{opening}\n{lines}{closing}\n")))
+
+    alder, cedar, interim = "ALDER CAFE INV-1001", "CEDAR DENTAL INV-1010", f":34F:USD0,\n:13D:{day}1200+0000"
+    load(interim, "-", (day, 100, "TRFNONREF//I1", alder), (earlier, 70, "TRFNONREF//B2", cedar), (earlier, 44, "TRFNONREF//B3", cedar))
+    load(interim, "-", (day, 100, "TRFNONREF//I2", alder))
+    same(collected(node), 20000, "two equal receipts in two reports")
+    load(f":60F:C{earlier}USD0,00", f":62F:C{day}USD514,00", (earlier + earlier[2:], 44, "TRFNONREF//B3", cedar),
+         (day, 100, "TRFNONREF//P1", alder), (day, 100, "TRFNONREF//P2", alder), (earlier + day[2:], 70, "TRFNONREF//B2", cedar),
+         (day, 200, "CHK1002//B4", "ALDER CAFE"))
+    same(collected(node), 31400, "the same receipts in the statement")
+    same(sorted(entry["amount_minor"] for entry in node.ask("bank", "inbox")), [7000, 20000],
+         "a receipt that the statement has on another day, and a check whose number is an invoice's")
 
 
 def assigned_to_customers(node):
@@ -280,7 +286,8 @@ def assigned_to_customers(node):
 
     node.run("dispute", "INV-1009")
     bank(node, [(45, "WIRE ONE", 400), (45, "WIRE TWO", 75.25)])
-    same(shares("WIRE ONE", "INV-1004=250", "C2"), {"INV-1004": 25000, "INV-1005": 15000}, "an invoice and its customer")
+    ends(node.run("bank", "assign", inbox(node)["WIRE ONE"]["entry"], "INV-1004=250", "C2", check=False), 2, "'C2' includes 'INV-1004'")
+    same(shares("WIRE ONE", "INV-1003=150", "C2=250"), {"INV-1003": 15000, "INV-1004": 25000}, "an invoice and another customer")
     same(shares("WIRE TWO", "C4"), {"INV-1008": 7525}, "the amount of a disputed invoice")
 
 

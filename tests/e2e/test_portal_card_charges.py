@@ -123,6 +123,11 @@ def waits_for_a_lists_decrease(s):
     charged(s, M1=[("paid", 100)])
     result = s.node.ask("bank", "debit", out=str(s.lender.home))
     expect([row["amount_minor"] for row in result["debits"]] == [10000], f"the second debit: {result}")
+    s.lender.load([(*row[:4], "200.00") for row in LISTED] + DEBTS[:1], "--as-of", str(s.date(9)))
+    s.go(14)
+    expect("a list may have shown debit" in s.node.run("bank").stderr, "a debit counts twice, unnoticed")
+    result = s.node.ask("bank", "debit", "--dry-run")
+    expect([row["due_on"] for row in result["waiting"]] == [str(s.date(2))], f"the first installment, after the second debit: {result}")
 
 
 def portal_card_charges(build, rng):

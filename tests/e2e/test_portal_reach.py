@@ -4,14 +4,21 @@ import re
 import tempfile
 
 from consortium import wait_until
-from debiting import SHIPPED
 from mailserver import MailServer
+from office import ERASABLE
 from paging import Visitor
 from portaling import ZIP, Portal, answer
 from sending import Sender, invoice, text_of
 from test_portal_rights import entries, same, send
+from test_send_guards import REMINDER
 
+OLDER = {"Due Date": "2070-05-24"}
 ONE_PERSON = {key: value for key, value in invoice(1, 1).items() if key in ("Customer", "Email", "Phone", "Street")}
+
+
+def sent_link(acme):
+    email, = acme.send()
+    return re.search(r"/l/\w+", text_of(email))[0]
 
 
 def erase(acme, number):
@@ -20,7 +27,11 @@ def erase(acme, number):
     wait_until(lambda: "copies" in acme.tally("erasure", "attest", "--all", "--json", code=None), 30, "the attestation")
 
 
-def two_customer_numbers(acme, portal, link):
+def two_customer_numbers(acme, portal):
+    acme.load([invoice(1, 1, **OLDER), invoice(2, 2, "22.00", **ONE_PERSON), invoice(3, 1, "33.00", **{"Due Date": "2070-07-20"})])
+    for number in ("INV-1", "INV-2", "INV-3"):
+        acme.tally("vault", "put", number, "--add", "--field", "birth_date=1985-03-27")
+    link = sent_link(acme)
     acme.tally("pay", "INV-1", "100.00")
     debtor = Visitor(portal)
     answer(debtor.get(link)).has("$22.00", "$33.00")
@@ -28,7 +39,10 @@ def two_customer_numbers(acme, portal, link):
     same([len(entries(acme.node, number, "CEASE_COMMUNICATION")) for number in ("INV-2", "INV-3")], [1, 1], "the debts that the debtor saw")
 
 
-def one_erasure_after_another(acme, portal, link):
+def one_erasure_after_another(acme, portal):
+    acme.load([invoice(4, 4, **OLDER), invoice(5, 4)])
+    acme.morning(1)
+    link = sent_link(acme)
     erase(acme, "INV-4")
     debtor = Visitor(portal)
     answer(debtor.get(link))
@@ -39,23 +53,13 @@ def one_erasure_after_another(acme, portal, link):
     Visitor(portal).post(link, fact=ZIP).has("no longer show anything")
 
 
-def without_retention(folder):
-    path = pathlib.Path(folder, "policy.yaml")
-    path.write_text(SHIPPED.replace('    if: ["today > activity_on + 1_096"]\n', ""))
-    return str(path)
-
-
 def portal_reach(build, _):
-    with (tempfile.TemporaryDirectory() as folder, MailServer(None) as server,
-          Sender(build, server, ("--policy", without_retention(folder))) as acme):
-        acme.morning(0)
-        acme.set("portal: https://pay.example.com")
-        older = {"Due Date": "2070-05-24"}
-        acme.load([invoice(1, 1, **older), invoice(2, 2, "22.00", **ONE_PERSON), invoice(3, 1, "33.00", **{"Due Date": "2070-07-20"}),
-                   invoice(4, 4, **older), invoice(5, 4)])
-        for number in ("INV-1", "INV-2", "INV-3"):
-            acme.tally("vault", "put", number, "--add", "--field", "birth_date=1985-03-27")
-        links = {email.recipients[0]: re.search(r"/l/\w+", text_of(email))[0] for email in acme.send()}
-        with Portal(acme.node) as portal:
-            two_customer_numbers(acme, portal, links["ap1@example.com"])
-            one_erasure_after_another(acme, portal, links["ap4@example.com"])
+    with tempfile.TemporaryDirectory() as folder:
+        erasable = pathlib.Path(folder, "erasable.yaml")
+        erasable.write_text(ERASABLE + REMINDER)
+        for story, policy in ((one_erasure_after_another, str(erasable)), (two_customer_numbers, "us-consumer")):
+            with MailServer(None) as server, Sender(build, server, ("--policy", policy)) as acme:
+                acme.morning(0)
+                acme.set("portal: https://pay.example.com")
+                with Portal(acme.node) as portal:
+                    story(acme, portal)

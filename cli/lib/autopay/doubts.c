@@ -4,8 +4,11 @@
 #include "records/register.h"
 #include "statements/statement.h"
 
+#include "tl/listing.h"
+
 /* A return that names nobody may take back any debit of its amount in these days. */
 #define UNNAMED_DAYS 120
+#define FILE_DAYS    4 /* from a debit's file to its settlement, over a long weekend */
 
 #define WAITS     " WHERE e.state = 'waiting' AND e.amount_minor < 0"
 #define NO_DEBITS " NOT EXISTS (SELECT 1 FROM debit_doubt q WHERE q.entry = e.id)"
@@ -72,6 +75,18 @@ int64_t tl_debit_receipts_wait(struct tl_debiting *d, const struct tl_cell *case
         " AND e.state = 'waiting' AND e.amount_minor > 0 AND NOT EXISTS (SELECT 1 FROM bank_share o"
         " WHERE o.entry = e.id AND (o.payment <> '' OR o.listed_on <> 0)) GROUP BY e.id) t",
         case_id, 1, 0);
+}
+
+bool tl_debit_listed_early(const struct tl_case *c, const struct tl_debit *debit)
+{
+    struct tl_listing listing;
+
+    tl_listing_read(&listing, c);
+    for (const struct tl_list_row *row = listing.row; row < listing.row + listing.rows; row++)
+        if (row->unexplained_minor == -debit->amount_minor && row->on < debit->settle_on &&
+            row->on >= debit->settle_on - FILE_DAYS)
+            return true;
+    return false;
 }
 
 /* It is pending, has facts that are not posted yet, or is paid while this debt's share is held. */

@@ -215,7 +215,7 @@ static const char *doubt_of(const struct forecasting *f, const struct tl_debit *
         return "a receipt that may pay this debt off waits in the bank inbox";
     if (f->waiting_minor > 0 && debit->retry > 0 && f->waiting_minor > spare)
         return "a receipt that may replace the returned debit waits in the bank inbox";
-    if (f->parts.listed_minor > 0 && f->parts.listed_minor > spare)
+    if (f->parts.listed_minor > 0 && f->parts.listed_minor - spare >= debit->amount_minor)
         return "a list shows a decrease that may be its payment; record that payment or credit";
     return NULL;
 }
@@ -300,15 +300,30 @@ static bool is_still_missing(const struct forecasting *f, const struct tl_debit 
                0) == 0;
 }
 
+/* Nacha allows a retry only for the same amount. */
+static void tell_rest(const struct forecasting *f, struct tl_debit debit)
+{
+    const int64_t rest =
+        lesser(missing_of(f, debit.due_on), tl_case_net(&f->debt.c) - f->pending_minor);
+
+    if (rest <= 0 || rest >= debit.amount_minor)
+        return;
+    debit.amount_minor = rest;
+    refuse(f, debit, "it was returned and then paid in part; ask the debtor for the rest");
+}
+
 static void retry(struct forecasting *f, const struct tl_debit *old)
 {
     const struct tl_debit debit = {
         .due_on = old->due_on, .retry = old->retry + 1, .amount_minor = old->amount_minor};
 
     if (old->state != TL_DEBIT_RETURNED || old->authority != f->authority.leaf ||
-        last_try(f, old->due_on) != old || f->d->today > first_try_on(f, old) + RETRY_DAYS ||
-        !is_still_missing(f, old))
+        last_try(f, old->due_on) != old || f->d->today > first_try_on(f, old) + RETRY_DAYS)
         return;
+    if (!is_still_missing(f, old)) {
+        tell_rest(f, debit);
+        return;
+    }
     if (f->stop != NULL)
         refuse(f, debit, f->stop);
     else if (tl_return_class(tl_bytes_str(old->code)) != TL_RETURN_FUNDS)
@@ -360,7 +375,8 @@ static void installments(struct forecasting *f)
 
         owed += part->unbilled_minor;
         first_try(f, part->due_on,
-                  lesser(part->amount_minor, lesser(part->missing_minor, owed) - f->pending_minor));
+                  lesser(part->amount_minor,
+                         lesser(missing_of(f, part->due_on), owed - f->pending_minor)));
     }
 }
 
@@ -419,6 +435,8 @@ static void take_rows(struct forecasting *f)
             continue;
         follow(f, debit);
         f->used_on = (int32_t)debit->settle_on;
+        if (debit->state == TL_DEBIT_SENT && tl_debit_listed_early(&f->debt.c, debit))
+            f->parts.listed_minor -= debit->amount_minor;
         if (debit->state == TL_DEBIT_SENT &&
             !tl_debit_on_ledger(f->d, &f->debt.c, TL_ENTRY_PAYMENT, debit))
             assume(f, debit);

@@ -52,6 +52,14 @@ static int by_hash(const void *left, const void *right)
     return order != 0 ? order : TL_ORDER(a->line, b->line);
 }
 
+/* An interim report is a kind of its own, because the statement may renumber its entries. */
+static const char *format_of(const struct tl_bank_file *file, const struct tl_bank_line *line)
+{
+    return file->format == TL_BANK_MT940 && !file->statement[line->statement].has_closing
+               ? "MT942"
+               : tl_bank_format_name(file->format);
+}
+
 static void entries_list(struct admitting *a)
 {
     const struct tl_bank_file *file = &a->input->file;
@@ -68,7 +76,7 @@ static void entries_list(struct admitting *a)
         a->entry[a->count] = (struct entry){.line = line,
                                             .lines = 1,
                                             .account = file->statement[line->statement].account,
-                                            .format = tl_bank_format_name(file->format)};
+                                            .format = format_of(file, line)};
         tl_bank_line_hash(&a->entry[a->count].hash, a->entry[a->count].account, line);
         a->count++;
     }
@@ -200,11 +208,11 @@ static bool references_differ(const struct entry *a, const struct entry *b)
            strcmp(a->line->bank_ref, b->line->bank_ref) != 0;
 }
 
-/* A final file may give an intraday entry a new reference, but so does a second payment. */
+/* A final BAI2 file may give an intraday entry a new reference, but so does a second payment. */
 static bool may_be_renumbered(const struct entry *a, const struct entry *b)
 {
-    return (strcmp(a->format, "BAI2") == 0 || strcmp(a->format, "MT940") == 0) &&
-           strcmp(a->format, b->format) == 0 && references_differ(a, b);
+    return strcmp(a->format, "BAI2") == 0 && strcmp(b->format, "BAI2") == 0 &&
+           references_differ(a, b);
 }
 
 /* The bank gives two entries of one kind of file different references.  OFX's change at times. */
@@ -440,6 +448,8 @@ static void count_known(const struct admitting *a, const struct entry *e)
             a->input->known_minor[i] += e->line->entry_minor;
     if (tl_bank_is_report(e->known->format) && !tl_bank_is_report(e->format))
         e->known->echoed = true;
+    if (strcmp(e->known->line.doubt, TL_BANK_UNDATED) == 0 && e->line->doubt[0] == '\0')
+        e->known->line.doubt = "";
     for (size_t i = 0; i < e->lines; i++) {
         char id[TL_ITEM_ID + 1u];
         struct tl_item *item;

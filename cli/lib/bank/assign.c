@@ -95,22 +95,26 @@ static int64_t owed_by(const struct tl_fit *fit)
     return owed;
 }
 
-static bool is_named(const struct assigning *a, const struct tl_bank_debt *debt)
+/* A customer's share is spread over what was open before the other shares. */
+static void check_apart(struct assigning *a, size_t customer)
 {
-    for (const struct target *t = a->target; t < a->target + a->request->target_count; t++)
-        if (!t->customer && t->count > 0 && memcmp(t->id[0].b, debt->id.b, TL_ID_BYTES) == 0)
-            return true;
-    return false;
+    const struct target *whole = &a->target[customer];
+
+    for (size_t i = 0; i < a->request->target_count; i++)
+        for (size_t k = 0; i != customer && a->target[i].count > 0 && k < whole->count; k++)
+            if (memcmp(a->target[i].id[0].b, whole->id[k].b, TL_ID_BYTES) == 0)
+                tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL,
+                                 "'%s' includes '%s'; name the invoices instead of the customer",
+                                 a->request->targets[customer].name, a->request->targets[i].name);
 }
 
-/* A customer stands for its undisputed debts that no other target names, if any of them is open. */
-static void narrow(const struct assigning *a, struct tl_fit *fit)
+/* It keeps all debts if no undisputed one is open. */
+static void keep_undisputed(struct tl_fit *fit)
 {
     size_t kept = 0;
 
     for (size_t i = 0; i < fit->count; i++)
-        if (!fit->debt[i]->disputed && !is_named(a, fit->debt[i]) &&
-            tl_fit_whole(fit->debt[i], fit->on) > 0)
+        if (!fit->debt[i]->disputed && tl_fit_whole(fit->debt[i], fit->on) > 0)
             fit->debt[kept++] = fit->debt[i];
     if (kept > 0)
         fit->count = kept;
@@ -158,8 +162,10 @@ static struct tl_choice divide(struct assigning *a)
     for (size_t i = 0; i < r->target_count && a->d.status == TL_OK && left >= 0; i++) {
         struct tl_fit fit = fit_of(a, &a->target[i]);
 
-        if (a->target[i].customer)
-            narrow(a, &fit);
+        if (a->target[i].customer) {
+            check_apart(a, i);
+            keep_undisputed(&fit);
+        }
         fit.minor = a->target[i].minor;
         if (fit.minor == 0) {
             fit.minor = i == last || owed_by(&fit) > left ? left : owed_by(&fit);

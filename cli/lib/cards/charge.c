@@ -185,7 +185,7 @@ static bool may_be_listed(const struct tl_arranged *plan, const struct tl_arrang
 
     for (const struct tl_arranged_payment *earlier = plan->payment; earlier < part; earlier++)
         left -= earlier->open_minor;
-    return left > 0;
+    return left >= part->open_minor;
 }
 
 static const char listed[] = "is not charged, because a list shows a decrease that may be its "

@@ -1,6 +1,7 @@
 /* Posts settled debits, and reverses returned ones. */
 #include "settle.h"
 
+#include "autopay/doubts.h"
 #include "files.h"
 
 #include "base/mem.h"
@@ -67,6 +68,17 @@ bool tl_debit_code_is_past(const struct tl_debit *debit, const char *code)
            tl_return_reason(kind) == TL_REVERSAL_BOUNCED;
 }
 
+/* The payment cannot take the list's day: the contract judges a debit by its date. */
+static void note_posted(struct settling *s)
+{
+    s->posted++;
+    if (s->c != NULL && s->debit->state == TL_DEBIT_SENT && tl_debit_listed_early(s->c, s->debit))
+        tl_warn(tl_workspace_listener(s->d->ws), NULL,
+                "a list may have shown debit %s before it settled; if so, the balance is too low "
+                "until a later list, and the plan may end early",
+                s->debit->id);
+}
+
 static void send_entries(struct settling *s)
 {
     const struct tl_debit *debit = s->debit;
@@ -83,8 +95,8 @@ static void send_entries(struct settling *s)
         .reason =
             (uint8_t)(returned ? tl_return_reason(tl_return_class(code)) : TL_REVERSAL_ERROR)};
 
-    if (debit->posted)
-        s->posted += send(s, TL_ENTRY_PAYMENT, debit->settle_on, &payment);
+    if (debit->posted && send(s, TL_ENTRY_PAYMENT, debit->settle_on, &payment))
+        note_posted(s);
     if (debit->posted && debit->state != TL_DEBIT_SENT)
         s->reversed += send(s, TL_ENTRY_PAYMENT_REVERSAL, back_on, &reversal);
     if (returned && code.len > 0 && !tl_debit_code_is_past(debit, debit->code))

@@ -198,7 +198,7 @@ static void entry_read(struct mt940 *m, struct tl_bytes field)
     money_take(m, &rest);
     if (m->interim && !dated && m->made_on > 0 && m->made_on != line->value_on &&
         line->amount_minor > 0)
-        line->doubt = "it has no booking day, so the statement may have it on another day";
+        line->doubt = TL_BANK_UNDATED;
     if (rest.len == 0 || rest.ptr[0] < 'A' || rest.ptr[0] > 'Z')
         tl_bank_refuse(r, "the entry's amount is not followed by its type, such as NTRF");
     type_read(line, tl_bank_part(rest, 1, 3));
