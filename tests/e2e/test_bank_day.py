@@ -270,7 +270,7 @@ def interim_reports(node):
     alder, cedar, interim = "ALDER CAFE INV-1001", "CEDAR DENTAL INV-1010", f":34F:USD0,\n:13D:{day}1200+0000"
     load(interim, "-", (day, 100, "TRFNONREF//I1", alder), (earlier, 70, "TRFNONREF//B2", cedar), (earlier, 44, "TRFNONREF//B3", cedar))
     load(interim, "-", (day, 100, "TRFNONREF//I2", alder))
-    same(collected(node), 20000, "two equal receipts in two reports")
+    same(collected(node), 31400, "with two equal receipts in two reports")
     load(f":60F:C{earlier}USD0,00", f":62F:C{day}USD514,00", (earlier + earlier[2:], 44, "TRFNONREF//B3", cedar),
          (day, 100, "TRFNONREF//P1", alder), (day, 100, "TRFNONREF//P2", alder), (earlier + day[2:], 70, "TRFNONREF//B2", cedar),
          (day, 200, "CHK1002//B4", "ALDER CAFE"))

@@ -1,5 +1,5 @@
 """No installment is debited after the debtor has paid it or revoked the debits, and no return counts twice."""
-from debiting import office, returns, statement
+from debiting import IBAN, SEPA, office, rejection, returns, statement
 from receivables import same
 from test_debit_lookalikes import debts, entry, owed
 
@@ -51,8 +51,35 @@ def settlement(o):
     o.collect("06-09", {}, {"INV-5": "may pay this debt off"})
 
 
+def rejected_batch(o):
+    def report(code, inside):
+        batch = sent["E1"].routing
+        o.bank(rejection(o.today, batch[:13], code).replace(
+            "</CstmrP", f"<OrgnlPmtInfAndSts><OrgnlPmtInfId>{batch}</OrgnlPmtInfId><PmtInfSts>RJCT</PmtInfSts>{inside}</OrgnlPmtInfAndSts></CstmrP"))
+        return {row["number"]: row["state"] for row in o.tally("debit", "list", "EURO")["debits"]}
+
+    def waiting():
+        return [row["entry"] for row in o.tally("bank", "inbox") if "rejects" in row["reason"]]
+
+    o.tally("debit", "setup", "sepa", *SEPA, "--notice-days", 2)
+    o.debts({"E1": 10000, "E2": 20000}, currency="EUR", customer="EURO")
+    o.plan("EURO", 1, "06-13")
+    o.authorize("EURO", "--mandate", "M-1", stdin=IBAN)
+    o.notices("06-10")
+    sent = o.collect("06-12", {"E1": 10000, "E2": 20000})
+    same(report("DU01", ""), {"E1": "sent", "E2": "sent"}, "a second copy of the file was rejected")
+    for one in waiting():
+        o.tally("bank", "aside", one)
+    o.go("06-13")
+    named = f"<TxInfAndSts><OrgnlEndToEndId>{sent['E1'].id}</OrgnlEndToEndId><StsRsnInf><Rsn><Cd>AC01</Cd></Rsn></StsRsnInf></TxInfAndSts>"
+    same((report("FF01", named)["E1"], len(waiting())), ("returned", 2), "a rejected file and batch that name one debit")
+    o.tally("debit", "cancel", sent["E2"].id)
+    o.owed(E1=10000, E2=20000)
+
+
 def debit_twice(build, _rng):
     with office(build) as o:
         second_week(o, first_week(o))
     with office(build) as o:
         settlement(o)
+        rejected_batch(o)

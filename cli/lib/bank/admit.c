@@ -4,6 +4,7 @@
  * amount that the file does not have otherwise.  A twin that is not certain waits for a person. */
 #include "banking.h"
 
+#include "repeats.h"
 #include "tokens.h"
 
 #include "base/mem.h"
@@ -420,11 +421,7 @@ static const char *why_held(const struct admitting *a)
 static void add_lines(const struct admitting *a, const struct entry *e)
 {
     struct tl_items *all = &a->b->all;
-    char doubt[96] = "";
 
-    if (e->doubtful)
-        (void)snprintf(doubt, sizeof doubt, "it may be entry %.*s again, from another file",
-                       TL_ITEM_SHOWN, e->known->id);
     for (size_t i = 0; i < e->lines; i++) {
         struct tl_item *item = tl_item_add(all);
 
@@ -435,7 +432,7 @@ static void add_lines(const struct admitting *a, const struct entry *e)
         item->place = &e->line[i] - a->input->file.line;
         item->seen = true;
         if (e->doubtful)
-            item->line.doubt = tl_pool_text(&all->debts.pool, tl_bytes_str(doubt));
+            tl_repeat_doubt(all, item, e->known);
     }
 }
 
@@ -448,8 +445,6 @@ static void count_known(const struct admitting *a, const struct entry *e)
             a->input->known_minor[i] += e->line->entry_minor;
     if (tl_bank_is_report(e->known->format) && !tl_bank_is_report(e->format))
         e->known->echoed = true;
-    if (strcmp(e->known->line.doubt, TL_BANK_UNDATED) == 0 && e->line->doubt[0] == '\0')
-        e->known->line.doubt = "";
     for (size_t i = 0; i < e->lines; i++) {
         char id[TL_ITEM_ID + 1u];
         struct tl_item *item;
@@ -480,6 +475,7 @@ static void take(const struct admitting *a, const struct entry *e)
 void tl_banking_admit(struct tl_banking *b, struct tl_bank_input *input, bool accept)
 {
     struct admitting a = {.b = b, .input = input, .clues = tl_mem_new(1, sizeof *a.clues)};
+    const size_t before = b->all.count;
 
     input->known_minor =
         tl_pool_new(&b->all.debts.pool, input->file.totals, sizeof *input->known_minor);
@@ -491,6 +487,7 @@ void tl_banking_admit(struct tl_banking *b, struct tl_bank_input *input, bool ac
     for (size_t i = 0; i < a.count && (input->held == NULL || accept); i++)
         if (a.entry[i].item == NULL)
             take(&a, &a.entry[i]);
+    tl_repeats_find(&b->all, before);
     if (input->held == NULL || accept)
         tl_banking_keep_periods(b, input);
     tl_mem_free(a.entry);

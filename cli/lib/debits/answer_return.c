@@ -386,10 +386,13 @@ struct tl_debit_answer tl_answer_rejection(struct tl_answering *a, const struct 
         return tl_answer_debit(&debit, a, line) ? reject(a, &debit, line, true) : TL_NO_ANSWER;
     list =
         tl_debits_where(&a->d, "(batch = ? OR file = ?)", (const struct tl_cell[]){name, name}, 2);
-    if (list.count > 0 && line->doubt[0] != '\0')
-        answer = TL_DOUBT("the bank rejects one of the debits without naming it");
     for (size_t i = 0; i < list.count && answer.kind != TL_ANSWER_DOUBT; i++)
-        answer = reject(a, &list.item[i], line, false);
+        if (line->doubt[0] == '\0')
+            answer = reject(a, &list.item[i], line, false);
+        else if (list.item[i].state == TL_DEBIT_SENT)
+            answer = TL_DOUBT(line->doubt);
+        else
+            answer = TL_TAKEN("its debits are returned or canceled already");
     tl_mem_free(list.item);
     return answer;
 }

@@ -301,6 +301,8 @@ static void entry_read(struct bai2 *b)
         line.doubt = "its type code is not one of the standard credits and debits";
     else if (amount < 0)
         line.doubt = "its amount has a minus, which BAI2 does not allow";
+    else if (type == 694 || type == 695)
+        line.doubt = "its type code says that the bank has reversed or corrected a deposit";
     if (line.method == TL_PAY_CHECK && type > 116 && tl_bank_number(tl_bytes_str(line.our_ref)) > 0)
         line.check = line.our_ref;
     tl_bank_meaning(r, &line, word);

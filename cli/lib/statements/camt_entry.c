@@ -224,6 +224,18 @@ static const char *type_of(const struct tl_element *parent)
     return tl_element_text(parent, "BkTxCd/Prtry/Cd");
 }
 
+/* Only the entry's own text may say that its details are returns. */
+static void take_meaning(struct tl_bank_reading *r, const struct tl_element *entry,
+                         struct tl_bank_line *whole)
+{
+    struct tl_bank_line said = *whole;
+
+    said.text = tl_element_keep(r, entry, "AddtlNtryInf");
+    tl_bank_meaning(r, &said, "");
+    whole->kind = said.kind;
+    whole->doubt = said.doubt;
+}
+
 /* `net`: each detail's own charges come off it.  What is then left are the entry's charges. */
 static void split(struct tl_bank_reading *r, const struct tl_element *entry,
                   struct tl_bank_line whole, bool net)
@@ -232,6 +244,8 @@ static void split(struct tl_bank_reading *r, const struct tl_element *entry,
     const struct tl_element *group = NULL;
     int64_t left = whole.amount_minor;
 
+    if (whole.amount_minor < 0)
+        take_meaning(r, entry, &whole);
     whole.entry_minor = whole.amount_minor;
     for (struct details d = {.entry = entry}; detail_next(&d) && r->status == TL_OK;) {
         struct tl_bank_line line;
@@ -255,7 +269,7 @@ static void split(struct tl_bank_reading *r, const struct tl_element *entry,
     whole.detail++;
     whole.kind = TL_LINE_MONEY;
     whole.amount_minor = left;
-    whole.batch_ref = "";
+    whole.batch_ref = whole.doubt = "";
     whole.text = "bank charges";
     tl_bank_line_add(r, whole);
 }
@@ -277,6 +291,9 @@ static void add_single(struct tl_bank_reading *r, const struct tl_element *entry
         tl_bank_abs(sums->amounts_minor) != tl_bank_abs(line.amount_minor) &&
         sums->amounts_minor != before)
         line.doubt = "its detail has another amount than the entry";
+    if (sums->count == 1 && !sums->complete && line.amount_minor > 0 &&
+        tl_bank_number(tl_bytes_str(tl_element_text(entry, "NtryDtls/Btch/NbOfTxs"))) > 1)
+        line.doubt = "it is a batch, but has the details of only one payment";
     if (line.bank_ref[0] == '\0')
         line.bank_ref = tl_element_keep(r, d.at, "Refs/AcctSvcrRef");
     text_join(r, d.at);

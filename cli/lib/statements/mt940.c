@@ -13,7 +13,6 @@ struct mt940 {
     const char *account; /* of the last field 25 */
     bool open;           /* a statement is being read */
     bool interim;        /* it is an MT942, which has no balances */
-    int32_t made_on;     /* by field 13D; 0: not stated */
     bool has_totals;
     bool continued; /* the last statement closed with 62M */
     int64_t count[2];
@@ -176,7 +175,6 @@ static void entry_read(struct mt940 *m, struct tl_bytes field)
     struct tl_bank_reading *r = m->r;
     struct tl_bank_line *line = &m->line;
     struct tl_bytes rest = tl_bank_next_line(&field);
-    bool dated = false;
     size_t slashes;
 
     if (rest.len <= 13 && tl_bank_digits(field) > 0) { /* broken before its amount */
@@ -187,8 +185,7 @@ static void entry_read(struct mt940 *m, struct tl_bytes field)
     *line = tl_bank_line_blank(r);
     line->booked_on = line->value_on = day_take(&rest);
     if (line->value_on != TL_DATE_NONE && tl_bank_digits(rest) == 4) {
-        dated = !tl_bank_begins(rest, "0000");
-        if (dated)
+        if (!tl_bank_begins(rest, "0000"))
             line->booked_on = booking_day(line->value_on, tl_bank_number(tl_bank_part(rest, 0, 4)));
         rest = tl_bank_from(rest, 4);
     }
@@ -196,9 +193,6 @@ static void entry_read(struct mt940 *m, struct tl_bytes field)
         tl_bank_refuse(r, "the entry has no booking date that can be read");
     rest = tl_trimmed(rest, " ", "");
     money_take(m, &rest);
-    if (m->interim && !dated && m->made_on > 0 && m->made_on != line->value_on &&
-        line->amount_minor > 0)
-        line->doubt = TL_BANK_UNDATED;
     if (rest.len == 0 || rest.ptr[0] < 'A' || rest.ptr[0] > 'Z')
         tl_bank_refuse(r, "the entry's amount is not followed by its type, such as NTRF");
     type_read(line, tl_bank_part(rest, 1, 3));
@@ -349,8 +343,6 @@ static void field_read(struct mt940 *m, const char *tag, struct tl_bytes field)
     } else if (strcmp(tag, "34F") == 0) {
         m->interim = !tl_bank_statement_last(m->r)->has_opening;
         tl_bank_statement_last(m->r)->currency = tl_bank_currency(m->r, tl_bank_part(field, 0, 3));
-    } else if (tl_bank_among(tag, "13|13D")) {
-        m->made_on = day_take(&field);
     } else if (strcmp(tag, "61") == 0) {
         entry_read(m, field);
     } else if (tl_bank_among(tag, "62|62F|62M")) {

@@ -1,5 +1,6 @@
 /* pain.002 (ISO 20022): the bank's answer to a file of ours.  It rejects the file, a batch or
- * single debits.  Only the innermost rejection becomes a line. */
+ * single debits.  A rejection that has others inside is doubtful, because it may mean only those.
+ */
 #include "element.h"
 
 #define REASON "StsRsnInf/Rsn/Cd|StsRsnInf/Rsn/Prtry|StsRsnInf/StsRsn/Cd"
@@ -27,12 +28,23 @@ static void level_open(struct report *p, struct level *level)
     level->line.batch_ref = p->file.line.batch_ref != NULL ? p->file.line.batch_ref : "";
 }
 
+/* The file's reason holds for a batch that gives none, such as that it is a duplicate. */
+static void batch_open(struct report *p)
+{
+    level_open(p, &p->batch);
+    if (strcmp(p->file.status, "RJCT") == 0)
+        p->batch.line.code = p->file.line.code;
+}
+
 static void level_close(struct report *p, struct level *level)
 {
     const bool named_none = p->r->file->lines == level->lines_before;
 
     p->r->at = level->line.line;
-    if (strcmp(level->status, "RJCT") == 0 && named_none)
+    if (!named_none)
+        level->line.doubt =
+            "the bank rejects a whole file or batch, but names only a part; ask it about the rest";
+    if (strcmp(level->status, "RJCT") == 0)
         tl_bank_line_add(p->r, level->line);
     if (strcmp(level->status, "PART") == 0 && named_none)
         tl_bank_hold(p->r, "the bank accepted only a part, and does not say which");
@@ -47,7 +59,7 @@ static bool on_open(void *context, const char *name)
     if (p->file.status == NULL)
         tl_bank_refuse(p->r, "the report does not name the file that it answers");
     else
-        level_open(p, &p->batch);
+        batch_open(p);
     p->in_batch = true;
     return false;
 }

@@ -61,9 +61,6 @@ struct tl_bank_line {
     const char *doubt;         /* why a person must look at it, such as an unknown type; or "" */
 };
 
-/* The doubt about an interim report's line, which a statement of that day ends. */
-#define TL_BANK_UNDATED "it has no booking day, so the statement may have it on another day"
-
 /* One account in one currency, for one period. */
 struct tl_bank_statement {
     const char *account; /* as the file names it, without blanks; "" if it does not */

@@ -1,0 +1,103 @@
+/* Finds receipts that come again with another day, inside a batch, or in a second report. */
+#include "repeats.h"
+
+#include "banking.h"
+
+#include "base/mem.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* A long weekend, but not a week: a standing order keeps its reference. */
+#define NEAR_DAYS 4
+/* How far a search goes among receipts that are all alike. */
+#define NEIGHBORS 16u
+
+struct receipt {
+    struct tl_item *item;
+    const char *reference;
+    bool fresh;
+};
+
+void tl_repeat_doubt(struct tl_items *all, struct tl_item *item, const struct tl_item *known)
+{
+    char doubt[96];
+
+    (void)snprintf(doubt, sizeof doubt, "it may be entry %.*s again, from another file",
+                   TL_ITEM_SHOWN, known->id);
+    item->line.doubt = tl_pool_text(&all->debts.pool, tl_bytes_str(doubt));
+}
+
+static const char *payer_of(const struct tl_bank_line *line)
+{
+    return line->payer[0] != '\0' ? line->payer : line->text;
+}
+
+static int by_kind(const struct receipt *a, const struct receipt *b)
+{
+    const struct tl_bank_line *one = &a->item->line;
+    const struct tl_bank_line *other = &b->item->line;
+    const int order = strcmp(a->reference, b->reference);
+
+    if (order != 0)
+        return order;
+    if (one->amount_minor != other->amount_minor)
+        return TL_ORDER(one->amount_minor, other->amount_minor);
+    if (one->currency != other->currency)
+        return TL_ORDER(one->currency, other->currency);
+    return strcmp(payer_of(one), payer_of(other));
+}
+
+static int by_kind_and_day(const void *left, const void *right)
+{
+    const struct receipt *a = left;
+    const struct receipt *b = right;
+    const int order = by_kind(a, b);
+
+    return order != 0 ? order : TL_ORDER(a->item->line.booked_on, b->item->line.booked_on);
+}
+
+/* Within one file, each day's statement is taken at its word. */
+static bool may_repeat(const struct receipt *fresh, const struct receipt *other)
+{
+    const struct tl_item *a = fresh->item;
+    const struct tl_item *b = other->item;
+
+    if (by_kind(fresh, other) != 0 || (a->account[0] != '\0' && b->account[0] != '\0' &&
+                                       !tl_bank_account_same(a->account, b->account)))
+        return false;
+    if (other->fresh)
+        return b->line.statement < a->line.statement && b->line.booked_on == a->line.booked_on;
+    return a->line.booked_on - b->line.booked_on <= NEAR_DAYS &&
+           b->line.booked_on - a->line.booked_on <= NEAR_DAYS;
+}
+
+static void judge(struct tl_items *all, const struct receipt *list, size_t count, size_t at)
+{
+    struct tl_item *item = list[at].item;
+
+    for (size_t i = at > NEIGHBORS ? at - NEIGHBORS : 0;
+         i < count && i <= at + NEIGHBORS && item->line.doubt[0] == '\0'; i++)
+        if (may_repeat(&list[at], &list[i]))
+            tl_repeat_doubt(all, item, list[i].item);
+}
+
+void tl_repeats_find(struct tl_items *all, size_t first_new)
+{
+    struct receipt *list = tl_mem_new(2u * all->count + 1u, sizeof *list);
+    size_t count = 0;
+
+    for (size_t i = 0; i < all->count; i++) {
+        struct tl_item *item = all->item[i];
+        const char *const references[] = {item->line.bank_ref, item->line.our_ref};
+
+        for (size_t k = 0; k < 2 && item->line.amount_minor > 0 && !item->in_file; k++)
+            if (references[k][0] != '\0')
+                list[count++] = (struct receipt){item, references[k], i >= first_new};
+    }
+    tl_sort(list, count, sizeof *list, by_kind_and_day);
+    for (size_t i = 0; i < count; i++)
+        if (list[i].fresh)
+            judge(all, list, count, i);
+    tl_mem_free(list);
+}
