@@ -8,7 +8,7 @@ set(more later_debts portal_contact portal_validation portal_links portal_autopa
     powercuts bookkill prunekill list_crash send_crash debit_crash metro2 newcomer pages_successor portal_user
     assistant_answers assistant_collector assistant_recall case_story debit_lookalikes meant_debts portal_card_charges
     portal_card_returns report_figures second_words send_crossings tradelines two_creditors work_between
-    debit_twice portal_reach)
+    bank_repeats debit_twice joint_debtor portal_reach)
 
 # tl_e2e([LARGE] [COST seconds] [LABELS label...] TESTS name...)
 # CTest starts tests with a higher COST first. LARGE adds e2e_NAME_large, which runs with --large in `make long`.

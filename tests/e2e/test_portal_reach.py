@@ -25,6 +25,7 @@ def erase(acme, number):
     acme.tally("pay", number, "100.00")
     acme.tally("erasure", "request", number, "--ground", "not_needed")
     wait_until(lambda: "copies" in acme.tally("erasure", "attest", "--all", "--json", code=None), 30, "the attestation")
+    acme.tally("book")  # following the attestation erases the debt once more
 
 
 def two_customer_numbers(acme, portal):
@@ -43,12 +44,13 @@ def one_erasure_after_another(acme, portal):
     acme.load([invoice(4, 4, **OLDER), invoice(5, 4)])
     acme.morning(1)
     link = sent_link(acme)
-    erase(acme, "INV-4")
+    first = acme.ask("send", "log")[0]["number"]
+    erase(acme, first)
     debtor = Visitor(portal)
     answer(debtor.get(link))
     debtor.get("/ask").submit("Send", message="My sister Wilma has the papers.")
     reply, = acme.ask("send", "replies")
-    erase(acme, "INV-5")
+    erase(acme, "INV-5" if first == "INV-4" else "INV-4")
     acme.tally("send", "show", reply["id"], code=3)
     Visitor(portal).post(link, fact=ZIP).has("no longer show anything")
 

@@ -76,6 +76,7 @@ struct planning {
     struct tl_casebook *book;
     struct tl_json *did;
     struct tl_json *held; /* the cases that have such an act */
+    uint8_t debtor;       /* the writer's number on the debt at hand */
 };
 
 static void add(struct planning *p, const char *act, const char *case_hex, const char *state)
@@ -85,6 +86,8 @@ static void add(struct planning *p, const char *act, const char *case_hex, const
     tl_json_set_str(one, "act", act);
     if (case_hex != NULL)
         tl_json_set_str(one, "case", case_hex);
+    if (p->debtor != 0)
+        tl_json_set_int(one, "debtor", p->debtor);
     tl_json_set_str(one, "state", state);
     tl_json_add(p->did, one);
 }
@@ -111,10 +114,12 @@ static void add_hold(struct planning *p, const char *hex)
 
 static bool take_case(void *host, const struct tl_db_row *row)
 {
+    struct planning p = *(struct planning *)host;
     char hex[2u * TL_ID_BYTES + 1u];
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    add_hold(host, hex);
+    p.debtor = (uint8_t)row->cell[1].number;
+    add_hold(&p, hex);
     return true;
 }
 
@@ -127,9 +132,9 @@ static void add_holds(struct planning *p)
         if (tl_heard_is(tl_json_at(h->debts, i), "state", "open"))
             add_hold(p, tl_heard_text(tl_json_at(h->debts, i), "case"));
     tl_db_each(h->records->db,
-               "SELECT DISTINCT c.case_id FROM message m JOIN message_case c ON c.message = m.id"
-               " WHERE m.person <> '' AND m.person IN (SELECT person FROM message WHERE customer ="
-               " ?) ORDER BY 1",
+               "SELECT DISTINCT c.case_id, m.debtor FROM message m JOIN message_case c ON c.message"
+               " = m.id WHERE m.person <> '' AND m.person IN (SELECT person FROM message WHERE"
+               " customer = ?) ORDER BY 1, 2",
                (const struct tl_cell[]){tl_cell_text(h->reply.customer.text)}, 1,
                &(struct tl_db_visitor){take_case, p});
 }
@@ -186,7 +191,7 @@ static void add_requests(struct planning *p)
 enum tl_status tl_acts_plan(struct tl_hearing *h, struct tl_why *why)
 {
     const bool form = tl_json_get(h->reply.ask.notes, "topic") != NULL;
-    struct planning p = {.h = h};
+    struct planning p = {.h = h, .debtor = h->reply.ask.debtor};
     enum tl_status status = tl_workspace_book(h->ws, &p.book, why);
 
     if (status != TL_OK)
@@ -232,7 +237,8 @@ static enum tl_status request(struct doing *d, enum tl_request_kind kind,
         d->h->ws,
         &(struct tl_debtor_request){.kind = kind,
                                     .case_id = d->case_id,
-                                    .debtor = own ? reply->ask.debtor : 0,
+                                    .debtor = own ? reply->ask.debtor
+                                                  : (uint8_t)tl_heard_number(d->act, "debtor"),
                                     .ref = d->ref,
                                     .time_s = reply->time_s,
                                     .queued = true,

@@ -45,6 +45,9 @@ static enum tl_status find_debts(struct tl_hearing *h, struct tl_why *why)
 
     h->who.case_id = h->reply.ask.case_id;
     h->who.debtor = h->reply.ask.debtor;
+    /* No customer number leads to a joint debtor's other debts. */
+    if (h->who.debtor != 0)
+        (void)memcpy(h->who.message, h->origin.id, sizeof h->who.message);
     if (h->question != NULL)
         h->who = *h->question->who;
     else if (status == TL_OK)

@@ -109,9 +109,14 @@ int64_t tl_checkout_credit(const struct tl_course *c, size_t share);
 /* The credit of a share that a list moved to the case `*holder`; after tl_checkout_look. */
 int64_t tl_checkout_moved(struct tl_acting *a, const struct tl_course *c, size_t share,
                           struct tl_id *holder);
-/* Puts a note into the staff's queue, once for each key.  `message` may be "". */
-void tl_card_ask(struct tl_carding *k, const struct tl_id *case_id, const char *message,
-                 const char *key, const char *text, enum tl_urgency urgency);
+struct tl_card_payer {
+    struct tl_id case_id;
+    uint8_t debtor;
+    const char *message; /* by which the debtor signed in; or "" */
+};
+/* Puts a note into the staff's queue, once for each key.  The payer gets their answer. */
+void tl_card_ask(struct tl_carding *k, struct tl_card_payer payer, const char *key,
+                 const char *text, enum tl_urgency urgency);
 /* What a person must know, or "". */
 void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkout);
 /* Brings the ledger into line with the facts, unless another program is at it.  Only for the

@@ -207,7 +207,8 @@ static void tell_uncharged(struct tl_carding *k, const struct tl_mandate *m, con
     tl_date_text(day, due_on);
     (void)snprintf(text, sizeof text, "The installment of %s %s.", day, cause);
     if (tl_carding_ok(k))
-        tl_card_ask(k, &m->case_id, m->message, id, text, TL_URGENCY_TODAY);
+        tl_card_ask(k, (struct tl_card_payer){m->case_id, m->debtor, m->message}, id, text,
+                    TL_URGENCY_TODAY);
 }
 
 static void charge(struct tl_carding *k, const struct charging *ch)

@@ -150,6 +150,7 @@ static void show(struct tl_carding *k, const struct tl_autopay_request *request,
     if (!again && debt->authorized && tl_mandate_load(k, debt->mandate, &m) &&
         m.state == TL_MANDATE_ACTIVE && !tl_mandate_is_outlived(&m, debt)) {
         out->state = TL_AUTOPAY_BY_CARD;
+        out->cardholder = m.debtor;
         out->too_low = out->most_minor > m.most_minor;
         out->most_minor = m.most_minor;
         (void)memcpy(out->text, m.words, sizeof out->text);

@@ -300,13 +300,14 @@ void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkou
         say(note, "", checkout->alarm, "");
 }
 
-void tl_card_ask(struct tl_carding *k, const struct tl_id *case_id, const char *message,
-                 const char *key, const char *text, enum tl_urgency urgency)
+void tl_card_ask(struct tl_carding *k, struct tl_card_payer payer, const char *key,
+                 const char *text, enum tl_urgency urgency)
 {
     const enum tl_status status =
         tl_debtor_asks(k->ws,
-                       &(struct tl_ask){.case_id = *case_id,
-                                        .message = message[0] != '\0' ? message : NULL,
+                       &(struct tl_ask){.case_id = payer.case_id,
+                                        .debtor = payer.debtor,
+                                        .message = payer.message[0] != '\0' ? payer.message : NULL,
                                         .key = key,
                                         .topic = "card payment",
                                         .note = text,
@@ -324,8 +325,10 @@ static void ask_person(struct tl_carding *k, const struct tl_checkout *checkout,
 
     tl_carding_id(k, key, checkout->id, tl_bytes_str(note));
     (void)snprintf(text, sizeof text, "Card payment %.8s: %s.", checkout->id, note);
-    tl_card_ask(k, &checkout->course.share[0].case_id, checkout->message, key, text,
-                TL_URGENCY_NEXT_DAY);
+    tl_card_ask(k,
+                (struct tl_card_payer){checkout->course.share[0].case_id, checkout->debtor,
+                                       checkout->message},
+                key, text, TL_URGENCY_NEXT_DAY);
 }
 
 static void keep_deed(struct tl_carding *k, struct tl_checkout *checkout)

@@ -55,7 +55,8 @@ static bool take_candidate(void *host, const struct tl_db_row *row)
 static enum tl_status add_candidates(struct finding *f, struct tl_why *why)
 {
     const struct tl_db_visitor visitor = {take_candidate, f};
-    char *customer = f->list.item[0].customer;
+    /* The customer number is the first debtor's. */
+    const char *customer = f->who->debtor == 0 ? f->list.item[0].customer : NULL;
     struct tl_records *records = f->records;
     enum tl_status status;
 
@@ -84,7 +85,7 @@ static void take_person(struct finding *f, size_t place, const struct tl_work_pe
 
     f->identity[place] = person->identity;
     f->mark_count += tl_person_marks(f->marks + f->mark_count, person, &debt);
-    if (place >= f->named || f->guide != SIZE_MAX)
+    if (place >= (f->who->debtor == 0 ? f->named : 1u) || f->guide != SIZE_MAX)
         return;
     f->guide = place;
     f->known = tl_known_of(f->records, person);
@@ -124,6 +125,8 @@ static bool is_theirs(struct finding *f, size_t place)
 
     if (!f->gone[place])
         return place == 0 || (f->guide != SIZE_MAX && f->first[place] == f->first[f->guide]);
+    if (f->who->debtor != 0) /* on another debt, that number may be another person's */
+        return place == 0;
     return place < f->named ||
            (f->list.item[place].owner == f->list.item[0].owner && f->known.name.text[0] != '\0' &&
             tl_known_kept(f->records, &f->list.item[place].case_id, f->who->debtor, &then) &&
@@ -150,8 +153,7 @@ enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_debtor_visitor 
     }
     if (status == TL_OK)
         status = tl_debtor_records(ws, &f->records, why);
-    /* The customer number is the first debtor's. */
-    if (status == TL_OK && who->debtor == 0)
+    if (status == TL_OK)
         status = add_candidates(f, why);
     if (status == TL_OK)
         status = read_people(f, why);

@@ -86,7 +86,7 @@ static struct tl_json *reply_of(struct tl_records *records, const char *id)
     if (reply.ask.has_case)
         tl_json_set(row, "case", tl_json_hex(tl_bytes(reply.ask.case_id.b, TL_ID_BYTES)));
     tl_json_set(row, "answers", message_of(records, reply.message));
-    tl_json_set(row, "note", tl_json_keep(tl_json_get(reply.ask.notes, "note")));
+    tl_json_set(row, "note", tl_reply_note(&reply.ask));
     tl_json_set(row, "answered", tl_reply_answers(records, id));
     tl_json_set(row, "did", tl_acts_told(reply.ask.notes));
     tl_json_set(row, "can_undo", tl_json_bool(tl_acts_can_undo(reply.ask.notes)));

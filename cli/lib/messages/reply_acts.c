@@ -192,6 +192,28 @@ struct tl_json *tl_reply_answers(struct tl_records *records, const char *id)
     return answers;
 }
 
+/* The list of replies shows the customer, who is the first debtor. */
+static void add_note(struct tl_draft *draft, const struct tl_ask_row *ask)
+{
+    char text[120];
+
+    (void)snprintf(
+        text, sizeof text,
+        "From joint debtor %u, not the customer. Record facts on the debt, for debtor %u.",
+        ask->debtor, ask->debtor);
+    if (ask->debtor != 0)
+        tl_draft_add(draft, text);
+    add_after(draft, "\n", tl_heard_text(ask->notes, "note"));
+}
+
+struct tl_json *tl_reply_note(const struct tl_ask_row *ask)
+{
+    struct tl_draft draft = {0};
+
+    add_note(&draft, ask);
+    return take_text(&draft);
+}
+
 struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id)
 {
     struct tl_json *answers = tl_reply_answers(records, id);
@@ -201,7 +223,7 @@ struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id)
 
     (void)tl_ask_row_read(records, id, &ask);
     acts = tl_acts_told(ask.notes);
-    add_after(&draft, "", tl_heard_text(ask.notes, "note"));
+    add_note(&draft, &ask);
     for (size_t i = 0; i < tl_json_count(acts); i++)
         add_after(&draft, "\n", tl_json_chars(tl_json_at(acts, i)));
     for (size_t i = 0; i < tl_json_count(answers); i++) {

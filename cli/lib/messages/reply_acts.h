@@ -38,5 +38,7 @@ bool tl_acts_can_undo(const struct tl_json *notes);
 struct tl_json *tl_reply_answers(struct tl_records *records, const char *id);
 /* One text with a form's note, the acts and the answers; NULL: the id has none of them. */
 struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id);
+/* What staff must know beside the words, as a new text; or NULL. */
+struct tl_json *tl_reply_note(const struct tl_ask_row *ask);
 
 #endif

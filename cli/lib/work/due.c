@@ -20,9 +20,10 @@ struct loading {
     struct tl_facets *facets;
     uint32_t kinds;
     int32_t closed_on;
-    bool credits; /* only cases that hold some */
-    bool capped;  /* only those with contacts that a state's limit counts */
-    bool beside;  /* only those without an agreement, that the consumer has been told of */
+    uint8_t debtor; /* to address, if the case has that one; 0: as the step decides */
+    bool credits;   /* only cases that hold some */
+    bool capped;    /* only those with contacts that a state's limit counts */
+    bool beside;    /* only those without an agreement, that the consumer has been told of */
 };
 
 static char *copy(const struct tl_cell *cell)
@@ -260,7 +261,9 @@ static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_
     tl_facets_read(l->facets, c.facets);
     due->business = c.debt_class != TL_DEBT_CONSUMER;
     due->opened_leaf = c.opened_leaf;
-    due->debtor = debtor_of(due, l->facets);
+    due->debtor = l->debtor != 0 && l->debtor < tl_facets_debtors(l->facets)
+                      ? l->debtor
+                      : debtor_of(due, l->facets);
     due->ties = tl_ties_of(&l->facets->debtor[due->debtor]);
     due->holds = c.holds;
     due->last_leaf = c.last_leaf;
@@ -502,11 +505,17 @@ void tl_due_returned(struct tl_due_list *list, struct tl_casebook *book, enum tl
 struct tl_due *tl_due_add_case(struct tl_due_list *list, struct tl_casebook *book,
                                const struct tl_id *id)
 {
+    return tl_due_add_debtor(list, book, id, 0);
+}
+
+struct tl_due *tl_due_add_debtor(struct tl_due_list *list, struct tl_casebook *book,
+                                 const struct tl_id *id, uint8_t debtor)
+{
     const size_t at = list->count;
     char hex[2u * TL_ID_BYTES + 1u];
 
     tl_hex(hex, tl_bytes(id->b, TL_ID_BYTES));
-    load(&(struct loading){.list = list, .book = book},
+    load(&(struct loading){.list = list, .book = book, .debtor = debtor},
          "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, c.case_id,"
          " c.record, 0 AS came_back FROM case_now c LEFT JOIN name n ON n.case_id ="
          " c.case_id WHERE c.case_id = ?",

@@ -150,6 +150,9 @@ void tl_due_returned(struct tl_due_list *list, struct tl_casebook *book, enum tl
 /* tl_due_add_case adds one case, for which the caller fills in the step.  NULL: there is none. */
 struct tl_due *tl_due_add_case(struct tl_due_list *list, struct tl_casebook *book,
                                const struct tl_id *id);
+/* The same, addressed to one of its debtors. */
+struct tl_due *tl_due_add_debtor(struct tl_due_list *list, struct tl_casebook *book,
+                                 const struct tl_id *id, uint8_t debtor);
 void tl_due_free(struct tl_due_list *list);
 
 #endif

@@ -23,6 +23,7 @@ struct finding {
     struct tl_outgoing *o;
     struct tl_facets *facets;
     int32_t today;
+    uint8_t debtor; /* who gets the notices of the case at hand */
 };
 
 struct notice {
@@ -90,8 +91,9 @@ static bool add(const struct finding *f, const struct tl_case *c, struct notice 
     tl_hasher_u64(&hasher, failed ? TL_PLAN_MISSED : notice.news);
     tl_hasher_u64(&hasher, (uint64_t)notice.on);
     tl_hasher_done(&hasher, &key.step);
-    due = tl_given_was_sent(&f->o->given, &key) ? NULL
-                                                : tl_due_add_case(&f->o->due, f->o->book, &c->id);
+    due = tl_given_was_sent(&f->o->given, &key)
+              ? NULL
+              : tl_due_add_debtor(&f->o->due, f->o->book, &c->id, f->debtor);
     if (due == NULL)
         return false;
     due->leaf = c->deal_leaf;
@@ -136,10 +138,25 @@ static void add_running(const struct finding *f, const struct tl_case *c)
         (void)add(f, c, coming);
 }
 
+/* The debtor whose card is saved, or else the first. */
+static uint8_t payer_of(const struct finding *f, const struct tl_case *c)
+{
+    struct tl_db *db = f->o->records->db;
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, &c->id),
+                                    tl_cell_int(tl_facets_debtors(f->facets))};
+
+    if (cells[1].number < 2 || !f->facets->f.autopay || !tl_db_has(db, "card_mandate"))
+        return 0;
+    return (uint8_t)tl_db_number(
+        db, "SELECT debtor FROM card_mandate WHERE case_id = ? AND debtor < ? AND state = 1", cells,
+        2, 0);
+}
+
 /* record, case_id, the day on which its last agreement broke */
 static bool take_case(void *host, const struct tl_db_row *row)
 {
-    const struct finding *f = host;
+    struct finding *f = host;
     const int32_t ended_on = tl_book_date(row->cell[2], TL_DATE_NONE);
     struct tl_case c;
 
@@ -148,8 +165,9 @@ static bool take_case(void *host, const struct tl_db_row *row)
         return false;
     }
     tl_facets_read(f->facets, c.facets);
+    f->debtor = payer_of(f, &c);
     if (c.holds != 0 || c.disputes.count > 0 ||
-        (f->facets->used && f->facets->debtor[0].d.holds != 0))
+        (f->facets->used && f->facets->debtor[f->debtor].d.holds != 0))
         return true;
     if (c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT)
         add_running(f, &c);

@@ -109,6 +109,7 @@ struct tl_autopay {
     int32_t next_on;
     int64_t most_minor;         /* of one charge: as authorized, or as an authorization would be */
     bool too_low;               /* an installment is now above what was authorized */
+    uint8_t cardholder;         /* the debtor whose card it is */
     char text[TL_AUTOPAY_TEXT]; /* what the debtor authorized, or would; or "" */
 };
 struct tl_autopay_request {

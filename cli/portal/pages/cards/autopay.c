@@ -59,6 +59,9 @@ static void show_as(struct tl_page *page, bool anew)
     tl_json_set(page->data, "by_card", tl_json_bool(now.state == TL_AUTOPAY_BY_CARD));
     tl_json_set(page->data, "by_bank", tl_json_bool(now.state == TL_AUTOPAY_BY_BANK));
     tl_json_set(page->data, "on", tl_json_bool(now.state != TL_AUTOPAY_OFF));
+    tl_json_set(page->data, "by_another",
+                tl_json_bool(now.state == TL_AUTOPAY_BY_CARD &&
+                             now.cardholder != tl_portal_visitor(page)->debtor));
     tl_json_set(page->data, "too_low", tl_json_bool(now.too_low));
     tl_json_set(page->data, "possible", tl_json_bool(now.possible && may_start(page)));
     tl_json_set(page->data, "needs_plan",
