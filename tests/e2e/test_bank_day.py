@@ -269,14 +269,14 @@ def interim_reports(node):
 
     alder, cedar, interim = "ALDER CAFE INV-1001", "CEDAR DENTAL INV-1010", f":34F:USD0,\n:13D:{day}1200+0000"
     load(interim, "-", (day, 100, "TRFNONREF//I1", alder), (earlier, 70, "TRFNONREF//B2", cedar), (earlier, 44, "TRFNONREF//B3", cedar))
-    load(interim, "-", (day, 100, "TRFNONREF//I2", alder))
+    load(interim, "-", (day, 100, "TRFNONREF//I2", alder), (day, 9, "TRFNONREF//I3", "A STRANGER"))
     same(collected(node), 31400, "with two equal receipts in two reports")
-    load(f":60F:C{earlier}USD0,00", f":62F:C{day}USD514,00", (earlier + earlier[2:], 44, "TRFNONREF//B3", cedar),
+    load(f":60F:C{earlier}USD0,00", f":62F:C{day}USD523,00", (earlier + earlier[2:], 44, "TRFNONREF//B3", cedar),
          (day, 100, "TRFNONREF//P1", alder), (day, 100, "TRFNONREF//P2", alder), (earlier + day[2:], 70, "TRFNONREF//B2", cedar),
-         (day, 200, "CHK1002//B4", "ALDER CAFE"))
+         (day, 200, "CHK1002//B4", "ALDER CAFE"), (day, 9, "TRFNONREF//B5", cedar))
     same(collected(node), 31400, "the same receipts in the statement")
-    same(sorted(entry["amount_minor"] for entry in node.ask("bank", "inbox")), [7000, 20000],
-         "a receipt that the statement has on another day, and a check whose number is an invoice's")
+    same(sorted(entry["amount_minor"] for entry in node.ask("bank", "inbox")), [900, 900, 7000, 20000],
+         "two payers' equal amounts, a receipt that the statement has on another day, and a check whose number is an invoice's")
 
 
 def assigned_to_customers(node):

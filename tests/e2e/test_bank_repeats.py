@@ -36,6 +36,7 @@ def stories():
             ("a day later, in OFX", [ofx([(day, "ALDER CAFE INV-1005", 105)]) for day in (21, 20)], {5: 105}, 1),
             ("in two reports of a file", [camt(52, *[entry(106, "D1", detail(6))] * 2)], {6: 106}, 1),
             ("a weekly standing order", [camt(53, entry(107, f"E{day}", detail(7), day)) for day in (27, 20)], {7: 214}, 0),
+            ("a daily payer's one reference", [camt(53, entry(110, f"J{day}", detail(10), day)) for day in (21, 20)], {10: 220}, 0),
             ("paid twice", [camt(53, entry(108, "F1", detail(8)) + entry(108, "F2", detail(8)))], {8: 216}, 0),
             ("a batch with one detail", [camt(53, entry(611, "G1", "<Btch><NbOfTxs>3</NbOfTxs></Btch>" + detail(9, "")))], {}, 1),
             ("a batch of returns", [camt(53, entry(223, "H1", detail(11) + detail(12))),

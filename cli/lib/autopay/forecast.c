@@ -300,13 +300,25 @@ static bool is_still_missing(const struct forecasting *f, const struct tl_debit 
                0) == 0;
 }
 
+/* It is an installment of the running plan, and no later one is to be tried again. */
+static bool is_last_returned(const struct forecasting *f, int64_t due_on)
+{
+    for (size_t i = f->parts.count; i-- > 0;) {
+        const struct tl_debit *last = last_try(f, f->parts.item[i].due_on);
+
+        if (last != NULL && last->state == TL_DEBIT_RETURNED)
+            return last->due_on == due_on;
+    }
+    return false;
+}
+
 /* Nacha allows a retry only for the same amount. */
 static void tell_rest(const struct forecasting *f, struct tl_debit debit)
 {
     const int64_t rest =
         lesser(missing_of(f, debit.due_on), tl_case_net(&f->debt.c) - f->pending_minor);
 
-    if (rest <= 0 || rest >= debit.amount_minor)
+    if (rest <= 0 || rest >= debit.amount_minor || !is_last_returned(f, debit.due_on))
         return;
     debit.amount_minor = rest;
     refuse(f, debit, "it was returned and then paid in part; ask the debtor for the rest");

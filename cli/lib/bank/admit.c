@@ -321,6 +321,13 @@ static struct entry *old_for(const struct admitting *a, const struct group *g,
     return taken;
 }
 
+/* Then twins would have been found by their words. */
+static bool use_one_wording(const struct entry *a, const struct entry *b)
+{
+    return strcmp(a->format, b->format) == 0 ||
+           (strncmp(a->format, "MT94", 4) == 0 && strncmp(b->format, "MT94", 4) == 0);
+}
+
 /* If more are new than known, nothing tells which of them are the known ones. */
 static void pair_by_count(const struct admitting *a, const struct group *g)
 {
@@ -335,8 +342,7 @@ static void pair_by_count(const struct admitting *a, const struct group *g)
             continue;
         more = more || old->known != NULL;
         pair(fresh, old,
-             strcmp(fresh->format, old->format) == 0 ||
-                 (is_unnamed(fresh, old) && !a->same_account));
+             use_one_wording(fresh, old) || (is_unnamed(fresh, old) && !a->same_account));
         fresh->by_count = old->by_count = true;
     }
     for (size_t i = 0; i < g->freshes && more; i++)

@@ -57,14 +57,22 @@ static int by_kind_and_day(const void *left, const void *right)
     return order != 0 ? order : TL_ORDER(a->item->line.booked_on, b->item->line.booked_on);
 }
 
+/* A payer may use one reference for all payments, which the bank's own then tell apart. */
+static bool are_told_apart(const struct tl_item *a, const struct tl_item *b)
+{
+    return strcmp(a->format, b->format) == 0 && a->line.bank_ref[0] != '\0' &&
+           b->line.bank_ref[0] != '\0' && strcmp(a->line.bank_ref, b->line.bank_ref) != 0;
+}
+
 /* Within one file, each day's statement is taken at its word. */
 static bool may_repeat(const struct receipt *fresh, const struct receipt *other)
 {
     const struct tl_item *a = fresh->item;
     const struct tl_item *b = other->item;
 
-    if (by_kind(fresh, other) != 0 || (a->account[0] != '\0' && b->account[0] != '\0' &&
-                                       !tl_bank_account_same(a->account, b->account)))
+    if (by_kind(fresh, other) != 0 || are_told_apart(a, b) ||
+        (a->account[0] != '\0' && b->account[0] != '\0' &&
+         !tl_bank_account_same(a->account, b->account)))
         return false;
     if (other->fresh)
         return b->line.statement < a->line.statement && b->line.booked_on == a->line.booked_on;

@@ -122,6 +122,21 @@ static bool is_another(const struct tl_answering *a, const struct tl_bank_line *
            (line->payer[0] != '\0' && !tl_answer_says(&payer, a->originator[scheme].name));
 }
 
+static bool follows_returns(const struct tl_bank_line *line, const struct tl_debits *list)
+{
+    for (size_t i = 0; i < list->count; i++)
+        if (list->item[i].state != TL_DEBIT_CANCELED && !follows_return(line, &list->item[i]))
+            return false;
+    return true;
+}
+
+static void confirm_all(struct tl_answering *a, const struct tl_debits *list, const char *entry)
+{
+    for (size_t i = 0; i < list->count; i++)
+        if (list->item[i].state != TL_DEBIT_CANCELED)
+            confirm(a, &list->item[i], entry);
+}
+
 static struct tl_debit_answer take_lump_sum(struct tl_answering *a, const struct tl_lump *lump,
                                             const struct tl_bank_line *line, const char *entry,
                                             bool named)
@@ -131,14 +146,11 @@ static struct tl_debit_answer take_lump_sum(struct tl_answering *a, const struct
         TL_TAKEN("it is the sum of debits, which are posted one by one");
     bool live = false;
     bool open = true;
-    bool all_back = true;
     bool foreign = true; /* the line names a customer or an invoice, and none of these */
 
     for (size_t i = 0; i < list.count; i++) {
         live = live || list.item[i].state != TL_DEBIT_CANCELED;
         open = open && list.item[i].credit[0] == '\0';
-        all_back = all_back &&
-                   (list.item[i].state == TL_DEBIT_CANCELED || follows_return(line, &list.item[i]));
         foreign = foreign && tl_answer_tie(a, &list.item[i]) > TL_TIE_ITS;
     }
     if (!named && !is_collection(a, line, lump->scheme))
@@ -151,11 +163,10 @@ static struct tl_debit_answer take_lump_sum(struct tl_answering *a, const struct
         answer = TL_DOUBT("it fits debits that were canceled here, and may be debited again");
     else if (!open)
         answer = TL_DOUBT("it fits debits that another entry has confirmed");
-    else if (!named && all_back)
+    else if (!named && follows_returns(line, &list))
         answer = TL_DOUBT(replaces);
-    for (size_t i = 0; answer.kind == TL_ANSWER_TAKEN && i < list.count; i++)
-        if (list.item[i].state != TL_DEBIT_CANCELED)
-            confirm(a, &list.item[i], entry);
+    if (answer.kind == TL_ANSWER_TAKEN)
+        confirm_all(a, &list, entry);
     tl_mem_free(list.item);
     return answer;
 }

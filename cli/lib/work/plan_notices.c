@@ -146,7 +146,8 @@ static uint8_t payer_of(const struct finding *f, const struct tl_case *c)
     const struct tl_cell cells[] = {tl_cell_case(hex, &c->id),
                                     tl_cell_int(tl_facets_debtors(f->facets))};
 
-    if (cells[1].number < 2 || !f->facets->f.autopay || !tl_db_has(db, "card_mandate"))
+    if (cells[1].number < 2 || !f->facets->f.autopay || !tl_db_has(db, "card_mandate") ||
+        !tl_authorization_of(f->o->book, &c->id).by_card)
         return 0;
     return (uint8_t)tl_db_number(
         db, "SELECT debtor FROM card_mandate WHERE case_id = ? AND debtor < ? AND state = 1", cells,
