@@ -33,12 +33,14 @@ static void settle_item(struct tl_answering *a, struct tl_item *item)
  * code. */
 static void read_reports(struct tl_answering *a, const struct tl_bank_run *run)
 {
-    for (const struct tl_bank_input *in = run->input; in < run->input + run->inputs; in++) {
+    for (size_t i = 0; i < run->inputs; i++) {
+        const struct tl_bank_input *in = &run->input[i];
+
         if (!tl_bank_is_report(tl_bank_format_name(in->file.format)) ||
             (in->held != NULL && !in->accepted))
             continue;
-        for (const struct tl_bank_line *line = in->file.line; line < in->file.line + in->file.lines;
-             line++) {
+        for (size_t k = 0; k < in->file.lines; k++) {
+            const struct tl_bank_line *line = &in->file.line[k];
             struct tl_debit debit;
 
             if (line->kind == TL_LINE_REJECTED ||

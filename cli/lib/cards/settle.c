@@ -138,7 +138,7 @@ static size_t look_up(struct tl_acting *a, struct tl_checkout *checkout, bool ad
     struct tl_course *c = &checkout->course;
     size_t lacking = 0;
 
-    for (struct tl_course_entry *e = c->entry; e < c->entry + c->entries; e++) {
+    for (struct tl_course_entry *e = c->entry; e != NULL && e < c->entry + c->entries; e++) {
         const struct tl_id *id = &c->share[e->share].case_id;
         struct tl_act_step step = {.type = e->type};
 
@@ -231,7 +231,7 @@ static int64_t owed_again(const struct tl_course *c)
 
     for (size_t i = 0; i < c->shares; i++)
         elsewhere += c->share[i].reowed_minor;
-    for (const struct tl_course_entry *e = c->entry; e < c->entry + c->entries; e++) {
+    for (const struct tl_course_entry *e = c->entry; e != NULL && e < c->entry + c->entries; e++) {
         if (e->cause != TL_CAUSE_REFUND || e->type == TL_ENTRY_REFUND_PAID ||
             c->share[e->share].left)
             continue;
@@ -337,7 +337,7 @@ static void keep_deed(struct tl_carding *k, struct tl_checkout *checkout)
     struct tl_json *entries = tl_json_array();
     struct tl_json *facts = tl_json_object();
 
-    for (const struct tl_course_entry *e = c->entry; e < c->entry + c->entries; e++) {
+    for (const struct tl_course_entry *e = c->entry; e != NULL && e < c->entry + c->entries; e++) {
         struct tl_json *row;
 
         if (e->cause != TL_CAUSE_PAYMENT || e->outcome == TL_OUTCOME_DENIED)

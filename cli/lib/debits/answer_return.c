@@ -255,7 +255,7 @@ static struct tl_debit_answer by_name(struct tl_answering *a, const struct tl_ba
     const struct tl_debit *found = NULL;
     size_t count = 0;
 
-    for (int rank = 0; rank <= 2 && count == 0; rank++)
+    for (int rank = 0; rank <= 2 && count == 0 && list.count > 0; rank++)
         for (const struct tl_debit *debit = list.item; debit < list.item + list.count; debit++)
             if (rank_of(debit, line, entry) == rank && is_payers(a, line, debit)) {
                 found = debit;
@@ -281,11 +281,14 @@ static const struct tl_debit *one_of(const struct tl_answering *a, const struct 
     char code[8];
 
     code_of(code, line);
-    for (const struct tl_debit *debit = list->item; debit < list->item + list->count; debit++)
+    for (size_t i = 0; i < list->count; i++) {
+        const struct tl_debit *debit = &list->item[i];
+
         if (debit->amount_minor == -line->amount_minor &&
             (code[0] == '\0' || strcmp(code, debit->code) == 0) &&
             (a->nameless || tl_answer_tie(a, debit) == TL_TIE_ITS))
             return debit;
+    }
     return NULL;
 }
 

@@ -176,7 +176,8 @@ static struct tl_debit_answer by_lump(struct tl_answering *a, const struct tl_ba
 {
     struct tl_debit_answer found = TL_NO_ANSWER;
 
-    for (const struct tl_lump *lump = a->lump; lump < a->lump + a->lumps; lump++) {
+    for (size_t i = 0; i < a->lumps; i++) {
+        const struct tl_lump *lump = &a->lump[i];
         const bool near = line->booked_on >= lump->settle_on - EARLY_DAYS &&
                           line->booked_on <= lump->settle_on + LATE_DAYS;
         struct tl_debit_answer answer;
@@ -225,7 +226,8 @@ static struct tl_debit_answer by_name(struct tl_answering *a, const struct tl_ba
                                             cells, 4);
     struct tl_debit_answer answer = TL_NO_ANSWER;
 
-    for (const struct tl_debit *debit = list.item; debit < list.item + list.count; debit++) {
+    for (size_t i = 0; i < list.count; i++) {
+        const struct tl_debit *debit = &list.item[i];
         const enum tl_answer_tie tie = tl_answer_tie(a, debit);
 
         if (tie != TL_TIE_ITS && !tl_answer_names(a, line, debit))
