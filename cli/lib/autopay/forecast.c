@@ -367,7 +367,7 @@ static void first_try(struct forecasting *f, int64_t due_on, int64_t amount)
         .due_on = due_on,
         .amount_minor = terms->autopay_varies ? amount : lesser(amount, terms->autopay_minor)};
 
-    if (debit.amount_minor <= 0 || !is_open(f, due_on))
+    if (debit.amount_minor <= 0)
         return;
     if (debit.amount_minor > tl_scheme_most(f->o->scheme))
         refuse(f, debit, "the amount is more than one debit can be");
@@ -386,6 +386,8 @@ static void installments(struct forecasting *f)
         const struct tl_installment *part = &f->parts.item[i];
 
         owed += part->unbilled_minor;
+        if (!is_open(f, part->due_on))
+            continue;
         first_try(f, part->due_on,
                   lesser(part->amount_minor,
                          lesser(missing_of(f, part->due_on), owed - f->pending_minor)));
