@@ -1,5 +1,5 @@
 /* help.h -- what tally says of itself: on a terminal of 80 columns, or as JSON for
- * the man page and docs/reference/COMMANDS.md.  All of it comes from the table of commands. */
+ * the man page and docs/reference/commands.md.  All of it comes from the table of commands. */
 #ifndef TL_HELP_H
 #define TL_HELP_H
 

@@ -1,7 +1,7 @@
 /* tally-verify -- a second opinion on a Tallystick ledger's evidence.
  *
  * This file shares nothing with the rest of the project: no header, no function, no
- * author's misreading.  It was written from docs/FORMAT.md and docs/PROTOCOL.md and
+ * author's misreading.  It was written from docs/internals/format.md and docs/internals/protocol.md and
  * needs a C17 compiler and libsodium: cc -O2 -o tally-verify tally-verify.c -lsodium
  *
  * By nothing but the genesis file it checks bytes, hashes, links, signatures and
@@ -470,7 +470,7 @@ static void read_member(struct reader *r, struct genesis *g)
     g->count++;
 }
 
-/* The leaders' order follows from what the epoch stands on (A.3-2 of docs/PROTOCOL.md). */
+/* The leaders' order follows from what the epoch stands on (A.3-2 of docs/internals/protocol.md). */
 static void seed_leaders(struct genesis *g, const struct b32 *epoch_genesis)
 {
     g->leader_seed = get_be(hash(join("h", epoch_genesis)).b, 8);
@@ -744,7 +744,7 @@ static const struct author *check_leaf(struct genesis *g, const struct header *h
     return NULL;
 }
 
-/* Rule A.10-6 of docs/PROTOCOL.md: to the next epoch by its plan, which the header
+/* Rule A.10-6 of docs/internals/protocol.md: to the next epoch by its plan, which the header
  * of the last one's certified end names. */
 static void enter_epoch(struct genesis *g, const struct header *end, struct view plan)
 {
@@ -873,7 +873,7 @@ static struct header check_state(struct state *s, struct view receipt, struct ge
 /* ---- receipts about a case ---- */
 enum { STATE = 1, CUSTODY, ABSENCE, DOSSIER };
 
-/* Of the record's many fields these, each at its place in docs/reference/RECORDS.md, tl_case.
+/* Of the record's many fields these, each at its place in docs/reference/records.md, tl_case.
  * Later rules append fields, which are passed over; a test holds both to be so. */
 /* clang-format off */
 #define CASE_FIELDS(X)                                                                             \
@@ -1299,7 +1299,7 @@ static void verify_checkpoint(struct view file, struct genesis *g)
 /* ---- what a dossier's page says ---- */
 /* The page is written once more, by this program's own hand, from the evidence alone,
  * and held to the one at hand as it goes: no figure, word or mark can be another.  These
- * tables say how leaves read; a test holds them to the records of docs/reference/RECORDS.md and to
+ * tables say how leaves read; a test holds them to the records of docs/reference/records.md and to
  * the titles that dossiers use. */
 
 static const struct {
@@ -2722,7 +2722,7 @@ static void read_envelope(struct ledger *l, struct view bytes)
     hold(equal(tree_root(&tree), &e.root), "an envelope's entries are not those its author signed");
 }
 
-/* Rule A.2-5 of docs/PROTOCOL.md: a certificate for the parent, and one for every view skipped. */
+/* Rule A.2-5 of docs/internals/protocol.md: a certificate for the parent, and one for every view skipped. */
 static void check_justification(const struct genesis *g, struct view bytes, const struct header *h)
 {
     struct reader r = read_from(bytes, "the justification");
@@ -2789,7 +2789,7 @@ static void read_block(struct ledger *l, struct view bytes)
     l->tip = l->sealed = h;
 }
 
-/* The end of an epoch may be final through a repetition (A.10-1 of docs/PROTOCOL.md). */
+/* The end of an epoch may be final through a repetition (A.10-1 of docs/internals/protocol.md). */
 static void read_seal(struct ledger *l, struct view bytes)
 {
     struct header *h = &l->sealed;

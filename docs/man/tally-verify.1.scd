@@ -105,4 +105,4 @@ the rules; *tally audit* checks that.
 
 # SEE ALSO
 
-*tally*(1), *tallyd*(8), docs/FORMAT.md, docs/reference/RECORDS.md, docs/PROTOCOL.md
+*tally*(1), *tallyd*(8), docs/internals/format.md, docs/reference/records.md, docs/internals/protocol.md

@@ -42,7 +42,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	tally at its node. At a terminal, the command prompts for a missing name or policy. It prints the address of
 	the pages, and a link with which the first admin signs in.
 	If root runs it on a machine with the package installed, the directory is /var/lib/tallystick/NAME, its owner
-	is the user tallystick, and systemd runs the node, the pages and the daily routine (docs/RUN.md). To add
+	is the user tallystick, and systemd runs the node, the pages and the daily routine (docs/guides/routine.md). To add
 	members later, see: tally members propose.
 
 *tally context add* NAME --dir DIR | --node ADDRESS --genesis FILE --key FILE
@@ -211,7 +211,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	FILE is a list of open items as your accounting system exports it, as CSV or a workbook. The command shows
 	what is new, gone, lower, higher or due on another day, and records it when you confirm. It remembers the
-	layout, policy, class, jurisdiction, currency and lag for each source. See docs/RECONCILE.md.
+	layout, policy, class, jurisdiction, currency and lag for each source. See docs/guides/invoices.md.
 	It exits with status 2 if it needs a confirmation or an answer, and 6 if the list was stopped; nothing is
 	recorded then. Status 8 means that some rows were blocked or denied and the rest recorded.
 
@@ -246,7 +246,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally submit* TYPE --case ID --date DATE [--at MOMENT] [--ref TEXT] [--set FIELD=VALUE]...
 	Write one entry and wait until it is final.
 
-	TYPE is AGREEMENT, CHARGE, PAYMENT, NOTICE, ... (docs/reference/RECORDS.md). A list has semicolons between its
+	TYPE is AGREEMENT, CHARGE, PAYMENT, NOTICE, ... (docs/reference/records.md). A list has semicolons between its
 	elements and commas between their fields:
 	```
 	--set 'rows=2024-07-01,10000,150,0;2024-08-01,10000,125,0'
@@ -280,7 +280,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	FILE is camt.052, .053 or .054, MT940, BAI2, OFX, QFX, a NACHA return file, or the bank's CSV or workbook. The
 	command posts each receipt whose invoice is certain, reverses returned payments, and keeps the rest in an
-	inbox, which every run tries again. Files may overlap: nothing posts twice. See docs/BANK.md.
+	inbox, which every run tries again. Files may overlap: nothing posts twice. See docs/guides/bank-files.md.
 	If a file cannot be read, nothing is recorded. Status 8 means that a file was held, or that the contract
 	denied or flagged an entry.
 
@@ -689,7 +689,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally permit* CASE --act ACT [--at MOMENT] [--set FIELD=VALUE]...
 	Check whether compliance rules permit an action on a case.
 
-	Answers ALLOW, or DENY with the rules that forbid it (docs/reference/RULES.md), and a hash that proves the
+	Answers ALLOW, or DENY with the rules that forbid it (docs/reference/rules.md), and a hash that proves the
 	answer as of a block. Nothing is recorded: to put the request and its answer on the ledger, submit a
 	PERMIT\_REQUEST. The contract checks the action again when you record it. Exits with status 6 on DENY, and also
 	without an answer if the debt lacks a hold or protection of its customer.
@@ -767,7 +767,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Every few minutes, until it gets SIGTERM, it takes the files in the folder 'in', closes the days that are
 	over, and sends what is due. On their days it writes debit and credit reporting files, makes the backup, and
-	emails the staff a summary. The packages run it as the service tally-run@NAME. See docs/RUN.md.
+	emails the staff a summary. The packages run it as the service tally-run@NAME. See docs/guides/routine.md.
 	With --once, status 8 means that a job failed or needs a person.
 
 *tally run setup* [options]
@@ -785,7 +785,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	It sends what is due and permitted at this minute, at most one message a day to each person, and records the
 	results. Until send.yaml says 'live: true', it only lists what would go out. 'tally run' calls it every few
 	minutes.
-	Status 8 means that messages are held, or that one is unclear or was flagged. See docs/SEND.md.
+	Status 8 means that messages are held, or that one is unclear or was flagged. See docs/guides/sending.md.
 
 *tally send preview* CASE [--step STEP] [--by CHANNEL]
 	Show any message for a case, without sending it.
@@ -881,7 +881,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Debtors see their balance, pay, choose a plan, dispute and stop messages there. It signs with the key
 	author-portal.key, and runs until it gets SIGINT or SIGTERM. It speaks plain HTTP, so put a proxy with TLS in
-	front of it. See docs/portal/README.md.
+	front of it. See docs/guides/portal.md.
 
 *tally portal setup* URL
 	Set up the portal, and link messages to it.
@@ -904,7 +904,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	It runs until it gets SIGINT or SIGTERM, and then finishes the requests that are under way. Clients need a
 	token from \`tally token add\`. It speaks plain HTTP: for other machines, put a proxy with TLS in front of it.
-	The packages run it as the service tally-serve@NAME. See docs/API.md.
+	The packages run it as the service tally-serve@NAME. See docs/integrate/api.md.
 
 *tally token add* NAME [--rights LIST] [--expires DATE]
 	Create a token for a program that uses the HTTP API.
@@ -934,7 +934,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Show how far each webhook is, and why one fails.
 
 	You set up webhooks in serve.yaml, and tally serve sends them. One that no server has run for five minutes is
-	inactive. See docs/EVENTS.md.
+	inactive. See docs/integrate/events.md.
 
 *tally webhook secret* FILE
 	Write a new secret that signs a webhook.
@@ -953,7 +953,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Create an account, and print its sign-in link.
 
 	The login is an email address or a word. On the link's page the person chooses a password, and the login and
-	name if you gave none. The account takes a seat: a signing key that nobody has had. See docs/pages/staff.md.
+	name if you gave none. The account takes a seat: a signing key that nobody has had. See docs/staff/users.md.
 
 *tally staff list*
 	List the accounts, with their roles and seats.
@@ -1043,7 +1043,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	command audits a whole ledger and reports on that. roll-rates and cure always do, so they need --ledger or a
 	key with the audit right. Without that right, trial-balance and remittances show only your own accounts and
 	months.
-	docs/REPORTS.md defines each figure. --csv and --json give amounts in minor units and rates in basis points.
+	docs/reference/reports.md defines each figure. --csv and --json give amounts in minor units and rates in basis points.
 
 *tally remittance* [--month YYYY-MM] [--with MEMBER] [--record]
 	Show or record a month between agency and creditor.
@@ -1143,7 +1143,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Reads files with one record per line, blocked files and packed files, plain or gzipped. With --previous, it
 	compares each account with its last cycle, and reports a changed date of first delinquency, a payment history
-	that did not advance by one month, or a charge-off that became merely late. docs/METRO2.md lists the rules.
+	that did not advance by one month, or a charge-off that became merely late. docs/guides/credit-reporting.md lists the rules.
 	Exits with status 8 if there are findings, and 4 if the file cannot be parsed.
 
 *tally metro2 show* FILE
@@ -1266,7 +1266,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	FILE is never overwritten.
 	An archive is a directory with the export, tiles, a cosigned checkpoint, the signing policy, the source of an
 	independent verifier and a README. \`tally audit OUT\` verifies all of it. A stick has the same content, in the
-	layout that docs/AUDITOR.md describes.
+	layout that docs/concepts/auditing.md describes.
 
 *tally tiles* DIR
 	Write the log as static files for a web server.

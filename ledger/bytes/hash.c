@@ -4,7 +4,7 @@
  * does not use the processor's SHA instructions, and hashing is most of what a
  * node computes.  Not through EVP, which allocates and looks algorithms up; the
  * low-level calls are marked deprecated for new programs that want providers,
- * but they are what neither allocates nor keeps state (docs/adr). */
+ * but they are what neither allocates nor keeps state (docs/internals/adr). */
 #define OPENSSL_SUPPRESS_DEPRECATED
 #include "tl/hash.h"
 

@@ -1,4 +1,4 @@
-/* Ed25519 from libsodium under rules S-1 to S-3 of docs/PROTOCOL.md. */
+/* Ed25519 from libsodium under rules S-1 to S-3 of docs/internals/protocol.md. */
 #include "tl/sign.h"
 
 #include "tl/check.h"

@@ -347,7 +347,7 @@ static struct tl_hash repeat_target(const struct base *base)
     return again ? base->slot->header.body_root : base->hash;
 }
 
-/* A repetition of the block that ends the epoch: see A.10-1 of docs/PROTOCOL.md. */
+/* A repetition of the block that ends the epoch: see A.10-1 of docs/internals/protocol.md. */
 static enum tl_status build_repeat(struct tl_chain *chain, struct tl_chain_slot *slot,
                                    const struct base *base, const struct tl_proposal *proposal,
                                    struct tl_built *built)

@@ -154,7 +154,7 @@ static void waiting_for_answers(const struct tl_node *node, char *text, size_t c
         (void)snprintf(text, cap,
                        "blocks that lead to the plan in \"peers\", which the other members do not "
                        "offer; if this continues, the backup belongs to a history that an earlier "
-                       "restore abandoned: see docs/operating/backup.md");
+                       "restore abandoned: see docs/operate/backup.md");
     else
         (void)snprintf(text, cap,
                        "answers from the other members (%u of %u so far); this member votes again "
@@ -167,7 +167,7 @@ const char *tl_report_lost(struct tl_node *node)
     if (node->lost_view == 0 || node->lost_view <= tl_chain_tip_view(node->chain))
         return NULL;
     return "the node's final blocks are missing from its data folder; put that folder back, or "
-           "restore a backup: see docs/operating/repair.md";
+           "restore a backup: see docs/operate/repair.md";
 }
 
 static void waiting_for(struct tl_node *node, const struct tl_bft_status *bft, char *text,

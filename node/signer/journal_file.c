@@ -276,7 +276,7 @@ static enum tl_status corrupt(const struct replay *r, const char *what)
 {
     return tl_why_set(r->why, TL_ERR_CORRUPT,
                       "signer journal (\"%s\", \"%s\"): %s after record %llu; this member must not "
-                      "vote with this key until it rejoins: see docs/operating/repair.md",
+                      "vote with this key until it rejoins: see docs/operate/repair.md",
                       r->copy[0]->dir, r->copy[1]->dir, what, (unsigned long long)r->end->seq);
 }
 
@@ -378,7 +378,7 @@ static enum tl_status open_copy(const char *dir, int *fd, struct tl_why *why)
     if (errno == ENOENT)
         return tl_why_set(why, TL_ERR_CORRUPT,
                           "signer journal \"%s\" is missing; this member must not vote with this "
-                          "key until it rejoins: see docs/operating/repair.md",
+                          "key until it rejoins: see docs/operate/repair.md",
                           path);
     return tl_why_errno(why, TL_ERR_IO, "cannot open \"%s\"", path);
 }

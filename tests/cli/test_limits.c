@@ -1,4 +1,4 @@
-/* docs/LIMITS.md states the limits that the code has, and all of tl/input_limits.h. */
+/* docs/reference/limits.md states the limits that the code has, and all of tl/input_limits.h. */
 #include "mapping/map.h"
 
 #include "tl/case_receipt.h"
@@ -28,7 +28,7 @@ static const struct limit {
     const char *words;
     uint64_t value;
 } limits[] = {
-    LIMIT(TL_DOCUMENT_BYTES_MAX, "[document](operating/documents.md) (`vault attach`)"),
+    LIMIT(TL_DOCUMENT_BYTES_MAX, "[document](../operate/personal-data.md) (`vault attach`)"),
     LIMIT(TL_DOCUMENTS_MAX, "documents of a case, including withdrawn ones"),
     LIMIT(TL_STREAM_BYTES_MAX, "content of one file, unpacked"),
     LIMIT(TL_EXPANSION_MAX, "unpacked size to file size"),
@@ -36,7 +36,7 @@ static const struct limit {
     LIMIT(TL_METRO2_RECORD_MAX, "bytes in a Metro 2 record"),
     LIMIT(TL_METRO2_SEGMENTS_MAX, "segments in a Metro 2 record"),
     LIMIT(TL_TABLE_LINES_MAX, "rows of a table"),
-    LIMIT(TL_OPEN_LIST_ROWS_MAX, "rows of a [list of open items](LISTS.md)"),
+    LIMIT(TL_OPEN_LIST_ROWS_MAX, "rows of a [list of open items](../guides/invoices.md)"),
     LIMIT(TL_OPEN_LIST_BYTES_MAX, "cells of a list of open items"),
     LIMIT(TL_RESULTS_LINES_MAX, "rows of a results file (`work done`)"),
     LIMIT(TL_CSV_FIELDS_MAX, "columns"),
@@ -112,7 +112,7 @@ static size_t occurrences(const char *text, const char *part)
 
 static void the_page_states_each_value_and_no_other(void **state)
 {
-    struct tl_file_bytes page = source_file("docs/LIMITS.md");
+    struct tl_file_bytes page = source_file("docs/reference/limits.md");
 
     (void)state;
     for (size_t i = 0; i < LIMITS; i++) {
@@ -121,7 +121,7 @@ static void the_page_states_each_value_and_no_other(void **state)
         const char *found = strstr(page.text, row);
 
         if (found == NULL || value_of(found + len) != limits[i].value)
-            fail_msg("docs/LIMITS.md does not state the value of %s", limits[i].name);
+            fail_msg("docs/reference/limits.md does not state the value of %s", limits[i].name);
     }
     assert_int_equal(occurrences(page.text, "\n| ") - occurrences(page.text, "\n| limit |"),
                      LIMITS);

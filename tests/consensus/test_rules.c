@@ -1,4 +1,4 @@
-/* The rules of docs/PROTOCOL.md, one story each. */
+/* The rules of docs/internals/protocol.md, one story each. */
 #include "story.h"
 
 #include <setjmp.h>

@@ -113,11 +113,11 @@ tl_test(test_law SOURCES test_law.c LINK tl_test_rig tl_commands LABELS contract
 tl_test(test_law_tables SOURCES test_law_tables.c LINK tl_test_rig LABELS contracts)
 tl_test(test_traps SOURCES test_traps.c LINK tl_test_rig LABELS contracts)
 
-# docs/reference/RULES.md is what the table, the policies and the tests say.
+# docs/reference/rules.md is what the table, the policies and the tests say.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME rules_are_documented
     COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/tools/make_rules.py --check ${CMAKE_SOURCE_DIR})
-# docs/reference/LIFECYCLE.md likewise: transitions, timers, holds and entries of the domain reference.
+# docs/reference/lifecycle.md likewise: transitions, timers, holds and entries of the domain reference.
 add_test(NAME lifecycle_is_documented
     COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/tools/make_lifecycle.py --check ${CMAKE_SOURCE_DIR})
 set_tests_properties(lifecycle_is_documented PROPERTIES LABELS "contracts;docs" ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)

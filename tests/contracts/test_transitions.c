@@ -1,6 +1,6 @@
 /* The table of transitions of a case (domain reference, 2.2), row by row, under the shipped
  * policy for US consumer debts: each at its day, and not a day or a cent before.
- * docs/reference/LIFECYCLE.md names these tests by row. */
+ * docs/reference/lifecycle.md names these tests by row. */
 #include "rig.h"
 
 #include "tl/law.h"

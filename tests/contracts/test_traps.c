@@ -1,4 +1,4 @@
-/* Traps of the trade that need more than one rule to fall into; docs/reference/RULES.md lists
+/* Traps of the trade that need more than one rule to fall into; docs/reference/rules.md lists
  * where each is tested. */
 #include "rig.h"
 

@@ -1,4 +1,4 @@
-"""docs/AUDITOR.md, step by step: its commands are run on a stick of a real ledger, and what they print is what the
+"""docs/concepts/auditing.md, step by step: its commands are run on a stick of a real ledger, and what they print is what the
 document says, hashes, numbers and names aside.
 
 TALLY_BLESS=1 writes what was printed into the document.
@@ -15,7 +15,7 @@ import small
 from consortium import Consortium, Skip, expect, wait_until
 
 ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..")
-DOCUMENT = os.path.join(ROOT, "docs", "AUDITOR.md")
+DOCUMENT = os.path.join(ROOT, "docs", "concepts", "auditing.md")
 MARK = "-- the next command --"
 
 
@@ -118,7 +118,7 @@ def auditor(build, _rng):
                 continue
             diff = list(difflib.unified_diff(blurred(block).split("\n"), blurred(now).split("\n"), "the document",
                                              "what was printed", lineterm="", n=1))
-            expect(not diff, "docs/AUDITOR.md says something else:\n" + "\n".join(diff))
+            expect(not diff, "docs/concepts/auditing.md says something else:\n" + "\n".join(diff))
         if os.environ.get("TALLY_BLESS"):
             with open(DOCUMENT, "w", encoding="utf-8") as f:
                 f.write(document)

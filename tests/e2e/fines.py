@@ -20,7 +20,7 @@ COUNT = os.path.join(HERE, "..", "tools", "fines_matrix.py")
 SAMPLE = "data/road-traffic-fines/road_fines_events_sample10k.csv.gz"
 SALT = b"road-traffic-fines-demo"  # of the mapping under docs/examples
 LAST_PENALTY = "2012-05-30"
-# The one hand-off of strict that the town's own totals do not give: see docs/CONTRACTS.md.
+# The one hand-off of strict that the town's own totals do not give: see docs/concepts/ledger.md.
 BY_TABLE_ONLY = {"S117982": "the town asked 285.00 and was paid it, its table says 286.50"}
 # Fines of the same amounts as two odd ones in the small sample, with the usual penalty, which must be the majority there, too.
 USUAL = ("C17436", "C17727", "C10607", "C14575")
@@ -52,7 +52,7 @@ def count(path, *words):
 
 
 def case_id(name):
-    """The ledger's id of a case of the source, as docs/MAPPING.md says it is made."""
+    """The ledger's id of a case of the source, as docs/reference/mapping.md says it is made."""
     return hashlib.sha256(b"tallystick/import-case/v1\0" + len(SALT).to_bytes(8, "big") + SALT
                           + name.encode()).hexdigest()[:32]
 
@@ -243,7 +243,7 @@ def denials(story):
 def without_retries(name, story, once):
     """The story without its further tries of what the single import `once` was denied, and their number.
 
-    Every import of a row tries it again (docs/PERMIT.md), and must be denied for the same reason."""
+    Every import of a row tries it again (docs/concepts/compliance.md), and must be denied for the same reason."""
     tries, retries = denials(story), []
     for pair in denials(once).values():
         places = [at for at, other in tries.items() if other == pair]

@@ -1,6 +1,6 @@
 """Real forks: members that run twice with one key, one copy on each side of a partition, and nobody honest blamed.
 
-n=4 q=3 with two such members and n=3 q=2 with one are beyond what the protocol bears (docs/PROTOCOL.md, A.9): each
+n=4 q=3 with two such members and n=3 q=2 with one are beyond what the protocol bears (docs/internals/protocol.md, A.9): each
 side has a quorum and makes another ledger. What must hold then is that at least 2q-n members are named by their own
 signatures, offline, from one export of each side, and that no honest member is.
 """

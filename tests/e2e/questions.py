@@ -1,4 +1,4 @@
-"""The page docs/QUESTIONS.md: every statement runs as it stands there, and gives the answer that stands below it.
+"""The page docs/integrate/sql.md: every statement runs as it stands there, and gives the answer that stands below it.
 
 hold    the page against a creditor's SQLite book of the shipped portfolio, and against what the CSV and the node say.
 With `run.py --large book`, TALLY_BLESS=1 writes today's answers into the page.
@@ -11,7 +11,7 @@ import sqlite3
 import bureau
 from consortium import expect
 
-PAGE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "docs", "QUESTIONS.md")
+PAGE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "docs", "integrate", "sql.md")
 ASKED = re.compile(r"^## (?P<title>[^\n]+)\n(?P<before>.*?)```sql\n(?P<statement>.*?)```\n\n(?P<answer>(?:\|[^\n]*\n)+|\?\n)",
                    re.S | re.M)
 LEAST = 10

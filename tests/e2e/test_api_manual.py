@@ -1,4 +1,4 @@
-"""The commands of docs/API.md run as they stand, with curl, and give the replies that the page shows."""
+"""The commands of docs/integrate/api.md run as they stand, with curl, and give the replies that the page shows."""
 import json
 import os
 import pathlib
@@ -8,7 +8,7 @@ import subprocess
 from consortium import COMMAND_SECONDS, expect
 from serving import Creditor, Server
 
-PAGE = pathlib.Path(__file__).parents[2] / "docs/API.md"
+PAGE = pathlib.Path(__file__).parents[2] / "docs/integrate/api.md"
 BREAK = "--- next ---"
 
 

@@ -17,7 +17,7 @@ NUMBER = "OWN-<b>1\""
 OWN = debt(NUMBER, "Ann", "TX", "2025-08-01", surname=MARKUP + "Quux", street="7 <i>Quux Street", creditor_name="<script>Bank")
 PERSONAL = (b"Quux", b"ann@example.com", b"555-0165")
 STAFF = "clerk collector compliance manager admin"
-# Who may post, from docs/pages/staff.md and not from the code.  The first pattern that fits counts.
+# Who may post, from docs/staff/users.md and not from the code.  The first pattern that fits counts.
 MAY_POST = (
     (r"/(sign-in|sign-out|welcome|account)", f"viewer {STAFF}"),
     (r"/settings/(staff|tokens|sending/mail)", "admin"),

@@ -57,7 +57,7 @@ def descriptions(user, server):
     expect("{key_url}" in user.send("text", values={})["error"], "a missing value went unnoticed")
     same([user.send(way, values={}, use="texts")["kind"] for way in ("text", "call")], ["taken", "down"])
     # The manual's example loads, and this server refuses its login.
-    saved.write_text((EXAMPLE.parents[2] / "PROVIDERS.md").read_text().split("```")[1].removeprefix("yaml"))
+    saved.write_text((EXAMPLE.parents[2] / "reference/providers.md").read_text().split("```")[1].removeprefix("yaml"))
     same(user.send("text", description=saved.name)["kind"], "down")
     same(server.rejected[-1]["status"], 401)
 

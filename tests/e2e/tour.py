@@ -1,4 +1,4 @@
-"""What README.md, docs/TOUR.md and docs/A-CASE.md tell people to type, typed; `tally demo` on the shipped portfolio.
+"""What README.md, docs/start/tour.md and docs/start/one-case.md tell people to type, typed; `tally demo` on the shipped portfolio.
 
 A page's console blocks are run in one shell by the programs that `cmake --install` puts in place.  What they print
 must be what the page says: `...` on a line of its own stands for any lines but errors, at the end of a line for the
@@ -41,7 +41,7 @@ COUNTS = (r"(?m)^(creditor|agency-[ab]) +\d+ +[\d,]+\.\d\d USD$", r"(?m)(?<=[a-z
 
 def sample():
     """Also has the debts that the pages show, and those of the first days, so that early leaves keep their numbers."""
-    pages = "".join(pathlib.Path(ROOT, "docs", name).read_text(encoding="utf-8") for name in ("TOUR.md", "A-CASE.md"))
+    pages = "".join(pathlib.Path(ROOT, "docs", name).read_text(encoding="utf-8") for name in ("start/tour.md", "start/one-case.md"))
     ids = set(re.findall(r"\b[0-9a-f]{32}\b", pages))
     opened = [row for row in bureau.portfolio() if row["event"] == "open"]
     return bureau.sample(0, [r["case_id"] for r in opened if r["date"] <= "2023-01-04" or bureau.case_id(r["case_id"]) in ids])
@@ -218,12 +218,12 @@ def run_page(name, build, shell):
 
 def tour(build, _rng):
     """README and TOUR run as written and print what they show."""
-    lines = [*shell_lines(README), *shell_lines(os.path.join(ROOT, "docs", "TOUR.md"))]
-    count = run_page("TOUR.md", os.path.abspath(build), lines)
+    lines = [*shell_lines(README), *shell_lines(os.path.join(ROOT, "docs", "start/tour.md"))]
+    count = run_page("start/tour.md", os.path.abspath(build), lines)
     print(f"{len(lines)} commands of README and tour for the shell, {count} of the tour, as the pages say")
 
 
 def life(build, _rng):
     """A-CASE runs as written and prints what it shows."""
-    count = run_page("A-CASE.md", os.path.abspath(build), ["sudo cmake --install build/release"])
+    count = run_page("start/one-case.md", os.path.abspath(build), ["sudo cmake --install build/release"])
     print(f"{count} commands of one debt's life, as the page says")

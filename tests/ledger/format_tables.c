@@ -1,4 +1,4 @@
-/* format_tables -- the tables of docs/reference/RECORDS.md, made of the record tables.
+/* format_tables -- the tables of docs/reference/records.md, made of the record tables.
  *
  *   format_tables              print them
  *   format_tables FILE         hold FILE's generated part to them; exit 1

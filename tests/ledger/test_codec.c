@@ -1,4 +1,4 @@
-/* The canonical MessagePack profile (docs/FORMAT.md): one spelling per value,
+/* The canonical MessagePack profile (docs/internals/format.md): one spelling per value,
  * every other one refused.  msgpack-c is the oracle for what we write. */
 #include "tl/codec.h"
 #include "tl/limits.h"

@@ -1,4 +1,4 @@
-/* The Ed25519 acceptance rule (docs/PROTOCOL.md, S-1 to S-3) on every edge case
+/* The Ed25519 acceptance rule (docs/internals/protocol.md, S-1 to S-3) on every edge case
  * C2SP/CCTV publishes: whatever has a small-order or mixed-order point, or is
  * spelled in a second way, is refused; what is left is accepted. */
 #include "tl/sign.h"

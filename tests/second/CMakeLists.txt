@@ -1,7 +1,7 @@
 # tests of the second opinion: the program's own file is part of the test's.
 tl_test(test_second SOURCES test_second.c ../ledger/chain_world.c LINK tl_commands tl_test_case_world PkgConfig::SODIUM LABELS cli)
 target_include_directories(test_second PRIVATE ${CMAKE_SOURCE_DIR}/cli/verify ../ledger)
-target_compile_definitions(test_second PRIVATE TL_TEST_RECORDS="${CMAKE_SOURCE_DIR}/docs/reference/RECORDS.md")
+target_compile_definitions(test_second PRIVATE TL_TEST_RECORDS="${CMAKE_SOURCE_DIR}/docs/reference/records.md")
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME second_live COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/live.py ${CMAKE_BINARY_DIR})

@@ -300,7 +300,7 @@ static void no_byte_of_a_claim_is_free(void **state)
     }
 }
 
-/* The row of a field in docs/reference/RECORDS.md's table of tl_case, which is made of the records.
+/* The row of a field in docs/reference/records.md's table of tl_case, which is made of the records.
  */
 static bool is_at(const char *format, const char *name, int place)
 {

@@ -4,8 +4,8 @@
 Usage: check_docs.py [ROOT]
 
 - Every link leads to a file that is there, and to a heading it has.
-- README.md lists every page, docs/adr/README.md every decision, each with a number of its own.
-- docs/ARCHITECTURE.md says what every folder with C files is for.
+- README.md lists every page, docs/internals/adr/README.md every decision, each with a number of its own.
+- docs/internals/architecture.md says what every folder with C files is for.
 - `tests/e2e/run.py --list` says what every end-to-end test proves.
 """
 import pathlib
@@ -44,7 +44,7 @@ def broken_links():
 
 def unlisted_pages():
     for index, folder in (("README.md", "docs"), ("README.md", "docs/reference"),
-                          ("docs/OPERATING.md", "docs/operating"), ("docs/adr/README.md", "docs/adr")):
+                          ("docs/operate/README.md", "docs/operating"), ("docs/internals/adr/README.md", "docs/internals/adr")):
         listed = {(ROOT / index).parent.joinpath(name).resolve() for name, _ in links(index)}
         for page in sorted((ROOT / folder).glob("*.md")):
             if page not in listed and page != ROOT / index:
@@ -52,17 +52,17 @@ def unlisted_pages():
 
 
 def shared_numbers():
-    numbers = [page.name[:4] for page in (ROOT / "docs/adr").glob("0*.md")]
+    numbers = [page.name[:4] for page in (ROOT / "docs/internals/adr").glob("0*.md")]
     for number in sorted(set(numbers)):
         if numbers.count(number) > 1:
-            yield f"docs/adr: two decisions have the number {number}"
+            yield f"docs/internals/adr: two decisions have the number {number}"
 
 
 def unnamed_folders():
-    rows = set(re.findall(r"^\| `([\w/]+)/` \| ", text("docs/ARCHITECTURE.md"), re.M))
+    rows = set(re.findall(r"^\| `([\w/]+)/` \| ", text("docs/internals/architecture.md"), re.M))
     for top in ("ledger", "contracts", "node", "cli"):
         for folder in sorted({path.parent.relative_to(ROOT).as_posix() for path in (ROOT / top).rglob("*.c")} - rows):
-            yield f"docs/ARCHITECTURE.md does not say what {folder}/ is for"
+            yield f"docs/internals/architecture.md does not say what {folder}/ is for"
 
 
 def unnamed_tests():

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""House rules that a compiler cannot hold.  docs/STYLE.md says why each exists.
+"""House rules that a compiler cannot hold.  docs/internals/contributing.md says why each exists.
 
 Usage: check_house.py [ROOT]
 
@@ -14,7 +14,7 @@ import sys
 ROOT = os.path.abspath(sys.argv[1] if len(sys.argv) > 1 else os.path.join(os.path.dirname(__file__), "../.."))
 
 FILE_LINES_MAX = 800
-# Must stand alone, whatever that costs: docs/ARCHITECTURE.md.
+# Must stand alone, whatever that costs: docs/internals/architecture.md.
 FILE_LINES = {"cli/verify/tally-verify.c": 3000}
 FUNCTION_LINES_MAX = 70
 MEDIAN_MAX, P90_MAX = 12, 40

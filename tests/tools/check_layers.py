@@ -46,7 +46,7 @@ KNOWN_CIRCLES = {
 KNOWN_DOORS = {
     "tl_section_lacks": "public: a sink can check rows against their shape",
     "tl_policy_yaml_load": "the published policies, for tests and benchmarks of the contract; tally reads files by cli/lib/intake",
-    "tl_type_at": "what goes through all types of entries: the tables of docs/FORMAT.md, tests, fuzzers",
+    "tl_type_at": "what goes through all types of entries: the tables of docs/internals/format.md, tests, fuzzers",
     "tl_policy_yaml_load": "tests take the shipped policies from their files; programs read what people saved (cli/lib/intake)",
 }
 # Defaults of the library that a program replaces with its own.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Holds the code's quotations to docs/PROTOCOL.md.
+"""Holds the code's quotations to docs/internals/protocol.md.
 
 A rule is a paragraph "**R6-1** (code) text".  A quotation is a comment that begins
 with "PROTOCOL R6-1:".  Fails when a quotation is not its rule word for word
@@ -46,20 +46,20 @@ def quotes_of(root):
 
 def main():
     root = pathlib.Path(sys.argv[1] if len(sys.argv) > 1 else ".")
-    rules = rules_of(root / "docs" / "PROTOCOL.md")
+    rules = rules_of(root / "docs" / "internals" / "protocol.md")
     quoted = set()
     wrong = []
     for where, name, text in quotes_of(root):
         quoted.add(name)
         if name not in rules:
-            wrong.append(f"{where}: no rule '{name}' in docs/PROTOCOL.md")
+            wrong.append(f"{where}: no rule '{name}' in docs/internals/protocol.md")
         elif not rules[name][0]:
             wrong.append(f"{where}: rule '{name}' is quoted but not marked (code)")
         elif squeezed(rules[name][1]) != squeezed(text):
             wrong.append(f"{where}: quote differs from rule '{name}':\n"
                          f"  rule:  {' '.join(rules[name][1].split())}\n"
                          f"  quote: {' '.join(text.split())}")
-    wrong += [f"docs/PROTOCOL.md: rule '{name}' is marked (code) and quoted nowhere"
+    wrong += [f"docs/internals/protocol.md: rule '{name}' is marked (code) and quoted nowhere"
               for name, (code, _) in rules.items() if code and name not in quoted]
     for line in wrong:
         print(line, file=sys.stderr)

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Every record the code defines is in tests/ledger/wire.def, so that the wire
-lock, the record fuzzer and docs/reference/RECORDS.md know it."""
+lock, the record fuzzer and docs/reference/records.md know it."""
 import pathlib
 import re
 import sys

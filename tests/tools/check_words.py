@@ -13,7 +13,7 @@ from collections.abc import Iterator
 
 FOLDERS = ["README.md", "docs", "ledger", "contracts", "node", "cli"]
 # A decision record is not edited once it is written.  Later ones are checked.
-OLD_DECISIONS = re.compile(r"docs/adr/00([0-3]\d|4[01])-")
+OLD_DECISIONS = re.compile(r"docs/internals/adr/00([0-3]\d|4[01])-")
 
 # Only phrases with no innocent use: "book", "leave" and "deal" alone need a reader.
 RETIRED = {

@@ -30,7 +30,7 @@ scripts() {
 }
 
 quotes() {
-    # Numbered rules quoted in code against docs/PROTOCOL.md.
+    # Numbered rules quoted in code against docs/internals/protocol.md.
     [ ! -f tests/tools/check_quotes.py ] || python3 tests/tools/check_quotes.py
 }
 

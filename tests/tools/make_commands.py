@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the commands into docs/man/tally.1.scd and docs/reference/COMMANDS.md, from what `tally help --json` says.
+"""Writes the commands into docs/man/tally.1.scd and docs/reference/commands.md, from what `tally help --json` says.
 
 Usage: make_commands.py TALLY ROOT            writes them between their marks
        make_commands.py --check TALLY ROOT    exits 1 unless they say just that, every page of help fits 80 columns,
@@ -81,7 +81,7 @@ def manual(table):
         yield from [f'*{code["code"]}*', *filled(code["meaning"], 1), ""]
 
 
-# ---- docs/reference/COMMANDS.md ----
+# ---- docs/reference/commands.md ----
 
 def page(table):
     for subject in table["subjects"]:
@@ -117,7 +117,7 @@ def main():
     tally, root = sys.argv[-2], pathlib.Path(sys.argv[-1])
     table = json.loads(said(tally, "help", "--json").stdout)
     files = {root / "docs/man/tally.1.scd": (manual(table), "; commands: begin", "; commands: end"),
-             root / "docs/reference/COMMANDS.md": (page(table), "<!-- commands: begin -->", "<!-- commands: end -->")}
+             root / "docs/reference/commands.md": (page(table), "<!-- commands: begin -->", "<!-- commands: end -->")}
     wrong = list(faults(tally, table))
     for path, (lines, begin, end) in files.items():
         text = written(path, lines, begin, end)

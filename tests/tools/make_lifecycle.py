@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes docs/reference/LIFECYCLE.md: each transition, timer and hold of the domain reference, where it is done and what tests it.
+"""Writes docs/reference/lifecycle.md: each transition, timer and hold of the domain reference, where it is done and what tests it.
 
 Usage: make_lifecycle.py ROOT            writes it
        make_lifecycle.py --check ROOT    exits 1 unless it says just that, every function and test it names exists,
@@ -175,8 +175,8 @@ def named(text):
 def page():
     yield "# Life cycle\n"
     yield ("How a case moves from stage to stage, and the deadlines that apply. Each row has the function, the rule in\n"
-           "`us-consumer.yaml` or [RULES](RULES.md) that sets the timing, and the tests. *engine* means that no rule is needed.\n"
-           "[CONTRACTS](../CONTRACTS.md) explains stages and holds.\n\n"
+           "`us-consumer.yaml` or [rules](rules.md) that sets the timing, and the tests. *engine* means that no rule is needed.\n"
+           "[The ledger](../concepts/ledger.md) explains stages and holds.\n\n"
            "`tests/tools/make_lifecycle.py` generates this page; a test compares it with the program, policies and tests.\n")
     yield "## Transitions\n\n| from, event | to | done by | rule | tests |\n|---|---|---|---|---|"
     for event, to, where, rule, tests in TRANSITIONS:
@@ -204,11 +204,11 @@ def main():
     if text is not None:
         bad += left_out(text, types)
     wanted = "\n".join(page()) + "\n"
-    out = root / "docs/reference/LIFECYCLE.md"
+    out = root / "docs/reference/lifecycle.md"
     if sys.argv[1] != "--check":
         out.write_text(wanted)
     elif not out.is_file() or out.read_text() != wanted:
-        bad.append("docs/reference/LIFECYCLE.md says something else; make it again")
+        bad.append("docs/reference/lifecycle.md says something else; make it again")
     for line in bad:
         print(line)
     return 1 if bad else 0

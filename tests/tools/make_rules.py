@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes docs/reference/RULES.md from the table of rules, the shipped policies and the tests.
+"""Writes docs/reference/rules.md from the table of rules, the shipped policies and the tests.
 
 Usage: make_rules.py ROOT            writes it
        make_rules.py --check ROOT    exits 1 unless it says just that, every rule has a test that breaks it
@@ -111,7 +111,7 @@ def page(root):
     rows = shipped(root)
     out = ["# Compliance rules", "",
            "Every built-in compliance rule: its text, its legal source, the acts and members it applies to, the facts it",
-           "reads, the policy rows that set its limits ([POLICY](../POLICY.md#figures-of-the-law)), and its tests.", "",
+           "reads, the policy rows that set its limits ([policy](policy.md#figures-of-the-law)), and its tests.", "",
            "| kind | |", "|---|---|",
            "| deny | the act is not permitted, and is a violation if done anyway |",
            "| flag | as deny; before rules 15 the act was a violation, but permission was given |",
@@ -155,11 +155,11 @@ def main():
     check = sys.argv[1] == "--check"
     root = pathlib.Path(sys.argv[-1])
     text, faults = page(root)
-    path = root / "docs/reference/RULES.md"
+    path = root / "docs/reference/rules.md"
     if not check:
         path.write_text(text)
     elif not path.exists() or path.read_text() != text:
-        faults.append("docs/reference/RULES.md says something else: make it again with tests/tools/make_rules.py .")
+        faults.append("docs/reference/rules.md says something else: make it again with tests/tools/make_rules.py .")
     for fault in faults:
         print(fault)
     return 1 if faults else 0

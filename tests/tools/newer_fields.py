@@ -4,7 +4,7 @@
 usage: newer_fields.py SOURCE OUT
 
 The copy knows one more version of the rules.  The field `newer` is there since that version and 7 where it is
-not written: what docs/HACKING.md says of adding a field, done to all of them at once.  Files that stay the same
+not written: what docs/internals/contributing.md says of adding a field, done to all of them at once.  Files that stay the same
 are left alone, so that a build stays short.
 """
 import pathlib

@@ -16,7 +16,7 @@
 static const struct tl_opt options[] = {
     {"tiles", "OUT", "write static tiles for a web server, like `tally tiles`"},
     {"archive", "OUT", "write an archive that can be verified without a node"},
-    {"stick", "OUT", "write a package for an offline auditor (see docs/AUDITOR.md)"},
+    {"stick", "OUT", "write a package for an offline auditor (see docs/concepts/auditing.md)"},
     {"checkpoint", "FILE",
      "for tiles and archives: use this signed checkpoint (default: the node's)"},
     {"dir", "DIR", "read a stopped node's directory instead of a running node"},
@@ -156,7 +156,7 @@ const struct tl_cmd tl_cmd_export = {
             "directory with --dir. FILE is never overwritten.\n\nAn archive is a directory with "
             "the export, tiles, a cosigned checkpoint, the signing policy, the source of an "
             "independent verifier and a README. `tally audit OUT` verifies all of it. A stick has "
-            "the same content, in the layout that docs/AUDITOR.md describes.",
+            "the same content, in the layout that docs/concepts/auditing.md describes.",
     .example = "tally export ledger.export\n"
                "tally export --archive archive-2026",
     .options = options,

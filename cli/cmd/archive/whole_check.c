@@ -38,7 +38,7 @@ static enum tl_status damaged(const char *cause, struct tl_why *why)
 {
     return tl_why_set(why, TL_ERR_CORRUPT,
                       "its ledger is damaged; keep the earlier backups, and see "
-                      "docs/operating/repair.md (%s)",
+                      "docs/operate/repair.md (%s)",
                       cause);
 }
 

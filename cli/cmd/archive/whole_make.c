@@ -138,7 +138,7 @@ static enum tl_status open_staged(struct tl_stopped *ledger, const char *dir, co
         return tl_why_wrap(why, status, "cannot check the copy of its ledger");
     return tl_why_set(why, status,
                       "its ledger is damaged, so this backup could not be restored; keep the "
-                      "earlier backups, and see docs/operating/repair.md");
+                      "earlier backups, and see docs/operate/repair.md");
 }
 
 static enum tl_status check(struct making *m, const struct tl_stopped *ledger, struct tl_why *why)
@@ -196,7 +196,7 @@ static enum tl_status check_stopped(struct making *m, struct tl_why *why)
     if (emptied)
         return tl_why_set(
             why, TL_ERR_STORE,
-            "its ledger is empty, although it had blocks before; see docs/operating/repair.md");
+            "its ledger is empty, although it had blocks before; see docs/operate/repair.md");
     return status == TL_OK && vault.dir[0] != '\0' ? tl_vault_parts_present(&vault, why) : status;
 }
 

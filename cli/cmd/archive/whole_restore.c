@@ -409,7 +409,7 @@ void tl_whole_tell_incomplete(const struct tl_whole_restored *read, struct tl_js
 {
     static const char text[] = "the member had lost personal data or its records, or its vault "
                                "could not be checked; keep the earlier backups, see "
-                               "docs/operating/backup.md";
+                               "docs/operate/backup.md";
 
     if (!read->incomplete)
         return;

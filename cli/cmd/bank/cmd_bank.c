@@ -23,11 +23,11 @@ static const struct tl_hint hints[] = {
     {"no_payment", "correct the balance with your next list, then run: tally bank aside ENTRY"},
     {"partial", "for a part, undo the payment's entry, and assign what stays with --rest-aside"},
     {"payer", "to remember one, undo the entry and assign it with --payer 'WORDS'"},
-    {"records", "run it on the node's machine, or see docs/operating/records.md"},
+    {"records", "run it on the node's machine, or see docs/operate/databases.md"},
     {"rest_aside", "name another invoice, or add --rest-aside"},
     {"return", "name the entry of its payment, from: tally bank list"},
     {"rule", "see: tally bank ignore"},
-    {"rules", "see docs/operating/run.md for how a ledger adopts newer rules"},
+    {"rules", "see docs/operate/upgrade.md for how a ledger adopts newer rules"},
     {"sheet", "name one with --sheet"},
     {"targets", "for example: tally bank assign ENTRY INV-1001 INV-1002=250.00"},
     {"undo", "to decide it again, run: tally bank undo ENTRY"},
@@ -73,7 +73,7 @@ const struct tl_cmd tl_cmd_bank = {
     .more = "FILE is camt.052, .053 or .054, MT940, BAI2, OFX, QFX, a NACHA return file, or the\n"
             "bank's CSV or workbook.  The command posts each receipt whose invoice is certain,\n"
             "reverses returned payments, and keeps the rest in an inbox, which every run tries\n"
-            "again.  Files may overlap: nothing posts twice.  See docs/BANK.md.\n\n"
+            "again.  Files may overlap: nothing posts twice.  See docs/guides/bank-files.md.\n\n"
             "If a file cannot be read, nothing is recorded.  Status 8 means that a file was held,\n"
             "or that the contract denied or flagged an entry.",
     .example = "tally bank statement.xml",

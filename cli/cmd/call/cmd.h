@@ -1,6 +1,6 @@
 /* cmd.h -- a command of tally: a row in the table of commands.c.
  *
- * The table drives dispatch and help, and docs/reference/COMMANDS.md and the man page are
+ * The table drives dispatch and help, and docs/reference/commands.md and the man page are
  * made of it (tests/tools/make_commands.py), so none can forget a command.
  *
  * main parses the arguments, makes the workspace and the sink, calls the command, reports its

@@ -7,7 +7,7 @@ static const struct tl_hint shared[] = {
     {"bank_inbox", "see: tally bank inbox"},
     {"book", "name another database with --book FILE"},
     {"context", "see: tally context list"},
-    {"context_closed", "have the node's administrator open it to you: docs/operating/records.md"},
+    {"context_closed", "have the node's administrator open it to you: docs/operate/databases.md"},
     {"context_owner", "only root can use this machine's member: put sudo before the command"},
     {"data_dir", "set HOME or XDG_DATA_HOME"},
     {"genesis", "give --genesis FILE or set TALLY_GENESIS, or save it with: tally context add"},
@@ -20,7 +20,7 @@ static const struct tl_hint shared[] = {
     {"node", "give --node ADDRESS or set TALLY_NODE, or save it with: tally context add"},
     {"personal_data", "personal data belongs in the vault: tally vault put"},
     {"sheet", "--sheet NAME chooses the sheet of a workbook"},
-    {"records", "to share them, see docs/operating/records.md"},
+    {"records", "to share them, see docs/operate/databases.md"},
     {"temp_dir", "set TMPDIR to a folder with free space"},
     {NULL, NULL}};
 

@@ -18,7 +18,7 @@ static const struct tl_opt options[] = {
 
 static const struct tl_hint hints[] = {
     {"act", "give --act contact, placement, suit, ...; see the command's --help"},
-    {"fields", "fields and values are in docs/reference/RECORDS.md, under tl_body_act"},
+    {"fields", "fields and values are in docs/reference/records.md, under tl_body_act"},
     {NULL, NULL}};
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
@@ -47,7 +47,7 @@ const struct tl_cmd tl_cmd_permit = {
     .usage = "CASE --act ACT [--at MOMENT] [--set FIELD=VALUE]...",
     .summary = "check whether compliance rules permit an action on a case",
     .more =
-        "Answers ALLOW, or DENY with the rules that forbid it (docs/reference/RULES.md), and a\n"
+        "Answers ALLOW, or DENY with the rules that forbid it (docs/reference/rules.md), and a\n"
         "hash that proves the answer as of a block.  Nothing is recorded: to put the request\n"
         "and its answer on the ledger, submit a PERMIT_REQUEST.  The contract checks the\n"
         "action again when you record it.  Exits with status 6 on DENY, and also\n"

@@ -42,7 +42,7 @@ static const struct tl_hint hints[] = {
     {"allow_totals", "export the list again; if its rows are right, add --allow-totals"},
     {"allow_duplicates", "check --source; if they are other invoices, add --allow-duplicates"},
     {"allow_protected", "review the rows marked 'blocked'; to record them, add --allow-protected"},
-    {"answers", "see docs/LISTS.md for what --answer KEY=VALUE takes"},
+    {"answers", "see docs/guides/invoices.md for what --answer KEY=VALUE takes"},
     {"as_of", "give the list's day with --as-of DATE"},
     {"currency", "give --currency a code such as USD or EUR"},
     {"customers", "give the addresses with --customers FILE"},
@@ -53,7 +53,7 @@ static const struct tl_hint hints[] = {
     {"moved", "if the customer has moved, run: tally person moved CUSTOMER STATE"},
     {"no_policy", "publish one with: tally policy publish FILE"},
     {"policy", "give --policy the name of a published policy"},
-    {"rules", "see docs/operating/run.md for how a ledger adopts newer rules"},
+    {"rules", "see docs/operate/upgrade.md for how a ledger adopts newer rules"},
     {NULL, NULL}};
 
 #define ANSWER_MAX 256u
@@ -260,7 +260,7 @@ const struct tl_cmd tl_cmd_reconcile = {
         "The command shows what is new, gone, lower, higher or due on another day, and records it\n"
         "when you confirm.  It remembers the layout, policy, class, jurisdiction, currency and "
         "lag\n"
-        "for each source.  See docs/RECONCILE.md.\n\n"
+        "for each source.  See docs/guides/invoices.md.\n\n"
         "It exits with status 2 if it needs a confirmation or an answer, and 6 if the list was\n"
         "stopped; nothing is recorded then.  Status 8 means that some rows were blocked or "
         "denied\n"

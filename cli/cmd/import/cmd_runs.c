@@ -19,7 +19,7 @@ static const struct tl_opt undo_options[] = {
 static const struct tl_hint hints[] = {
     {"run", "see: tally import list"},
     {"allow_later", "to withdraw them too, add --allow-later"},
-    {"rules", "see docs/operating/run.md for how a ledger adopts newer rules"},
+    {"rules", "see docs/operate/upgrade.md for how a ledger adopts newer rules"},
     {NULL, NULL}};
 
 static enum tl_status list(struct tl_call *call, struct tl_why *why)

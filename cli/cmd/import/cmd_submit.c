@@ -17,10 +17,10 @@ static const struct tl_opt options[] = {
     TL_OPT_END};
 
 static const struct tl_hint hints[] = {
-    {"type", "types and their fields are listed in docs/reference/RECORDS.md"},
+    {"type", "types and their fields are listed in docs/reference/records.md"},
     {"case_name", "give --case ID, or \"case\" in the file"},
     {"date", "give --date or --at, or \"date\" in the file"},
-    {"fields", "give --set FIELD=VALUE; see docs/reference/RECORDS.md"},
+    {"fields", "give --set FIELD=VALUE; see docs/reference/records.md"},
     {"not_personal", "put it in the vault (tally vault put), or add --not-personal"},
     {NULL, NULL}};
 
@@ -78,7 +78,7 @@ const struct tl_cmd tl_cmd_submit = {
     .name = "submit",
     .usage = "TYPE --case ID --date DATE [--at MOMENT] [--ref TEXT] [--set FIELD=VALUE]...",
     .summary = "write one entry and wait until it is final",
-    .more = "TYPE is AGREEMENT, CHARGE, PAYMENT, NOTICE, ... (docs/reference/RECORDS.md).\n"
+    .more = "TYPE is AGREEMENT, CHARGE, PAYMENT, NOTICE, ... (docs/reference/records.md).\n"
             "A list has semicolons between its elements and commas between their fields:\n"
             "  --set 'rows=2024-07-01,10000,150,0;2024-08-01,10000,125,0'\n"
             "A settlement in installments (SETTLEMENT_OFFER_PARTS) is for an amount or a share:\n"

@@ -5,7 +5,7 @@
 #include "tl/bureaus.h"
 
 static const struct tl_opt options[] = {
-    {"profile", "FILE", "the furnisher, the header and the fixed fields (docs/METRO2.md)"},
+    {"profile", "FILE", "the furnisher, the header and the fixed fields (docs/guides/credit-reporting.md)"},
     {"vault", NULL,
      "read personal data from your node's vault, as the profile specifies; each read is logged"},
     {"side", "FILE",
@@ -31,15 +31,15 @@ static const struct tl_hint hints[] = {
     {"file", "give the name of a new file"},
     {"negative_notice", "list them with: tally work --kind negative_notice"},
     {"previous", "see: tally metro2 check"},
-    {"profile", "see docs/METRO2.md"},
+    {"profile", "see docs/guides/credit-reporting.md"},
     {"record", "the file was written; keep it, export to a new file with --record to record the "
                "rest, and send both in that order"},
     {"restarts",
      "give --previous, and export an account that it lacks with --only and an older file"},
-    {"side", "see docs/METRO2.md"},
+    {"side", "see docs/guides/credit-reporting.md"},
     {"source", "set `reporter` in the profile to your own member, and give no --height"},
     {"unrecorded", "give --record for every file that you send"},
-    {"vault", "add a `vault` section; see docs/METRO2.md"},
+    {"vault", "add a `vault` section; see docs/guides/credit-reporting.md"},
     {NULL, NULL}};
 
 static enum tl_status run(struct tl_call *call, struct tl_why *why)
@@ -65,7 +65,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return status;
     if (request.profile == NULL || (request.side == NULL && !request.vault))
-        return tl_failed(why, TL_ERR_USAGE, "see docs/METRO2.md", "missing: --%s",
+        return tl_failed(why, TL_ERR_USAGE, "see docs/guides/credit-reporting.md", "missing: --%s",
                          request.profile == NULL ? "profile" : "vault or --side");
     while ((word = tl_opt_nth(args, "only", request.only_count)) != NULL) {
         only = tl_mem_grow(only, &cap, request.only_count + 1u, sizeof *only);

@@ -139,7 +139,7 @@ static enum tl_status tables_take(struct tables *tables, const struct tl_call *c
     for (size_t i = 0; i < call->args.words && status == TL_OK; i++) {
         status = table_take(tables, call->args.word[i], i, why);
         if (status != TL_OK)
-            (void)tl_failed(why, status, "see docs/POLICY.md",
+            (void)tl_failed(why, status, "see docs/reference/policy.md",
                             "cannot use state rule table '%s': %s", call->args.word[i], why->text);
     }
     return status;

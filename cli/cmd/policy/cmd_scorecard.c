@@ -103,7 +103,7 @@ static enum tl_status run(struct tl_call *call, bool publishing, struct tl_why *
         status =
             tl_why_set(why, TL_ERR_LIMIT, "a scorecard has at most %u bytes", TL_SCORE_BYTES_MAX);
     if (status != TL_OK)
-        (void)tl_failed(why, status, "see docs/POLICY.md", "cannot use the scorecard: %s",
+        (void)tl_failed(why, status, "see docs/reference/policy.md", "cannot use the scorecard: %s",
                         why->text);
     else if (publishing)
         status = publish(call, tl_buf_bytes(&bytes), &done, why);

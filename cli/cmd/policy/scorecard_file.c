@@ -157,7 +157,7 @@ static enum tl_status features_known(const struct loading *l)
             tl_feature_kind((enum tl_feature)feature) == TL_FEATURE_IS_DATE)
             return tl_why_set(
                 l->why, TL_ERR_ENCODING,
-                "%s: \"%s\" is not a numeric feature of a case; docs/POLICY.md lists them",
+                "%s: \"%s\" is not a numeric feature of a case; docs/reference/policy.md lists them",
                 l->doc.name, l->card->feature[i].name);
     }
     return TL_OK;

@@ -21,7 +21,7 @@ const struct tl_cmd tl_cmd_run = {
     .more = "Every few minutes, until it gets SIGTERM, it takes the files in the folder 'in', "
             "closes the days that are over, and sends what is due. On their days it writes debit "
             "and credit reporting files, makes the backup, and emails the staff a summary. The "
-            "packages run it as the service tally-run@NAME. See docs/RUN.md.\n\n"
+            "packages run it as the service tally-run@NAME. See docs/guides/routine.md.\n\n"
             "With --once, status 8 means that a job failed or needs a person.",
     .example = "tally run --once",
     .options = options,

@@ -5,7 +5,7 @@
 static const struct tl_hint hints[] = {
     {"config", "write them with: tally run setup"},
     {"live", "to send, set 'live: true' in send.yaml"},
-    {"held", "docs/SEND.md says what ends each hold"},
+    {"held", "docs/guides/sending.md says what ends each hold"},
     {"unclear", "list them with: tally send log --state unclear"},
     {"flagged", "see: tally send log"},
     {"waiting", "see why with: tally send waiting"},
@@ -29,7 +29,7 @@ const struct tl_cmd tl_cmd_send = {
             "person, and records the results.  Until send.yaml says 'live: true', it only lists "
             "what would go out.  'tally run' calls it every few minutes.\n\n"
             "Status 8 means that messages are held, or that one is unclear or was flagged.  See "
-            "docs/SEND.md.",
+            "docs/guides/sending.md.",
     .example = "tally send --dry-run",
     .options = send_options,
     .hints = hints,

@@ -17,7 +17,7 @@ const struct tl_cmd tl_cmd_portal = {
     .summary = "serve the page on which debtors help themselves",
     .more = "Debtors see their balance, pay, choose a plan, dispute and stop messages there. It "
             "signs with the key author-portal.key, and runs until it gets SIGINT or SIGTERM. It "
-            "speaks plain HTTP, so put a proxy with TLS in front of it. See docs/portal/README.md.",
+            "speaks plain HTTP, so put a proxy with TLS in front of it. See docs/guides/portal.md.",
     .example = "tally portal",
     .options = portal_options,
     .program = PROGRAM};

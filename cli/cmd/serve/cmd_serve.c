@@ -6,7 +6,7 @@
 
 static const struct tl_hint hints[] = {
     {"api_key",
-     "add the server's key as docs/operating/serve.md shows: tally staff seats --add 12"},
+     "add the server's key as docs/operate/server.md shows: tally staff seats --add 12"},
     {"name", "see: tally token list"},
     {"taken", "choose another name, or first run: tally token revoke NAME"},
     {NULL, NULL}};
@@ -24,7 +24,7 @@ const struct tl_cmd tl_cmd_serve = {
     .more = "It runs until it gets SIGINT or SIGTERM, and then finishes the requests that are "
             "under way. Clients need a token from `tally token add`. It speaks plain HTTP: for "
             "other machines, put a proxy with TLS in front of it. The packages run it as the "
-            "service tally-serve@NAME. See docs/API.md.",
+            "service tally-serve@NAME. See docs/integrate/api.md.",
     .example = "tally serve",
     .options = serve_options,
     .hints = hints,

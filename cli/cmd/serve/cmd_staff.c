@@ -82,7 +82,7 @@ const struct tl_cmd tl_cmd_staff_add = {
     .summary = "create an account, and print its sign-in link",
     .more = "The login is an email address or a word. On the link's page the person chooses a "
             "password, and the login and name if you gave none. The account takes a seat: a "
-            "signing key that nobody has had. See docs/pages/staff.md.",
+            "signing key that nobody has had. See docs/staff/users.md.",
     .example = "tally staff add dana@acme.example --name \"Dana Ortiz\" --role collector",
     .options = add_options,
     .hints = hints,

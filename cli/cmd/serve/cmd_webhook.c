@@ -6,7 +6,7 @@
 static const struct tl_hint hints[] = {
     {"event", "tally feed --json shows each record's `event`"},
     {"name", "see: tally webhook list"},
-    {"records", "run it on the node's machine, or see docs/operating/records.md"},
+    {"records", "run it on the node's machine, or see docs/operate/databases.md"},
     {"stopped", "to go on, run: tally webhook replay NAME"},
     {NULL, NULL}};
 
@@ -25,7 +25,7 @@ const struct tl_cmd tl_cmd_webhook_list = {
     .summary = "show how far each webhook is, and why one fails",
     .more =
         "You set up webhooks in serve.yaml, and tally serve sends them.  One that no server has\n"
-        "run for five minutes is inactive.  See docs/EVENTS.md.",
+        "run for five minutes is inactive.  See docs/integrate/events.md.",
     .example = "tally webhook list",
     .options = list_options,
     .hints = hints,

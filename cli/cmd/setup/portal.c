@@ -16,7 +16,7 @@
 #define PORT               7490u
 
 static const char first_text[] =
-    "# The page on which debtors help themselves; docs/portal/set-up.md has every setting.\n"
+    "# The page on which debtors help themselves; docs/operate/portal.md has every setting.\n"
     "# Restart the portal after an edit.\n"
     "\n# As debtors reach it.  send.yaml has the same address, for the links in messages.\n"
     "url: https://pay.example.com\n"
@@ -154,6 +154,6 @@ void tl_portal_setup_tell(const struct tl_portal_setup *setup)
         (void)printf("\nstart the portal\n  tally portal\n");
     if (strncmp(setup->url, "https://", 8) == 0)
         (void)printf("\nput a proxy with TLS at %s before messages go out\n"
-                     "  see docs/portal/set-up.md\n",
+                     "  see docs/operate/portal.md\n",
                      setup->url);
 }

@@ -81,7 +81,7 @@ static void run_write(FILE *to, const struct tl_args *args, const char *backups,
 {
     const bool backup = tl_opt_given(args, "backup-key");
 
-    (void)fputs("\n# The daily routine (docs/RUN.md).\nrun:\n"
+    (void)fputs("\n# The daily routine (docs/guides/routine.md).\nrun:\n"
                 "  # Who gets the daily summary, and at which hour.\n",
                 to);
     staff_write(to, args);
@@ -117,7 +117,7 @@ char *tl_settings_text(const struct tl_args *args, const char *backups, bool clo
     if (to == NULL)
         tl_mem_out();
     (void)fprintf(to,
-                  "# How this member sends messages and runs its day; docs/SEND.md has every "
+                  "# How this member sends messages and runs its day; docs/guides/sending.md has every "
                   "setting.\n"
                   "# Remove the # before a line to use it.  An edit needs no restart; check it "
                   "with: tally run --check\n"

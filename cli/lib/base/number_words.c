@@ -69,7 +69,7 @@ bool tl_number_word(const struct tl_field *field, struct tl_bytes text, int64_t 
 const char *tl_number_hint(const struct tl_field *field)
 {
     if (is_marks(field))
-        return ", which has words like disclosed,opt_out (docs/MAPPING.md lists them)";
+        return ", which has words like disclosed,opt_out (docs/reference/mapping.md lists them)";
     return is_currency(field) ? ", which has a code like USD, or its number" : "";
 }
 

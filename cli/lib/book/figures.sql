@@ -1,5 +1,5 @@
 -- The figures of a book, each defined once, under the name that people ask for.
--- docs/REPORTS.md says what they count.  SQLite and PostgreSQL both take this text: sums are cast,
+-- docs/reference/reports.md says what they count.  SQLite and PostgreSQL both take this text: sums are cast,
 -- as PostgreSQL's are longer than 64 bits, and division of whole numbers cuts towards zero.
 
 -- The days that are counted, the first and the last: all, unless a report asks for others.

@@ -6,7 +6,7 @@
  * there from the genesis file lies beside it: who trusts the genesis file needs to
  * trust neither of the two.
  *
- * The keys of an epoch that is over can still sign what they like (docs/THREATS.md);
+ * The keys of an epoch that is over can still sign what they like (docs/concepts/threats.md);
  * so whoever publishes or audits holds the log itself to the checkpoint as well. */
 #ifndef TL_CLI_EPOCH_POLICY_H
 #define TL_CLI_EPOCH_POLICY_H

@@ -10,7 +10,7 @@
 #include <string.h>
 
 #define KEY_FILE "author-" TL_MEMBERDIR_PORTAL_KEY ".key"
-#define SEE      "; see \"Add the key\" in docs/portal/set-up.md"
+#define SEE      "; see \"Add the key\" in docs/operate/portal.md"
 
 static enum tl_status check(struct tl_workspace *ws, const struct tl_pubkey *key,
                             struct tl_why *why)

@@ -1,4 +1,4 @@
-/* classifier.h -- a linear model over the features of clues.h (docs/adr/0072).
+/* classifier.h -- a linear model over the features of clues.h (docs/internals/adr/0072).
  *
  * tests/tools/train_recognizer.c writes its weights, which are integers, so a text gets the same
  * scores on every machine.  Threads can share a classifier.  Nothing here fails. */

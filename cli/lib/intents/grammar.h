@@ -1,6 +1,6 @@
 /* grammar.h -- the recognizer's tables, compiled: a vocabulary and trees of patterns.
  *
- * docs/ASSISTANT-TABLES.md describes their notation.  Once read, a grammar is never written. */
+ * docs/internals/recognizer.md describes their notation.  Once read, a grammar is never written. */
 #ifndef TL_INTENTS_GRAMMAR_H
 #define TL_INTENTS_GRAMMAR_H
 

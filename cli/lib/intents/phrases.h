@@ -1,4 +1,4 @@
-/* phrases.h -- what the tables find in a text, clause by clause (docs/adr/0065).
+/* phrases.h -- what the tables find in a text, clause by clause (docs/internals/adr/0065).
  *
  * Threads can share the phrases; one thread for each reading.  Nothing here fails. */
 #ifndef TL_INTENTS_PHRASES_H

@@ -1,4 +1,4 @@
-/* verdict.h -- what the tables and the classifier say together (docs/adr/0072).  Pure. */
+/* verdict.h -- what the tables and the classifier say together (docs/internals/adr/0072).  Pure. */
 #ifndef TL_INTENTS_VERDICT_H
 #define TL_INTENTS_VERDICT_H
 

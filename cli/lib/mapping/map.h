@@ -1,6 +1,6 @@
 /* map.h -- how rows of a CSV become entries: a mapping file, read and held.
  *
- * A mapping is YAML (docs/MAPPING.md).  It says where case, date and reference
+ * A mapping is YAML (docs/reference/mapping.md).  It says where case, date and reference
  * of a row are, which column tells what happened, and for each such event which
  * entries it makes and where their body fields come from.  Fields are those of
  * the record tables in entry.h, by name; the mapping knows no entry type by

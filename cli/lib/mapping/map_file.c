@@ -452,7 +452,7 @@ static enum tl_status entry_read(struct tl_map *map, const struct tl_yaml_node *
     if (entry->type == NULL || entry->type->derived)
         return tl_yaml_fail(
             &map->doc, type, TL_ERR_ENCODING, why,
-            "an entry's type is a word like PAYMENT (docs/reference/RECORDS.md), not \"%.*s\"",
+            "an entry's type is a word like PAYMENT (docs/reference/records.md), not \"%.*s\"",
             (int)type->text.len, (const char *)type->text.ptr);
     entry->ref = map->ref;
     entry->date = map->date;

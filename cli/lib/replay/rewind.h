@@ -3,7 +3,7 @@
  * A node keeps the state of its last block alone, so it proves nothing about the
  * state of earlier ones.  Whoever has the blocks can: they are executed again up
  * to the height asked for, and the headers after it are kept up to the first that
- * has a certificate (docs/adr/0020).  Blocks come from a node or from an export.
+ * has a certificate (docs/internals/adr/0020).  Blocks come from a node or from an export.
  *
  * Nothing is taken on trust, or checked here: what is proven from a rewound
  * ledger carries its own signatures and is verified like any receipt. */

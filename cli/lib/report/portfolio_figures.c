@@ -1,4 +1,4 @@
-/* The figures of the portfolio report; docs/REPORTS.md says what they count.  The SQL is for SQLite
+/* The figures of the portfolio report; docs/reference/reports.md says what they count.  The SQL is for SQLite
  * and PostgreSQL.  Each query reads one table in order and finds the rest by index. */
 #include "portfolio.h"
 

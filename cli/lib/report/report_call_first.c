@@ -1,4 +1,4 @@
-/* Whom to call first: customers by a score that the row explains (docs/REPORTS.md). */
+/* Whom to call first: customers by a score that the row explains (docs/reference/reports.md). */
 #include "report.h"
 
 #include "base/mem.h"

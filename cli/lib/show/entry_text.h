@@ -3,7 +3,7 @@
  * Driven by the record tables, like the importer, but without a mapping: ids
  * and hashes are hex, dates YYYY-MM-DD, amounts whole minor units.  A list has a
  * semicolon between its elements, and commas between the fields of one, in the
- * order of docs/reference/RECORDS.md: rows=2024-07-01,10000,150,0;2024-08-01,10000,125,0. */
+ * order of docs/reference/records.md: rows=2024-07-01,10000,150,0;2024-08-01,10000,125,0. */
 #ifndef TL_ENTRY_TEXT_H
 #define TL_ENTRY_TEXT_H
 

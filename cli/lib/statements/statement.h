@@ -1,4 +1,4 @@
-/* statement.h -- a bank's file of any format, as lines of one kind (docs/BANK-FILES.md).
+/* statement.h -- a bank's file of any format, as lines of one kind (docs/guides/bank-files.md).
  *
  * Reading is strict about money and lenient about the rest.  It needs no node and keeps nothing.
  * The file owns all that it points to; texts are UTF-8 and never NULL.  One thread per file. */
@@ -114,7 +114,7 @@ struct tl_bank_file_request {
 
 /* tl_bank_file_read recognizes the format and reads the whole file.  Free it also after a failure,
  * which means that the file is refused: `why` names the line and the cause.  TL_ERR_USAGE with the
- * field "currency", "date_order" or "sheet": the request must say.  TL_ERR_LIMIT: docs/LIMITS.md.
+ * field "currency", "date_order" or "sheet": the request must say.  TL_ERR_LIMIT: docs/reference/limits.md.
  */
 TL_MUST_USE enum tl_status tl_bank_file_read(struct tl_bank_file *file,
                                              const struct tl_bank_file_request *request,

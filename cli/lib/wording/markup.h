@@ -1,7 +1,7 @@
 /* markup.h -- renders a template, and reads the light markup in it into blocks
  * (cli/send/paper/page.h).
  *
- * docs/TEMPLATES.md describes the markup.  Only the template's own words can be markup; values
+ * docs/guides/templates.md describes the markup.  Only the template's own words can be markup; values
  * never are.  Every TEXT in the result is an array of spans. */
 #ifndef TL_WORDING_MARKUP_H
 #define TL_WORDING_MARKUP_H

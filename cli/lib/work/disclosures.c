@@ -1,4 +1,4 @@
-/* The states' disclosures for time-barred debts.  No lawyer has reviewed them; docs/LETTERS.md says
+/* The states' disclosures for time-barred debts.  No lawyer has reviewed them; docs/guides/notices.md says
  * where each was read. */
 #include "disclosures.h"
 

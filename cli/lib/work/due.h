@@ -88,7 +88,7 @@ struct tl_due {
     int32_t quiet_from_min; /* of the day, when he is not to be called; none when both are equal */
     int32_t quiet_to_min;
     uint8_t holder;  /* member index */
-    uint8_t debtor;  /* whom it is for; see docs/LETTERS.md for joint debtors */
+    uint8_t debtor;  /* whom it is for; see docs/guides/notices.md for joint debtors */
     bool consumer;   /* the debt's class */
     bool collector;  /* the holder is an agency, a law firm or a debt buyer */
     bool bought;     /* the owner is a debt buyer */

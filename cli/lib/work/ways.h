@@ -14,7 +14,7 @@ struct tl_way_info {
     const char *in_book; /* as a column `way` of the reporting database has it */
     enum tl_way like;    /* the way whose export has its columns */
     uint32_t kinds;      /* the TL_WORK_KIND bits of the items that it handles */
-    uint32_t marks;      /* what every such contact says (docs/WORK.md) */
+    uint32_t marks;      /* what every such contact says (docs/guides/work-lists.md) */
     uint8_t channel;
     bool by_phone;
 };

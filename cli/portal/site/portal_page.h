@@ -1,4 +1,4 @@
-/* portal_page.h -- one request of a debtor, as its handler sees it (docs/HACKING-PORTAL.md).
+/* portal_page.h -- one request of a debtor, as its handler sees it (docs/internals/pages.md).
  *
  * All of web/page.h applies, except roles, tl_page_saw and slow figures.  tl_page_fail and
  * tl_page_error_of show a general sentence in the debtor's language, and never the cause.  A route

@@ -36,7 +36,7 @@ class Agency(Member):
         self.creditor, self.title, self.reach, self.rng = creditor, title, reach, random.Random(name)
 
     def join(self, others: list["Agency"]) -> None:
-        """By the steps of docs/operating/membership.md."""
+        """By the steps of docs/operate/membership.md."""
         plan = str(self.dir / "plan.tally")
         self.tally("keygen", str(self.dir), "--member", self.name, "--roles", "agency", "--address", f"127.0.0.1:{free_port()}")
         change = self.creditor.ask("members", "propose", "--add", str(self.dir / "member.txt"), "--out", plan)["plan"]

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs a creditor's collections on scripted customers: `make demo` (docs/TOUR.md)."""
+"""Runs a creditor's collections on scripted customers: `make demo` (docs/start/tour.md)."""
 import argparse
 import datetime
 import mailbox

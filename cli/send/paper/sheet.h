@@ -1,6 +1,6 @@
 /* sheet.h -- the measures of a sheet and of its envelope, in points from the top left corner.
  *
- * docs/PRINTING.md gives the envelopes.  The results are static. */
+ * docs/guides/printing.md gives the envelopes.  The results are static. */
 #ifndef TL_SEND_SHEET_H
 #define TL_SEND_SHEET_H
 

@@ -1,4 +1,4 @@
-/* run.h -- the command `tally run` (docs/RUN.md). */
+/* run.h -- the command `tally run` (docs/guides/routine.md). */
 #ifndef TL_RUN_H
 #define TL_RUN_H
 

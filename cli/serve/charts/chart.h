@@ -1,4 +1,4 @@
-/* chart.h -- the geometry of the pages' charts (docs/HACKING-PAGES.md).
+/* chart.h -- the geometry of the pages' charts (docs/internals/pages.md).
  *
  * Each function gives the caller a tree for the partial that it names; set it as `chart` and
  * include the partial inside {{#chart}}.  x is in percent and y in pixels, so text keeps its size

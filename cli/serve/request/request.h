@@ -59,7 +59,7 @@ struct tl_api_request {
     bool settled; /* the outcome is final, so a repeat of the request gets this answer again */
 };
 
-/* Each has its HTTP status, and its name in the problem's `type` (docs/API.md). */
+/* Each has its HTTP status, and its name in the problem's `type` (docs/integrate/api.md). */
 enum tl_problem {
     TL_PROBLEM_MALFORMED,
     TL_PROBLEM_UNAUTHORIZED,

@@ -1,4 +1,4 @@
-/* webhooks.h -- the list `webhooks` of serve.yaml (docs/EVENTS.md). */
+/* webhooks.h -- the list `webhooks` of serve.yaml (docs/integrate/events.md). */
 #ifndef TL_SERVE_SETTINGS_WEBHOOKS_H
 #define TL_SERVE_SETTINGS_WEBHOOKS_H
 

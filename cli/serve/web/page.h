@@ -1,4 +1,4 @@
-/* page.h -- one request for a page, as its handler sees it (docs/HACKING-PAGES.md).
+/* page.h -- one request for a page, as its handler sees it (docs/internals/pages.md).
  *
  * Before a handler runs, the server has checked the host, the origin of a POST, the session and the
  * route's abilities, and has read the form.  The handler answers with tl_page_show, tl_page_go,

@@ -2,7 +2,7 @@
  *
  * The answer comes from the case's record and its policy alone.  It holds until the record
  * changes, so a client may store it with the record.  For an open case it has a step, a reason
- * to wait, or both.  docs/adr/0045 says how a client uses it.
+ * to wait, or both.  docs/internals/adr/0045 says how a client uses it.
  *
  * Pure: any thread, nothing is allocated or kept, nothing fails. */
 #ifndef TL_NEXT_STEP_H

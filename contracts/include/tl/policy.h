@@ -196,7 +196,7 @@ struct tl_commission_terms {
     uint32_t rate_bp[TL_COMMISSION_STEPS_MAX];
 };
 
-/* What a debtor may choose without a person's consent (tl/menu.h, docs/POLICY.md). */
+/* What a debtor may choose without a person's consent (tl/menu.h, docs/reference/policy.md). */
 #define TL_MENU_PLANS_MAX 6u
 #define TL_MENU_TIMES_MAX 12u
 struct tl_menu {

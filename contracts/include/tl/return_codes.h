@@ -1,4 +1,4 @@
-/* tl/return_codes.h -- what a bank's reason for returning a debit means (docs/DEBITS.md).
+/* tl/return_codes.h -- what a bank's reason for returning a debit means (docs/guides/debits.md).
  *
  * The codes are Nacha's (R01) and those of ISO 20022 that SEPA uses (AM04).  Pure. */
 #ifndef TL_RETURN_CODES_H

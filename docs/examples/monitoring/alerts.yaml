@@ -1,4 +1,4 @@
-# Prometheus alert rules for one member: see docs/operating/monitoring.md.
+# Prometheus alert rules for one member: see docs/operate/monitor.md.
 groups:
   - name: tallystick
     rules:

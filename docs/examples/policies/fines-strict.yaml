@@ -2,7 +2,7 @@
 # records show it, with hand-over to an agency to the letter:
 # every case that may go out does, and waits only while an appeal is open.
 #
-# Amounts are euro cents.  Days are calendar days.  docs/POLICY.md explains every
+# Amounts are euro cents.  Days are calendar days.  docs/reference/policy.md explains every
 # key.  The law cited is the Codice della Strada (d.lgs. 285/1992); the figures
 # of the tariff are those of the records, not of the statute.
 # Both shipped policies for fines bear this name: the mapping asks for it, and a
@@ -158,6 +158,6 @@ rules:
     if: ["today > activity_on + 1_826"]
     do: permit_erasure
 
-# Where the debts are, and that somebody looked (docs/reference/RULES.md).
+# Where the debts are, and that somebody looked (docs/reference/rules.md).
 law:
   - {rules: [JU-01], area: IT, from: 1993-01-01, reviewed: "Codice della Strada, arts. 201 to 206"}

@@ -329,7 +329,7 @@ rules:
     if: ["today > activity_on + 2_557"]
     do: permit_erasure
 
-# The figures of the law (docs/reference/RULES.md); see us-consumer.yaml.  US-XX is a made-up
+# The figures of the law (docs/reference/rules.md); see us-consumer.yaml.  US-XX is a made-up
 # state, of the made-up debts in docs/examples.
 law:
   - {rules: [JU-01], area: US, from: 1978-03-20, reviewed: "domain reference, sections 3.1 to 3.3"}

@@ -1,7 +1,7 @@
 # Consumer debts in the United States, collected by agencies from the start: the
 # creditor writes once and hands over; everything else an agency does under the Fair
 # Debt Collection Practices Act and Regulation F.  What the law says are its rows
-# below (docs/reference/RULES.md); the rules are the consortium's own cadence.
+# below (docs/reference/rules.md); the rules are the consortium's own cadence.
 #
 # Amounts are US cents.  Days are calendar days.
 policy: us-consumer-third-party
@@ -272,7 +272,7 @@ rules:
     if: ["today > activity_on + 1_096"]
     do: permit_erasure
 
-# The figures of the law (docs/reference/RULES.md).  `reviewed` says who read the clause, and
+# The figures of the law (docs/reference/rules.md).  `reviewed` says who read the clause, and
 # where; a row without it denies, and so does a rule without a row.  No row here
 # is legal advice: whoever publishes the policy answers for them.
 #

@@ -423,7 +423,7 @@ rules:
     if: ["today > activity_on + 1_096"]
     do: permit_erasure
 
-# The figures of the law (docs/reference/RULES.md).  `reviewed` says who read the clause, and
+# The figures of the law (docs/reference/rules.md).  `reviewed` says who read the clause, and
 # where; a row without it denies, and so does a rule without a row.  No row here
 # is legal advice: whoever publishes the policy answers for them.
 #

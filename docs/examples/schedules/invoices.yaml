@@ -1,4 +1,4 @@
-# A collection schedule: docs/POLICY.md explains each line.  Days count from the due date.
+# A collection schedule: docs/reference/policy.md explains each line.  Days count from the due date.
 schedule: invoices       # the name that debts refer to
 version: 1               # raise it with each change
 debts: commercial        # or consumer

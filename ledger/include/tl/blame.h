@@ -1,6 +1,6 @@
 /* tl/blame.h -- who broke the promise, from what was signed alone.
  *
- * Accountability theorem (docs/PROTOCOL.md, A.9): from two finalization
+ * Accountability theorem (docs/internals/protocol.md, A.9): from two finalization
  * certificates that contradict each other and the justified ancestry of the
  * later block, at least 2q-n members can be named, for any number of traitors,
  * and no honest member with an intact journal ever is.

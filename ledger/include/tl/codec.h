@@ -1,7 +1,7 @@
 /* tl/codec.h -- the canonical MessagePack profile.
  *
  * One value has one encoding, because the identity of a thing is the hash of
- * its bytes.  The profile (docs/FORMAT.md) is a subset of MessagePack:
+ * its bytes.  The profile (docs/internals/format.md) is a subset of MessagePack:
  *   integers   in the shortest form; >= 0 as fixint/uint, < 0 as fixint/int
  *   booleans   c2, c3
  *   strings    valid UTF-8 without control characters, shortest length form

@@ -25,7 +25,7 @@
  * it; where the two differ the epoch ends.  So the header and FINALIZE
  * certificate of each end, with the plan, form the epoch chain: whoever trusts
  * the genesis file walks it, link by link, to the keys of any epoch
- * (docs/PROTOCOL.md, A.10).
+ * (docs/internals/protocol.md, A.10).
  *
  * State keys (authenticated): 'e' -> tl_epoch_mark, 'e' ‖ number u64be -> plan.
  *

@@ -21,7 +21,7 @@
 #include "tl/vote.h"
 
 /* tl_genesis_decode reads a genesis file and holds it to every rule of
- * docs/FORMAT.md: quorum, distinct ids, addresses, keys and certificates, valid
+ * docs/internals/format.md: quorum, distinct ids, addresses, keys and certificates, valid
  * points, ranges.  TL_ERR_ENCODING, TL_ERR_RANGE; then *why names the first rule
  * broken (static text), else it is NULL.  Uses some 140 KiB of stack. */
 TL_MUST_USE enum tl_status tl_genesis_decode(struct tl_genesis *genesis, struct tl_bytes bytes,

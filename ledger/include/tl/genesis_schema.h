@@ -1,7 +1,7 @@
 /* tl/genesis_schema.h -- the fields of a genesis file, its members and their keys.
  *
  * The tables are the format: reader, writer and checks follow from them
- * (record.h), docs/reference/RECORDS.md prints them.  What the fields must satisfy together
+ * (record.h), docs/reference/records.md prints them.  What the fields must satisfy together
  * (quorum, distinct ids and keys) is genesis.c's, and why is told in genesis.h.
  *
  * A file is written as the rules it names have it; a plan (epoch.h) as those in force

@@ -1,7 +1,7 @@
 /* tl/record.h -- a record is written down once.
  *
  * A list of FIELD(T, KIND, name, max, aux) rows gives the C struct, its strict
- * decoder and encoder, the printers and the tables of docs/reference/RECORDS.md.  A record
+ * decoder and encoder, the printers and the tables of docs/reference/records.md.  A record
  * is encoded as one array of its fields in that order, so fields are only ever
  * appended.
  *

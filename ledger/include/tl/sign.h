@@ -1,6 +1,6 @@
 /* tl/sign.h -- Ed25519 (RFC 8032) under one acceptance rule.
  *
- * Which odd signatures are valid is part of consensus: docs/PROTOCOL.md, rules
+ * Which odd signatures are valid is part of consensus: docs/internals/protocol.md, rules
  * S-1 to S-3.  libsodium 1.0.18 to 1.0.22 verify without the cofactor, its
  * development branch with it; a crafted signature could pass one and fail the
  * other and split the network.  Both agree when the public key and R lie in the

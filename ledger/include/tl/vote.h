@@ -1,6 +1,6 @@
 /* tl/vote.h -- votes and certificates: what members sign about blocks.
  *
- * Vote signing bytes are of fixed width (docs/PROTOCOL.md, A.2):
+ * Vote signing bytes are of fixed width (docs/internals/protocol.md, A.2):
  *
  *   "tallystick/vote/v1\0" ‖ chain_id[32] ‖ kind u8 ‖ epoch u64be ‖ view u64be
  *                          ‖ hash[32]

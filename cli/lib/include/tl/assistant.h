@@ -1,6 +1,6 @@
 /* tl/assistant.h -- the assistant: it reads what a debtor writes, protects at once, and answers.
  *
- * docs/portal/assistant.md has the rules, and ADR 71 the reasons.  tl_messages_send does the same
+ * docs/guides/assistant.md has the rules, and ADR 71 the reasons.  tl_messages_send does the same
  * for emails and texts.  tl/workspace.h has the rules for errors, ownership and threads. */
 #ifndef TL_ASSISTANT_H
 #define TL_ASSISTANT_H

@@ -1,4 +1,4 @@
-/* tl/consumer.h -- what staff learn about the person behind a debt (docs/PERSON.md).
+/* tl/consumer.h -- what staff learn about the person behind a debt (docs/guides/people.md).
  *
  * The target is one debt or a customer.  The contract carries the fact to the person's other debts,
  * as far as the law reaches.  Results and statuses are those of tl/actions.h.

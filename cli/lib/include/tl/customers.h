@@ -3,7 +3,7 @@
  * The rules of tl/workspace.h apply.  A customer is the cases that have one customer number; a case
  * without one is a customer of its own.  All figures come from the reporting database.  Amounts are
  * minor units, and a net balance is below zero if the customer has more credit than debt.
- * docs/CUSTOMERS.md defines each figure. */
+ * docs/staff/cases.md defines each figure. */
 #ifndef TL_CUSTOMERS_H
 #define TL_CUSTOMERS_H
 

@@ -1,4 +1,4 @@
-/* tl/debits.h -- collects installments from debtors' bank accounts (docs/DEBITS.md).
+/* tl/debits.h -- collects installments from debtors' bank accounts (docs/guides/debits.md).
  *
  * Debts in US dollars go into NACHA files, those in euros into SEPA pain.008 files.  Debtors'
  * account numbers are kept only in the vault, and no message repeats one.  tl/workspace.h has the

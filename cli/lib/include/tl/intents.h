@@ -1,7 +1,7 @@
 /* tl/intents.h -- what a debtor's message asks for, and whether a person must read it.
  *
  * The recognizer reads English and Spanish by tables and weights that are built into the program
- * (docs/ASSISTANT.md).  `understood` is true only if the tables find a routine intent
+ * (docs/guides/assistant.md).  `understood` is true only if the tables find a routine intent
  * and nothing raises a doubt, or the message is a bare request to stop.  The intents of any other
  * message can be wrong, above all the `guessed` ones.  Take no step on them that cannot be undone.
  *

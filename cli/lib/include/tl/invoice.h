@@ -1,4 +1,4 @@
-/* tl/invoice.h -- records one invoice, without a file (docs/EVERYDAY.md).
+/* tl/invoice.h -- records one invoice, without a file (docs/guides/payments.md).
  *
  * It opens the case that a list with this row would open (tl/reconcile.h), so later lists, bank
  * files and payments find it.  Time grows with the customer's debts, not with the member's.

@@ -1,7 +1,7 @@
 /* tl/messages.h -- automatic messages: what goes out, what comes back, and the record of both.
  *
  * The library decides who gets which message and when, and keeps the journal.  The caller's carrier
- * writes and delivers it.  docs/SEND.md describes the rules, and ADR 55 the reasons.
+ * writes and delivers it.  docs/guides/sending.md describes the rules, and ADR 55 the reasons.
  * tl/workspace.h has the rules for errors, ownership and threads.  Only tl_messages_send,
  * tl_messages_record, tl_message_preview and tl_letters_pull need the node. */
 #ifndef TL_MESSAGES_H

@@ -11,7 +11,7 @@ struct tl_permit_request {
     struct tl_case_name case_name;
     const char *act;     /* "contact", "placement", "suit", ... */
     struct tl_when when; /* without a date: the first open business day */
-    /* Further fields of PERMIT_REQUEST (docs/reference/RECORDS.md), such as `channel`. */
+    /* Further fields of PERMIT_REQUEST (docs/reference/records.md), such as `channel`. */
     const struct tl_named_value *fields;
     size_t field_count;
 };

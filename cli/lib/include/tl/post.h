@@ -26,7 +26,7 @@ struct tl_named_value {
 
 /* ---- one entry ---- */
 
-/* Types and their fields are in docs/reference/RECORDS.md.  Ids are hex, dates YYYY-MM-DD and
+/* Types and their fields are in docs/reference/records.md.  Ids are hex, dates YYYY-MM-DD and
  * amounts minor units.  As text, a list has semicolons between its elements and commas between the
  * fields of one. */
 struct tl_post_request {

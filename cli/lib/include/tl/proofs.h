@@ -1,4 +1,4 @@
-/* tl/proofs.h -- receipts and dossiers, as of the node's last block (docs/FORMAT.md).
+/* tl/proofs.h -- receipts and dossiers, as of the node's last block (docs/internals/format.md).
  *
  * Each operation asks the node for the evidence and verifies it against the genesis file, so what
  * it gives is what `tally-verify` accepts.  TL_ERR_PROOF and the like: the node's evidence is not

@@ -1,4 +1,4 @@
-/* tl/reconcile.h -- brings the ledger into line with a list of open items (docs/RECONCILE.md).
+/* tl/reconcile.h -- brings the ledger into line with a list of open items (docs/guides/invoices.md).
  *
  * Make a plan, show it, and apply it when the user agrees.  Threads and errors: tl/workspace.h.  A
  * plan borrows its workspace and its request until it is freed.
@@ -33,7 +33,7 @@ struct tl_reconcile_request {
     const char *source;    /* the accounting system or entity, where a member has several */
     /* Without it: the day that the list states, or else the day the file was saved. */
     struct tl_day as_of;
-    const char *answers; /* about the layout: lines of "key = value" (docs/LISTS.md) */
+    const char *answers; /* about the layout: lines of "key = value" (docs/guides/invoices.md) */
     /* Terms of new cases.  Each is remembered for the source when a plan is applied.  NULL: as
      * remembered, or else as the ledger's only policy implies. */
     const char *policy;

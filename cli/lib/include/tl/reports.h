@@ -2,7 +2,7 @@
  *
  * The rules of tl/workspace.h apply.  Amounts are minor units of the row's currency, and no sum
  * mixes currencies.  Rates are basis points, truncated toward zero.  Dates in a request are days
- * since 1970-01-01.  docs/REPORTS.md defines each figure. */
+ * since 1970-01-01.  docs/reference/reports.md defines each figure. */
 #ifndef TL_REPORTS_H
 #define TL_REPORTS_H
 

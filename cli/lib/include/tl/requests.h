@@ -4,7 +4,7 @@
  * become documents of the case, and its entries go on the ledger, dated on the day of receipt.
  * What needs a person then goes to the queue of replies (tl/asks.h).  If the node does not answer,
  * the request waits in the records for tl_requests_catch_up, which the sender calls before it sends
- * anything.  docs/portal/rights.md describes each kind.
+ * anything.  docs/guides/portal.md describes each kind.
  *
  * tl/workspace.h has the rules for errors, ownership and threads. */
 #ifndef TL_DEBTOR_REQUESTS_H

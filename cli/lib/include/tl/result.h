@@ -66,7 +66,7 @@ struct tl_section {
     bool list;         /* false: one record, or none */
     unsigned in;       /* CSV holds one section: the first that it may show */
     const struct tl_column *columns;
-    /* JSON also has the fields of this ledger record (docs/reference/RECORDS.md); optional. */
+    /* JSON also has the fields of this ledger record (docs/reference/records.md); optional. */
     const struct tl_record *record;
 };
 

@@ -1,4 +1,4 @@
-/* tl/roles.h -- what a member's staff may do on the pages (docs/pages/staff.md).
+/* tl/roles.h -- what a member's staff may do on the pages (docs/staff/users.md).
  *
  * A role is a fixed set of abilities.  The tables are static. */
 #ifndef TL_ROLES_H

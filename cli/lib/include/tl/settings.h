@@ -1,4 +1,4 @@
-/* tl/settings.h -- settings that staff change without a shell (docs/pages/settings.md, ADR 64).
+/* tl/settings.h -- settings that staff change without a shell (docs/staff/settings.md, ADR 64).
  *
  * The caller cannot reach the settings file or a key that publishes policies.  So it asks for a
  * change in the member's records, and the daily routine checks it again and carries it out.  The
@@ -93,7 +93,7 @@ TL_MUST_USE enum tl_status tl_schedules_list(struct tl_workspace *ws, struct tl_
  * each timed step: {what, when, source}, and `on` for a sample invoice that is due on `due_on`. */
 TL_MUST_USE enum tl_status tl_schedule_show(struct tl_workspace *ws, const char *policy,
                                             struct tl_json **out, struct tl_why *why);
-/* tl_schedule_preview checks values with the keys of a schedule file (docs/POLICY.md), `policy`,
+/* tl_schedule_preview checks values with the keys of a schedule file (docs/reference/policy.md), `policy`,
  * the `version` that they replace, and handoff_minimum, agencies (with commas) and commission
  * (empty: the present terms).  It gives {course, due_on, same, open, under_minimum, weeks, effect}.
  *

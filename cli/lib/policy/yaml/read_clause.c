@@ -104,7 +104,7 @@ static enum tl_status read_feature(struct parse *p, bool minus, uint16_t share_b
         word.len++;
     if (!tl_name_find(&tl_feature_names, word, &feature) || feature == TL_FEATURE_NONE)
         return tl_yaml_fail(p->c->doc, p->node, TL_ERR_ENCODING, p->c->why,
-                            "guard \"%.80s\": there is no feature \"%.*s\"; docs/POLICY.md lists "
+                            "guard \"%.80s\": there is no feature \"%.*s\"; docs/reference/policy.md lists "
                             "them",
                             (const char *)p->node->text.ptr, (int)word.len, p->at);
     if (*count == TL_TERMS_MAX)

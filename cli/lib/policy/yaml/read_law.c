@@ -136,7 +136,7 @@ enum tl_status tl_compile_law_id(const struct compile *c, const struct tl_yaml_n
 
     if (status == TL_OK && !tl_law_find(id, &row->rule))
         return tl_yaml_fail(c->doc, node, TL_ERR_ENCODING, c->why,
-                            "there is no rule \"%s\"; docs/reference/RULES.md lists them",
+                            "there is no rule \"%s\"; docs/reference/rules.md lists them",
                             (const char *)id.ptr);
     return status;
 }

@@ -2,7 +2,7 @@
  *
  * Simplex consensus (Chan & Pass, TCC 2023, eprint 2023/463) with self-justified
  * blocks, a strict finalize rule and a quorum chosen at genesis.  The rules are
- * numbered in docs/PROTOCOL.md and quoted above the branches that obey them.
+ * numbered in docs/internals/protocol.md and quoted above the branches that obey them.
  *
  * No sockets, no clock, no disk, no threads, no allocation.  Tell the core what
  * happened; it tells you what to do.  The same events in the same order give

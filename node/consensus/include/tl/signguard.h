@@ -3,7 +3,7 @@
  * It knows nothing of the core on purpose: were the core wrong, the key would
  * still not sign twice.  The host's signer keeps one record per (epoch, view) in
  * its journal, asks here, appends the changed record, syncs, and only then signs
- * (docs/PROTOCOL.md, A.7).  Votes below the floor, and votes in pruned views,
+ * (docs/internals/protocol.md, A.7).  Votes below the floor, and votes in pruned views,
  * are never signable: the journal's owner raises the floor before it forgets.
  *
  * Pure; no memory of its own. */

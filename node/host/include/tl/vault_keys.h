@@ -17,7 +17,7 @@
  * wins and is copied to the other, so that a key once destroyed in one copy is
  * destroyed in both before anything is served.  Destroying overwrites the key
  * with zeros, syncs both, and reads them back.  (What a disk keeps of overwritten
- * sectors it keeps sealed to the member's vault key: docs/THREATS.md.)
+ * sectors it keeps sealed to the member's vault key: docs/concepts/threats.md.)
  *
  * Keys are sealed to the member's own vault key.  Not thread safe, except
  * tl_vault_keys_at. */

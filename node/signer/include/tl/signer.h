@@ -1,7 +1,7 @@
 /* tl/signer.h -- the only holder of the consensus key, and its journal.
  *
  * A vote is signed after, and only after, the record of it lies on the disk in
- * two copies on separate paths (docs/PROTOCOL.md, A.7).  What may be signed is
+ * two copies on separate paths (docs/internals/protocol.md, A.7).  What may be signed is
  * for tl_sign_guard to say; what was signed is for the journal to remember, for
  * ever: nothing here deletes or rewrites it.
  *

@@ -1,7 +1,7 @@
 /* tl/law_yaml.h -- tables of law as people write them.
  *
  * The words are those of a policy's `law` (policy_yaml.h), with the statute of each row
- * and the day its text was opened; docs/POLICY.md describes every key.  struct
+ * and the day its text was opened; docs/reference/policy.md describes every key.  struct
  * tl_law_table is large: keep it on the heap or static.  Not pure (YAML); no state. */
 #ifndef TL_LAW_YAML_H
 #define TL_LAW_YAML_H

@@ -1,6 +1,6 @@
 /* tl/policy_yaml.h -- policies as people write them.
  *
- * A policy document is YAML (docs/POLICY.md describes every key); this turns it
+ * A policy document is YAML (docs/reference/policy.md describes every key); this turns it
  * into the plain value of policy.h, whose canonical bytes are published and
  * whose hash names it.  Comments, order of keys and spelling of numbers do not
  * reach the bytes: two documents that mean the same have the same hash.
