@@ -1,8 +1,8 @@
 /* tally-verify -- a second opinion on a Tallystick ledger's evidence.
  *
  * This file shares nothing with the rest of the project: no header, no function, no
- * author's misreading.  It was written from docs/internals/format.md and docs/internals/protocol.md and
- * needs a C17 compiler and libsodium: cc -O2 -o tally-verify tally-verify.c -lsodium
+ * author's misreading.  It was written from docs/internals/format.md and docs/internals/protocol.md
+ * and needs a C17 compiler and libsodium: cc -O2 -o tally-verify tally-verify.c -lsodium
  *
  * By nothing but the genesis file it checks bytes, hashes, links, signatures and
  * quorums of receipts, dossiers, promises, their breach and exports, through every
@@ -470,7 +470,8 @@ static void read_member(struct reader *r, struct genesis *g)
     g->count++;
 }
 
-/* The leaders' order follows from what the epoch stands on (A.3-2 of docs/internals/protocol.md). */
+/* The leaders' order follows from what the epoch stands on (A.3-2 of docs/internals/protocol.md).
+ */
 static void seed_leaders(struct genesis *g, const struct b32 *epoch_genesis)
 {
     g->leader_seed = get_be(hash(join("h", epoch_genesis)).b, 8);
@@ -2722,7 +2723,8 @@ static void read_envelope(struct ledger *l, struct view bytes)
     hold(equal(tree_root(&tree), &e.root), "an envelope's entries are not those its author signed");
 }
 
-/* Rule A.2-5 of docs/internals/protocol.md: a certificate for the parent, and one for every view skipped. */
+/* Rule A.2-5 of docs/internals/protocol.md: a certificate for the parent, and one for every view
+ * skipped. */
 static void check_justification(const struct genesis *g, struct view bytes, const struct header *h)
 {
     struct reader r = read_from(bytes, "the justification");

@@ -1,7 +1,8 @@
 /* Tasks: the letters and calls that a waiting policy asks for, and the steps that wait for them.
  *
  * A case has at most one open task.  Everything here works on the case's record alone, so the
- * engine and the forecast (next_step.c) cannot disagree.  docs/internals/adr/0045 has the design. */
+ * engine and the forecast (next_step.c) cannot disagree.  docs/internals/adr/0045 has the design.
+ */
 #include "money/lesser.h"
 #include "rules.h"
 

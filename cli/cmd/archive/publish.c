@@ -87,7 +87,8 @@
     "  ./tally-verify checkpoint tiles/checkpoint --genesis genesis.tally --epochs tiles/epochs\n" \
     "\n"                                                                                           \
     "If you have Tallystick, `tally audit ledger.export --genesis genesis.tally` also replays\n"   \
-    "every entry and checks each decision against the rules. See docs/concepts/auditing.md in the\n"         \
+    "every entry and checks each decision against the rules. See docs/concepts/auditing.md in "    \
+    "the\n"                                                                                        \
     "Tallystick manual.\n"
 
 struct publication {

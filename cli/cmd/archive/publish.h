@@ -8,11 +8,11 @@
  *                    the second readers, each to be compiled from one file
  *   README.txt       for somebody who has never heard of this
  *
- * A stick is for an auditor (docs/concepts/auditing.md): the tiles in tiles/, the rest of an archive
- * beside them.  Each directory of tiles ends with SHA256SUMS over every file, which `sha256sum -c`
- * reads; it is written last.  What is published is held to itself first: the checkpoint to the
- * consortium's policy, the leaves' tree to the checkpoint.  tl_published_audit reads
- * it all back. */
+ * A stick is for an auditor (docs/concepts/auditing.md): the tiles in tiles/, the rest of an
+ * archive beside them.  Each directory of tiles ends with SHA256SUMS over every file, which
+ * `sha256sum -c` reads; it is written last.  What is published is held to itself first: the
+ * checkpoint to the consortium's policy, the leaves' tree to the checkpoint.  tl_published_audit
+ * reads it all back. */
 #ifndef TL_PUBLISH_H
 #define TL_PUBLISH_H
 

@@ -5,7 +5,8 @@
 #include "tl/bureaus.h"
 
 static const struct tl_opt options[] = {
-    {"profile", "FILE", "the furnisher, the header and the fixed fields (docs/guides/credit-reporting.md)"},
+    {"profile", "FILE",
+     "the furnisher, the header and the fixed fields (docs/guides/credit-reporting.md)"},
     {"vault", NULL,
      "read personal data from your node's vault, as the profile specifies; each read is logged"},
     {"side", "FILE",

@@ -119,8 +119,8 @@ static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = print_policy(call, policy, tl_buf_bytes(&bytes), why);
     else
-        status =
-            tl_failed(why, status, "see docs/reference/policy.md", "cannot use the policy: %s", why->text);
+        status = tl_failed(why, status, "see docs/reference/policy.md", "cannot use the policy: %s",
+                           why->text);
     tl_mem_free(memory);
     tl_mem_free(policy);
     return status;

@@ -99,8 +99,8 @@ static enum tl_status run_propose(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK) {
         status = tl_policy_file_encode(call->args.word[0], policy, &bytes, why);
         if (status != TL_OK)
-            (void)tl_failed(why, status, "see docs/reference/policy.md", "cannot use the policy: %s",
-                            why->text);
+            (void)tl_failed(why, status, "see docs/reference/policy.md",
+                            "cannot use the policy: %s", why->text);
     }
     body.policy = tl_buf_bytes(&bytes);
     body.from_height = (uint64_t)from;

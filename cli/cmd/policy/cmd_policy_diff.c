@@ -54,7 +54,8 @@ static enum tl_status side_load(struct side *side, const struct tl_shadow_histor
                          side->word);
     status = tl_policy_file_encode(file ? side->word : path, side->policy, &bytes, why);
     if (status != TL_OK)
-        (void)tl_failed(why, status, "see docs/reference/policy.md", "cannot use the policy: %s", why->text);
+        (void)tl_failed(why, status, "see docs/reference/policy.md", "cannot use the policy: %s",
+                        why->text);
     side->bytes = tl_buf_bytes(&bytes);
     return status;
 }

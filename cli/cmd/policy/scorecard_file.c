@@ -155,10 +155,10 @@ static enum tl_status features_known(const struct loading *l)
 
         if (!tl_name_find(&tl_feature_names, tl_bytes_str(l->card->feature[i].name), &feature) ||
             tl_feature_kind((enum tl_feature)feature) == TL_FEATURE_IS_DATE)
-            return tl_why_set(
-                l->why, TL_ERR_ENCODING,
-                "%s: \"%s\" is not a numeric feature of a case; docs/reference/policy.md lists them",
-                l->doc.name, l->card->feature[i].name);
+            return tl_why_set(l->why, TL_ERR_ENCODING,
+                              "%s: \"%s\" is not a numeric feature of a case; "
+                              "docs/reference/policy.md lists them",
+                              l->doc.name, l->card->feature[i].name);
     }
     return TL_OK;
 }

@@ -95,7 +95,8 @@ const struct tl_cmd tl_cmd_report = {
         "--ledger or --height, the command audits a whole ledger and reports on that.  roll-rates\n"
         "and cure always do, so they need --ledger or a key with the audit right.  Without that\n"
         "right, trial-balance and remittances show only your own accounts and months.\n\n"
-        "docs/reference/reports.md defines each figure.  --csv and --json give amounts in minor units and\n"
+        "docs/reference/reports.md defines each figure.  --csv and --json give amounts in minor "
+        "units and\n"
         "rates in basis points.",
     .example = "tally report aging --by customer --as-of 2026-03-31\n"
                "tally report roll-rates --since 2026-03-01 --until 2026-03-31 --csv",

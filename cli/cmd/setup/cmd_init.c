@@ -114,10 +114,10 @@ static enum tl_status policy_add(struct making *m, const char *name, struct tl_w
     enum tl_status status = tl_first_policy_add(&m->first, name, why);
 
     if (status != TL_OK)
-        return tl_failed(
-            why, status,
-            "the included policies are us-commercial, us-consumer and others; see docs/reference/policy.md",
-            "cannot use policy '%s': %s", name, why->text);
+        return tl_failed(why, status,
+                         "the included policies are us-commercial, us-consumer and others; see "
+                         "docs/reference/policy.md",
+                         "cannot use policy '%s': %s", name, why->text);
     return TL_OK;
 }
 
@@ -485,7 +485,8 @@ const struct tl_cmd tl_cmd_init = {
         "missing name or policy. It prints the address of the pages, and a link with which the "
         "first admin signs in.\n\nIf root runs it on a machine with the package installed, "
         "the directory is /var/lib/tallystick/NAME, its owner is the user tallystick, and "
-        "systemd runs the node, the pages and the daily routine (docs/guides/routine.md). To add members "
+        "systemd runs the node, the pages and the daily routine (docs/guides/routine.md). To add "
+        "members "
         "later, see: "
         "tally members propose.",
     .example = "tally init acme --policy us-commercial",

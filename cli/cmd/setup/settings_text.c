@@ -116,17 +116,18 @@ char *tl_settings_text(const struct tl_args *args, const char *backups, bool clo
 
     if (to == NULL)
         tl_mem_out();
-    (void)fprintf(to,
-                  "# How this member sends messages and runs its day; docs/guides/sending.md has every "
-                  "setting.\n"
-                  "# Remove the # before a line to use it.  An edit needs no restart; check it "
-                  "with: tally run --check\n"
-                  "\n# Until this is true, no debtor gets a message: tally only lists what would "
-                  "go out.\n"
-                  "live: %s\n"
-                  "\n# Where your business days end.  Without it, this machine's time zone "
-                  "counts.\n",
-                  tl_opt_given(args, "live") ? "true" : "false");
+    (void)fprintf(
+        to,
+        "# How this member sends messages and runs its day; docs/guides/sending.md has every "
+        "setting.\n"
+        "# Remove the # before a line to use it.  An edit needs no restart; check it "
+        "with: tally run --check\n"
+        "\n# Until this is true, no debtor gets a message: tally only lists what would "
+        "go out.\n"
+        "live: %s\n"
+        "\n# Where your business days end.  Without it, this machine's time zone "
+        "counts.\n",
+        tl_opt_given(args, "live") ? "true" : "false");
     line(to, "time_zone", tl_opt_value(args, "time-zone"), "America/Chicago");
     (void)fputs(examples, to);
     (void)fprintf(to,

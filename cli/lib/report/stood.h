@@ -19,8 +19,8 @@ TL_MUST_USE enum tl_status tl_stood_replay(struct tl_casebook *stood,
                                            const int32_t *days, size_t count, struct tl_why *why);
 
 /* tl_stood_copy adds the open cases of a day from a member's database, which has each balance as of
- * the case's last change (docs/internals/adr/0037).  *accruing counts the cases that may have accrued
- * interest since. `sees_all`: the key also sees cases that its member has no part in. */
+ * the case's last change (docs/internals/adr/0037).  *accruing counts the cases that may have
+ * accrued interest since. `sees_all`: the key also sees cases that its member has no part in. */
 TL_MUST_USE enum tl_status tl_stood_copy(struct tl_casebook *stood, struct tl_casebook *book,
                                          int32_t day, bool sees_all, int64_t *accruing,
                                          struct tl_why *why);

@@ -1,4 +1,5 @@
-/* schedule_form.h -- a policy as the few figures of a schedule (docs/reference/policy.md), and back. */
+/* schedule_form.h -- a policy as the few figures of a schedule (docs/reference/policy.md), and
+ * back. */
 #ifndef TL_SETTINGS_SCHEDULE_FORM_H
 #define TL_SETTINGS_SCHEDULE_FORM_H
 

@@ -114,7 +114,8 @@ struct tl_bank_file_request {
 
 /* tl_bank_file_read recognizes the format and reads the whole file.  Free it also after a failure,
  * which means that the file is refused: `why` names the line and the cause.  TL_ERR_USAGE with the
- * field "currency", "date_order" or "sheet": the request must say.  TL_ERR_LIMIT: docs/reference/limits.md.
+ * field "currency", "date_order" or "sheet": the request must say.  TL_ERR_LIMIT:
+ * docs/reference/limits.md.
  */
 TL_MUST_USE enum tl_status tl_bank_file_read(struct tl_bank_file *file,
                                              const struct tl_bank_file_request *request,

@@ -1,8 +1,8 @@
 /* markup.h -- renders a template, and reads the light markup in it into blocks
  * (cli/send/paper/page.h).
  *
- * docs/guides/templates.md describes the markup.  Only the template's own words can be markup; values
- * never are.  Every TEXT in the result is an array of spans. */
+ * docs/guides/templates.md describes the markup.  Only the template's own words can be markup;
+ * values never are.  Every TEXT in the result is an array of spans. */
 #ifndef TL_WORDING_MARKUP_H
 #define TL_WORDING_MARKUP_H
 

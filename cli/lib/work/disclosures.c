@@ -1,5 +1,5 @@
-/* The states' disclosures for time-barred debts.  No lawyer has reviewed them; docs/guides/notices.md says
- * where each was read. */
+/* The states' disclosures for time-barred debts.  No lawyer has reviewed them;
+ * docs/guides/notices.md says where each was read. */
 #include "disclosures.h"
 
 #include <string.h>

@@ -1,8 +1,8 @@
 /* batch.h -- the file that holds one run's letters: a PDF to print, or a CSV for a letter vendor.
  *
  * A batch grows as NAME.pdf.part or NAME.csv.part and gets its name only when it is whole and on
- * disk, so nobody prints half of one.  Only its owner can read it.  docs/guides/printing.md describes both
- * formats.  One thread. */
+ * disk, so nobody prints half of one.  Only its owner can read it.  docs/guides/printing.md
+ * describes both formats.  One thread. */
 #ifndef TL_SEND_BATCH_H
 #define TL_SEND_BATCH_H
 

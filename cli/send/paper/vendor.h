@@ -1,4 +1,5 @@
-/* vendor.h -- the rows of a letter vendor's CSV file.  docs/guides/printing.md lists the columns. */
+/* vendor.h -- the rows of a letter vendor's CSV file.  docs/guides/printing.md lists the columns.
+ */
 #ifndef TL_SEND_VENDOR_H
 #define TL_SEND_VENDOR_H
 

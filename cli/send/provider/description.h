@@ -1,4 +1,5 @@
-/* description.h -- an HTTP API for texts and calls, as YAML describes it (docs/reference/providers.md).
+/* description.h -- an HTTP API for texts and calls, as YAML describes it
+ * (docs/reference/providers.md).
  *
  * Everything is borrowed from the reader, which also keeps the first failure.  A "path" names a
  * value in a JSON answer, as answer.h reads it; an optional one may be NULL.  One thread. */

@@ -1,9 +1,10 @@
 /* tl/bank.h -- posts the money in a bank's files, and keeps what is not certain for a person.
  *
- * The register in the member's records gives each bank entry one identity (docs/guides/bank-files.md, ADR 47).
- * It has each intention before the ledger does, so after a failure or a crash any operation here
- * records the rest, and two programs that read one file post it once.  TL_ERR_DENIED with the field
- * "records": this user cannot reach the member's records.  Threads and errors: tl/workspace.h. */
+ * The register in the member's records gives each bank entry one identity
+ * (docs/guides/bank-files.md, ADR 47). It has each intention before the ledger does, so after a
+ * failure or a crash any operation here records the rest, and two programs that read one file post
+ * it once.  TL_ERR_DENIED with the field "records": this user cannot reach the member's records.
+ * Threads and errors: tl/workspace.h. */
 #ifndef TL_BANK_H
 #define TL_BANK_H
 

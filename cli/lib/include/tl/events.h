@@ -1,4 +1,5 @@
-/* tl/events.h -- the member's records on the ledger as CloudEvents 1.0 (docs/integrate/events.md, ADR 57).
+/* tl/events.h -- the member's records on the ledger as CloudEvents 1.0 (docs/integrate/events.md,
+ * ADR 57).
  *
  * An event is a record of tl/feed.h with the client account number, and no other personal data.
  * Its id is the same for every key and node, and never names another record after a restore.

@@ -1,7 +1,7 @@
 /* tl/import.h -- turns the rows of a CSV file or workbook into entries, by a mapping.
  *
- * docs/reference/mapping.md describes mappings.  Ownership, threads and errors: tl/workspace.h.  Dates are
- * days since 1970-01-01.
+ * docs/reference/mapping.md describes mappings.  Ownership, threads and errors: tl/workspace.h.
+ * Dates are days since 1970-01-01.
  *
  * Rows that cannot be read go to the quarantine file, and the rest are processed.  An operation
  * returns the verdict TL_ERR_PARTIAL if a row was quarantined, denied or flagged as a violation, or

@@ -1,8 +1,9 @@
 /* tl/portfolio.h -- the cases behind each figure of the portfolio report.
  *
- * The figures come from tl_report with TL_REPORT_PORTFOLIO (tl/reports.h, docs/reference/reports.md).  They
- * count only the member's own business, from its reporting database, and need no audit right.  Each
- * is a sum over cases, so the cases behind it add up to it.  The rules of tl/workspace.h apply. */
+ * The figures come from tl_report with TL_REPORT_PORTFOLIO (tl/reports.h,
+ * docs/reference/reports.md).  They count only the member's own business, from its reporting
+ * database, and need no audit right.  Each is a sum over cases, so the cases behind it add up to
+ * it.  The rules of tl/workspace.h apply. */
 #ifndef TL_PORTFOLIO_H
 #define TL_PORTFOLIO_H
 

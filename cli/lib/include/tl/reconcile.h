@@ -1,4 +1,5 @@
-/* tl/reconcile.h -- brings the ledger into line with a list of open items (docs/guides/invoices.md).
+/* tl/reconcile.h -- brings the ledger into line with a list of open items
+ * (docs/guides/invoices.md).
  *
  * Make a plan, show it, and apply it when the user agrees.  Threads and errors: tl/workspace.h.  A
  * plan borrows its workspace and its request until it is freed.

@@ -1,4 +1,5 @@
-/* tl/runs.h -- lists a member's imports and reconciled lists, and undoes one (docs/guides/invoices.md).
+/* tl/runs.h -- lists a member's imports and reconciled lists, and undoes one
+ * (docs/guides/invoices.md).
  *
  * Nothing leaves the ledger: an undo records entries that reverse those of the run.  Threads and
  * errors: tl/workspace.h.  A plan borrows its workspace until it is freed. */

@@ -93,9 +93,10 @@ TL_MUST_USE enum tl_status tl_schedules_list(struct tl_workspace *ws, struct tl_
  * each timed step: {what, when, source}, and `on` for a sample invoice that is due on `due_on`. */
 TL_MUST_USE enum tl_status tl_schedule_show(struct tl_workspace *ws, const char *policy,
                                             struct tl_json **out, struct tl_why *why);
-/* tl_schedule_preview checks values with the keys of a schedule file (docs/reference/policy.md), `policy`,
- * the `version` that they replace, and handoff_minimum, agencies (with commas) and commission
- * (empty: the present terms).  It gives {course, due_on, same, open, under_minimum, weeks, effect}.
+/* tl_schedule_preview checks values with the keys of a schedule file (docs/reference/policy.md),
+ * `policy`, the `version` that they replace, and handoff_minimum, agencies (with commas) and
+ * commission (empty: the present terms).  It gives {course, due_on, same, open, under_minimum,
+ * weeks, effect}.
  *
  * The effect has a row for each step, counted by due dates alone over the open debts that the
  * member owns and holds: {what, was, now, earlier, later, added, dropped, at_once, count_was,

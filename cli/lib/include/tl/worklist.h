@@ -1,6 +1,7 @@
 /* tl/worklist.h -- the day's work: what is due, exports for vendors, their results, and approvals.
  *
- * docs/guides/work-lists.md describes the rules.  tl/workspace.h has those for errors, ownership and threads. */
+ * docs/guides/work-lists.md describes the rules.  tl/workspace.h has those for errors, ownership
+ * and threads. */
 #ifndef TL_WORKLIST_H
 #define TL_WORKLIST_H
 

@@ -103,10 +103,11 @@ static enum tl_status read_feature(struct parse *p, bool minus, uint16_t share_b
     while (is_word(p->at[word.len]))
         word.len++;
     if (!tl_name_find(&tl_feature_names, word, &feature) || feature == TL_FEATURE_NONE)
-        return tl_yaml_fail(p->c->doc, p->node, TL_ERR_ENCODING, p->c->why,
-                            "guard \"%.80s\": there is no feature \"%.*s\"; docs/reference/policy.md lists "
-                            "them",
-                            (const char *)p->node->text.ptr, (int)word.len, p->at);
+        return tl_yaml_fail(
+            p->c->doc, p->node, TL_ERR_ENCODING, p->c->why,
+            "guard \"%.80s\": there is no feature \"%.*s\"; docs/reference/policy.md lists "
+            "them",
+            (const char *)p->node->text.ptr, (int)word.len, p->at);
     if (*count == TL_TERMS_MAX)
         return bad(p, "too many terms");
     if (share_bp != 0 && tl_feature_kind((enum tl_feature)feature) == TL_FEATURE_IS_DATE)

@@ -1,9 +1,9 @@
 /* tl/input_limits.h -- the limits on files that users bring.
  *
- * docs/reference/limits.md states every value; tests/cli/test_limits.c checks the page against this header.
- * A reader that passes a limit returns TL_ERR_LIMIT (exit status 2) with a message that names the
- * limit, its value and what to do.  A value may be raised.  Lowering one refuses files that a
- * release has read.
+ * docs/reference/limits.md states every value; tests/cli/test_limits.c checks the page against this
+ * header. A reader that passes a limit returns TL_ERR_LIMIT (exit status 2) with a message that
+ * names the limit, its value and what to do.  A value may be raised.  Lowering one refuses files
+ * that a release has read.
  *
  * The sizes of the ledger's own records (policies, receipts) are part of its format and are
  * defined with those records. */
