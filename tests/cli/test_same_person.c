@@ -1,5 +1,5 @@
 /* Debts that have something in common are one person's, whatever the order. */
-#include "work/same_person.h"
+#include "people/same_person.h"
 
 #include "tl/hash.h"
 

@@ -1,5 +1,5 @@
 /* Who is one person: what many people have in common makes nobody the same. */
-#include "work/same_person.h"
+#include "people/same_person.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -6,11 +6,11 @@
 #include "call/say.h"
 #include "copy.h"
 #include "records/copy.h"
+#include "records/restores.h"
 #include "replay/stopped.h"
 #include "whole_books.h"
 #include "whole_records.h"
 #include "whole_settings.h"
-#include "work/restores.h"
 
 #include "tl/backup_file.h"
 #include "tl/backup_stage.h"

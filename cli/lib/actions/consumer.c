@@ -7,8 +7,8 @@
 #include "base/words.h"
 #include "client/names.h"
 #include "client/person_zones.h"
+#include "people/consumer_facts.h"
 #include "records/links.h"
-#include "work/consumer_facts.h"
 
 #include "tl/vault_record.h"
 #include "tl/zones.h"

@@ -4,9 +4,9 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "people/consumer_facts.h"
+#include "people/same_person.h"
 #include "result/emit.h"
-#include "work/consumer_facts.h"
-#include "work/same_person.h"
 #include "workspace/customer_holds.h"
 
 #include "tl/file.h"

@@ -3,9 +3,9 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "people/person.h"
 #include "records/links.h"
 #include "result/emit.h"
-#include "work/person.h"
 #include "workspace/customer_holds.h"
 #include "workspace/find_case.h"
 

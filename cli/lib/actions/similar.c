@@ -3,8 +3,8 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "people/person.h"
 #include "result/emit.h"
-#include "work/person.h"
 
 #include "tl/file.h"
 

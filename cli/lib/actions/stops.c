@@ -4,8 +4,8 @@
 #include "base/tell.h"
 #include "book/rows.h"
 #include "book/table.h"
+#include "people/consumer_facts.h"
 #include "records/links.h"
-#include "work/consumer_facts.h"
 #include "workspace/customer_holds.h"
 
 #include <string.h>

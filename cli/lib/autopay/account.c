@@ -2,8 +2,8 @@
 #include "account.h"
 
 #include "client/requests.h"
+#include "people/person.h"
 #include "vault/personal.h"
-#include "work/person.h"
 
 #include "tl/file.h"
 

@@ -1,10 +1,10 @@
 /* account.h -- a debtor's bank account, as fields of the case's data in the vault.
  *
  * Wipe a tl_debit_account after use. */
-#ifndef TL_DEBITS_ACCOUNT_H
-#define TL_DEBITS_ACCOUNT_H
+#ifndef TL_AUTOPAY_ACCOUNT_H
+#define TL_AUTOPAY_ACCOUNT_H
 
-#include "autopay/scheme.h"
+#include "scheme.h"
 
 #include "workspace/inside.h"
 

@@ -8,9 +8,9 @@
 #include "book/policies.h"
 #include "records/labels.h"
 
-#include "tl/cards.h"
 #include "tl/law.h"
 #include "tl/return_codes.h"
+#include "tl/stored_values.h"
 
 #include <stdlib.h>
 #include <string.h>

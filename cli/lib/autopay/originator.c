@@ -6,7 +6,7 @@
 #include "base/mem.h"
 #include "result/emit.h"
 
-#include "tl/debits.h"
+#include "tl/originator.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -4,9 +4,9 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/vault_read.h"
+#include "people/person.h"
 #include "records/labels.h"
 #include "records/register.h"
-#include "work/person.h"
 #include "workspace/follow.h"
 
 #include "tl/file.h"

@@ -5,8 +5,8 @@
 #include "base/mem.h"
 #include "client/requests.h"
 
-#include "tl/portfolio.h"
 #include "tl/receipt.h"
+#include "tl/stored_values.h"
 
 #include <stdio.h>
 #include <string.h>

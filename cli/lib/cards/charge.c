@@ -10,7 +10,7 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "records/labels.h"
-#include "work/restores.h"
+#include "records/restores.h"
 
 #include <string.h>
 

@@ -3,8 +3,8 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "work/first_party.h"
-#include "work/person.h"
+#include "people/first_party.h"
+#include "people/person.h"
 #include "workspace/inside.h"
 
 #include "tl/file.h"

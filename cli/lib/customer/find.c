@@ -6,7 +6,7 @@
 #include "base/mem.h"
 #include "book/rows.h"
 #include "book/table.h"
-#include "work/person.h"
+#include "people/person.h"
 #include "workspace/find_case.h"
 
 #include "tl/file.h"

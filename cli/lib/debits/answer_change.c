@@ -1,6 +1,6 @@
 /* Applies a notice of change to the account in the vault. */
-#include "account.h"
 #include "answers.h"
+#include "autopay/account.h"
 
 #include "autopay/forecast.h"
 

@@ -1,6 +1,6 @@
 /* Finds what ties a line of a bank's file to a debit. */
-#include "account.h"
 #include "answers.h"
+#include "autopay/account.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"

@@ -1,5 +1,5 @@
 /* Records and revokes a debtor's authorization. */
-#include "account.h"
+#include "autopay/account.h"
 #include "autopay/forecast.h"
 #include "autopay/installments.h"
 #include "settle.h"

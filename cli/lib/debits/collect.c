@@ -10,8 +10,8 @@
 #include "client/names.h"
 #include "client/requests.h"
 #include "records/labels.h"
+#include "records/restores.h"
 #include "result/emit.h"
-#include "work/restores.h"
 #include "workspace/unrecorded.h"
 
 #include "tl/contract.h"

@@ -2,7 +2,7 @@
 #ifndef TL_DEBITS_ORDER_H
 #define TL_DEBITS_ORDER_H
 
-#include "account.h"
+#include "autopay/account.h"
 #include "autopay/originator.h"
 #include "autopay/store.h"
 

@@ -2,9 +2,9 @@
 #include "known.h"
 
 #include "base/mem.h"
+#include "people/same_person.h"
 #include "records/labels.h"
 #include "work/due.h"
-#include "work/same_person.h"
 #include "workspace/inside.h"
 
 #include <string.h>

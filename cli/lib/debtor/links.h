@@ -4,8 +4,8 @@
 #ifndef TL_DEBTOR_LINKS_H
 #define TL_DEBTOR_LINKS_H
 
+#include "people/person.h"
 #include "records/messages.h"
-#include "work/person.h"
 
 #include "tl/debtor.h"
 

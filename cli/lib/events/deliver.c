@@ -10,8 +10,8 @@
 #include "base/moment.h"
 #include "base/tell.h"
 #include "http/http_client.h"
+#include "records/restores.h"
 #include "records/webhooks.h"
-#include "work/restores.h"
 #include "workspace/inside.h"
 
 #include "tl/clock.h"

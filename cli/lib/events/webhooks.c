@@ -4,9 +4,9 @@
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/tell.h"
+#include "records/restores.h"
 #include "records/webhooks.h"
 #include "result/emit.h"
-#include "work/restores.h"
 #include "workspace/inside.h"
 
 #include <ctype.h>

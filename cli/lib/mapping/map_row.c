@@ -9,6 +9,7 @@
 #include "base/zone_names.h"
 #include "case_find.h"
 #include "intake/column.h"
+#include "map_date.h"
 #include "map_text.h"
 #include "number_hide.h"
 

@@ -4,7 +4,7 @@
 #include "pass.h"
 
 #include "records/loading.h"
-#include "work/restores.h"
+#include "records/restores.h"
 
 #include "tl/file.h"
 

@@ -1,10 +1,10 @@
 /* Gathers what a message says (tl/messages.h) from a row of an export. */
 #include "pass.h"
 
+#include "autopay/account.h"
 #include "autopay/originator.h"
 #include "base/mem.h"
 #include "client/names.h"
-#include "debits/account.h"
 
 #include "tl/file.h"
 

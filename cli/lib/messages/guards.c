@@ -4,7 +4,7 @@
 #include "base/today.h"
 #include "import/runs.h"
 #include "records/loading.h"
-#include "work/restores.h"
+#include "records/restores.h"
 
 #include <inttypes.h>
 #include <stdarg.h>

@@ -6,7 +6,7 @@
 #include "base/today.h"
 #include "book/money_waits.h"
 #include "book/table.h"
-#include "work/first_party.h"
+#include "people/first_party.h"
 #include "workspace/inside.h"
 
 #include <string.h>

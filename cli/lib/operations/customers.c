@@ -2,7 +2,7 @@
 #include "input.h"
 
 #include "base/tell.h"
-#include "work/person.h"
+#include "people/person.h"
 #include "workspace/inside.h"
 
 #include "tl/customers.h"

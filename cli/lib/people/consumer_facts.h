@@ -1,7 +1,7 @@
 /* consumer_facts.h -- the entry for each fact of tl/consumer.h, a dispute's regime, and the keys
  * that tie debts.  Pure. */
-#ifndef TL_WORK_CONSUMER_FACTS_H
-#define TL_WORK_CONSUMER_FACTS_H
+#ifndef TL_PEOPLE_CONSUMER_FACTS_H
+#define TL_PEOPLE_CONSUMER_FACTS_H
 
 #include "tl/case.h"
 #include "tl/consumer.h"

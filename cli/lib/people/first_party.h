@@ -1,6 +1,6 @@
 /* first_party.h -- of linked customers, the one whose name and address count (records/links.h). */
-#ifndef TL_WORK_FIRST_PARTY_H
-#define TL_WORK_FIRST_PARTY_H
+#ifndef TL_PEOPLE_FIRST_PARTY_H
+#define TL_PEOPLE_FIRST_PARTY_H
 
 #include "book/casebook.h"
 #include "records/records.h"

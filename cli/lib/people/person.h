@@ -2,8 +2,8 @@
  *
  * Each reading is on the node's log with its purpose.  Fields go by the names that
  * --suggest-map gives them and by what else people call them. */
-#ifndef TL_WORK_PERSON_H
-#define TL_WORK_PERSON_H
+#ifndef TL_PEOPLE_PERSON_H
+#define TL_PEOPLE_PERSON_H
 
 #include "client/client.h"
 

@@ -2,8 +2,8 @@
  *
  * A wrong answer discloses a debt to somebody else, so a name and an address or phone number are
  * not enough for a consumer: a father and son can share all three. */
-#ifndef TL_SAME_PERSON_H
-#define TL_SAME_PERSON_H
+#ifndef TL_PEOPLE_SAME_PERSON_H
+#define TL_PEOPLE_SAME_PERSON_H
 
 #include "person.h"
 

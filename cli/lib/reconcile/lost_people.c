@@ -6,7 +6,7 @@
 
 #include "base/tell.h"
 #include "client/asks.h"
-#include "work/restores.h"
+#include "records/restores.h"
 #include "workspace/follow.h"
 
 #include "tl/vault.h"

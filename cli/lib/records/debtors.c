@@ -3,7 +3,7 @@
 
 #include "labels.h"
 
-#include "tl/requests.h"
+#include "tl/stored_values.h"
 
 static const char *const steps[] = {
     /* `id` is the alias of a secret. */

@@ -2,10 +2,10 @@
  *
  * They lack the exports made after that backup, so an export cannot rule out that it repeats one.
  */
-#ifndef TL_WORK_RESTORES_H
-#define TL_WORK_RESTORES_H
+#ifndef TL_RECORDS_RESTORES_H
+#define TL_RECORDS_RESTORES_H
 
-#include "records/records.h"
+#include "records.h"
 
 /* Notes the present time in a records file that was just restored. */
 TL_MUST_USE enum tl_status tl_restores_note(const char *path, struct tl_why *why);

@@ -7,7 +7,7 @@
 
 #include "records.h"
 
-#include "tl/webhooks.h"
+#include "tl/stored_values.h"
 
 struct tl_webhook_row {
     char name[TL_WEBHOOK_NAME_MAX + 1u];

@@ -2,7 +2,7 @@
 #include "request.h"
 
 #include "client/names.h"
-#include "work/consumer_facts.h"
+#include "people/consumer_facts.h"
 
 #include <string.h>
 

@@ -1,7 +1,7 @@
 /* Adds people's names to rows about cases. */
 #include "base/mem.h"
 #include "client/vault_read.h"
-#include "work/person.h"
+#include "people/person.h"
 #include "workspace/inside.h"
 
 #include "tl/case_names.h"

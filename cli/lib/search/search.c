@@ -8,9 +8,9 @@
 #include "base/words.h"
 #include "client/vault_read.h"
 #include "db/db_json.h"
+#include "people/person.h"
 #include "records/labels.h"
 #include "result/emit.h"
-#include "work/person.h"
 #include "workspace/inside.h"
 
 #include "tl/file.h"

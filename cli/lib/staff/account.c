@@ -2,7 +2,7 @@
 #include "account.h"
 
 #include "base/words.h"
-#include "work/restores.h"
+#include "records/restores.h"
 
 #include "tl/check.h"
 #include "tl/clock.h"

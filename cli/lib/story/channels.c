@@ -5,9 +5,9 @@
 #include "client/names.h"
 #include "client/requests.h"
 #include "messages/journal.h"
+#include "people/person.h"
 #include "show/case_law.h"
 #include "work/permission.h"
-#include "work/person.h"
 #include "work/ways.h"
 #include "workspace/customer_holds.h"
 

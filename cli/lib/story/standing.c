@@ -4,11 +4,11 @@
 #include "base/today.h"
 #include "customer/columns.h"
 #include "db/db_json.h"
+#include "people/person.h"
 #include "records/labels.h"
 #include "report/report.h"
 #include "result/emit.h"
 #include "show/show.h"
-#include "work/person.h"
 
 #include "tl/file.h"
 

@@ -2,8 +2,8 @@
 #include "key.h"
 #include "tables.h"
 
+#include "records/restores.h"
 #include "result/emit.h"
-#include "work/restores.h"
 
 #include "tl/clock.h"
 #include "tl/memberdir.h"

@@ -1,12 +1,12 @@
 /* Records a phone call, and what the debtor said in it. */
-#include "act.h"
+#include "actions/act.h"
 
 #include "base/mem.h"
 #include "book/says_paid.h"
 #include "client/names.h"
-#include "work/permission.h"
-#include "work/reply.h"
-#include "work/result_when.h"
+#include "permission.h"
+#include "reply.h"
+#include "result_when.h"
 
 #include "tl/calls.h"
 #include "tl/clock.h"

@@ -5,7 +5,7 @@
 #ifndef TL_WORK_DUE_H
 #define TL_WORK_DUE_H
 
-#include "consumer_facts.h"
+#include "people/consumer_facts.h"
 #include "tl/case.h"
 #include "ways.h"
 

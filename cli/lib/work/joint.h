@@ -5,7 +5,7 @@
 #ifndef TL_WORK_JOINT_H
 #define TL_WORK_JOINT_H
 
-#include "person.h"
+#include "people/person.h"
 
 /* "", "joint_", and so on, for debtor 0 to 3. */
 const char *tl_work_debtor_prefix(uint8_t debtor);

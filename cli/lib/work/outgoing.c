@@ -2,7 +2,7 @@
 #include "outgoing.h"
 
 #include "call_claims.h"
-#include "restores.h"
+#include "records/restores.h"
 
 #include "base/mem.h"
 #include "base/tell.h"

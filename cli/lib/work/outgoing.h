@@ -10,9 +10,9 @@
 #define TL_WORK_OUTGOING_H
 
 #include "given.h"
+#include "people/same_person.h"
 #include "permission.h"
 #include "reached.h"
-#include "same_person.h"
 
 #include "records/messages.h"
 #include "workspace/customer_holds.h"

@@ -1,9 +1,9 @@
 /* Asks for the permissions of a page of debts, and then for their people. */
 #include "reached.h"
 
-#include "first_party.h"
 #include "joint.h"
 #include "outgoing.h"
+#include "people/first_party.h"
 
 #include "base/mem.h"
 

@@ -5,8 +5,8 @@
 #ifndef TL_WORK_REACHED_H
 #define TL_WORK_REACHED_H
 
+#include "people/person.h"
 #include "permission.h"
-#include "person.h"
 
 #include "client/asks.h"
 

@@ -1,9 +1,9 @@
 /* Checks which due steps may go out, and reads their recipients from the vault. */
 #include "outgoing.h"
 
-#include "first_party.h"
 #include "joint.h"
 #include "leaf_order.h"
+#include "people/first_party.h"
 #include "returned_mail.h"
 
 #include "base/mem.h"

@@ -1,7 +1,7 @@
 /* Reads promises, disputes and "says paid", and makes their entries. */
 #include "reply.h"
 
-#include "consumer_facts.h"
+#include "people/consumer_facts.h"
 #include "result_when.h"
 
 #include "base/currency.h"

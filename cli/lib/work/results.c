@@ -1,8 +1,8 @@
 /* Makes of each result the entries that say what was done. */
 #include "results_inside.h"
 
-#include "consumer_facts.h"
 #include "leaf_order.h"
+#include "people/consumer_facts.h"
 
 #include "base/date_read.h"
 #include "base/mem.h"

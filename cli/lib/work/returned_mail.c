@@ -1,7 +1,7 @@
 /* Compares an address with those that mail came back from.  See returned_mail.h. */
 #include "returned_mail.h"
 
-#include "first_party.h"
+#include "people/first_party.h"
 
 #include "base/mem.h"
 

@@ -8,15 +8,13 @@
 #define TL_CARDS_H
 
 #include "tl/actions.h"
+#include "tl/stored_values.h"
 
 #define TL_CARD_ID          21u   /* of a checkout or an authorization, with its terminator */
 #define TL_CARD_URL         2048u /* likewise */
 #define TL_CARD_DEBTS_MAX   32u   /* of one payment */
 #define TL_CARD_LEAST_MINOR 50
 #define TL_CARD_MOST_MINOR  99999999
-
-/* Begins the reference of each entry that this module writes. */
-#define TL_CARD_PREFIX "card-"
 
 /* ---- the processor ---- */
 

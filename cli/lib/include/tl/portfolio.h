@@ -8,9 +8,7 @@
 #define TL_PORTFOLIO_H
 
 #include "tl/reports.h"
-
-/* In the first column: the strategy, creditor or key is not in the reporting database. */
-#define TL_PORTFOLIO_UNKNOWN "(not known)"
+#include "tl/stored_values.h"
 
 /* The last day that the figures count by default: the business day that is open, or the date of a
  * later payment.  In days since 1970-01-01. */

@@ -12,6 +12,7 @@
 
 #include "tl/debtor.h"
 #include "tl/entry.h"
+#include "tl/stored_values.h"
 #include "tl/workspace.h"
 
 /* The numbers are stored.  "All" means the open debts that tl_debtor_find gives. */
@@ -98,11 +99,6 @@ struct tl_debtor_request {
     size_t file_count;
 };
 
-enum tl_request_result {
-    TL_REQUEST_WAITS,    /* stored, without its files; the ledger gets it later */
-    TL_REQUEST_RECORDED, /* final on the ledger */
-    TL_REQUEST_REFERRED  /* it did not take effect, or not fully; a person decides */
-};
 #define TL_REQUEST_LEAVES 32u
 struct tl_request_outcome {
     enum tl_request_result result;

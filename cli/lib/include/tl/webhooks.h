@@ -8,8 +8,8 @@
 #define TL_WEBHOOKS_H
 
 #include "tl/events.h"
+#include "tl/stored_values.h"
 
-#define TL_WEBHOOK_NAME_MAX   40u
 #define TL_WEBHOOK_TIMEOUT_MS 15000u
 
 /* ---- secrets ---- */
