@@ -1,6 +1,6 @@
 /* The readers of banks' files, on small files of our own. */
+#include "bank_files/statement.h"
 #include "bank_samples.h"
-#include "statements/statement.h"
 
 #include "tl/input_limits.h"
 

@@ -2,7 +2,7 @@
 #include "bank_world.h"
 #include "gen.h"
 
-#include "bank/banking.h"
+#include "bank/bank_session.h"
 #include "base/pay_reference.h"
 
 #include <setjmp.h>

@@ -2,9 +2,9 @@
  * cause that it supports. */
 #include "shared.h"
 
+#include "bank_files/statement.h"
 #include "base/currency.h"
 #include "intake/table.h"
-#include "statements/statement.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -2,8 +2,8 @@
  * details add up to their entries, the entries to the totals, and all texts are clean. */
 #include "fuzz.h"
 
+#include "bank_files/statement.h"
 #include "bank_samples.h"
-#include "statements/statement.h"
 
 #include "tl/check.h"
 

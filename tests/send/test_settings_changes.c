@@ -3,9 +3,9 @@
 #include "settings/schedule_form.h"
 
 #include "base/mem.h"
+#include "dry_run/rules.h"
 #include "gen.h"
 #include "policy/yaml/schedule.h"
-#include "rehearsal/rules.h"
 #include "settings/changes.h"
 #include "settings/course.h"
 

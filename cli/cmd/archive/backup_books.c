@@ -1,5 +1,5 @@
-/* Copies each reporting database at one moment.  See whole_books.h. */
-#include "whole_books.h"
+/* Copies each reporting database at one moment.  See backup_books.h. */
+#include "backup_books.h"
 
 #include "call/say.h"
 #include "records/records.h"

@@ -1,9 +1,10 @@
-/* whole_books.h -- reporting databases in the backup of a pruned ledger, which cannot rebuild them.
+/* backup_books.h -- reporting databases in the backup of a pruned ledger, which cannot rebuild
+ * them.
  *
  * They go in as records/book-*.db, without account numbers: those return from the member's records,
  * where an erasure reaches them.  One thread. */
-#ifndef TL_CLI_WHOLE_BOOKS_H
-#define TL_CLI_WHOLE_BOOKS_H
+#ifndef TL_ARCHIVE_BACKUP_BOOKS_H
+#define TL_ARCHIVE_BACKUP_BOOKS_H
 
 #include "tl/backup_file.h"
 

@@ -1,5 +1,5 @@
-/* Reads a whole store, and compares its state with its buckets.  See whole_check.h. */
-#include "whole_check.h"
+/* Reads a whole store, and compares its state with its buckets.  See backup_check.h. */
+#include "backup_check.h"
 
 #include "tl/hash.h"
 #include "tl/statemap.h"

@@ -1,9 +1,9 @@
-/* whole_check.h -- looks for damage in a ledger before it goes into a backup (whole_make.h).
+/* backup_check.h -- looks for damage in a ledger before it goes into a backup (backup_make.h).
  *
  * Opening a ledger reads few of its blocks, and after an orderly stop none of its state.  One
  * thread, constant memory. */
-#ifndef TL_CLI_WHOLE_CHECK_H
-#define TL_CLI_WHOLE_CHECK_H
+#ifndef TL_ARCHIVE_BACKUP_CHECK_H
+#define TL_ARCHIVE_BACKUP_CHECK_H
 
 #include "replay/stopped.h"
 

@@ -1,10 +1,10 @@
-/* Asks for a quiet copy, then reads it file by file.  See whole_make.h. */
-#include "whole_make.h"
+/* Asks for a quiet copy, then reads it file by file.  See backup_make.h. */
+#include "backup_make.h"
 
-#include "whole_books.h"
-#include "whole_check.h"
-#include "whole_records.h"
-#include "whole_settings.h"
+#include "backup_books.h"
+#include "backup_check.h"
+#include "backup_records.h"
+#include "backup_settings.h"
 
 #include "base/moment.h"
 #include "call/owner.h"

@@ -1,4 +1,4 @@
-/* whole_make.h -- everything a member is, into one encrypted file (tl/backup_file.h).
+/* backup_make.h -- everything a member is, into one encrypted file (tl/backup_file.h).
  *
  *   about             text: whose it is, and of when
  *   tallyd.conf, member.txt, tls.crt, tls.next.crt, peers.tally, keys/NAME
@@ -6,7 +6,7 @@
  *   data/NAME         the ledger's store
  *   vault/blobs/HH/NAME, vault/reads.log...
  *   vault-keys        a backup file of its own, to the same key (tl/backup_stage.h)
- *   send/PATH         the settings of the sender and the routine (whole_settings.h)
+ *   send/PATH         the settings of the sender and the routine (backup_settings.h)
  *   genesis.tally     last: without it nothing starts, so what was put back in part does not
  *
  * Never the signer's journal: an old one has forgotten votes (PROTOCOL A.8).
@@ -14,11 +14,11 @@
  * A running node puts ledger and vault aside at one moment and goes on; a stopped one's are
  * read where they are.  One thread; one backup of a member at a time.  Root works in the
  * member's directory as its owner (base/owner.h). */
-#ifndef TL_CLI_WHOLE_MAKE_H
-#define TL_CLI_WHOLE_MAKE_H
+#ifndef TL_ARCHIVE_BACKUP_MAKE_H
+#define TL_ARCHIVE_BACKUP_MAKE_H
 
-#include "whole_old.h"
-#include "whole_vault.h"
+#include "backup_old.h"
+#include "backup_vault.h"
 
 #include "tl/file.h"
 #include "tl/sign.h"

@@ -1,5 +1,5 @@
-/* Remembers which records a member had.  See whole_records.h. */
-#include "whole_records.h"
+/* Remembers which records a member had.  See backup_records.h. */
+#include "backup_records.h"
 
 #include "records/records.h"
 

@@ -1,10 +1,10 @@
-/* whole_records.h -- tells lost records from those that nobody has begun (whole_make.h).
+/* backup_records.h -- tells lost records from those that nobody has begun (backup_make.h).
  *
  * The first command after a loss begins new records, so only their id shows it.  DIR/backup-records
  * names the records of the last backup or restore: "file ID" or "server ID".  It lies outside the
  * records' folder, which can be lost whole.  One thread; errors as in tl/file.h. */
-#ifndef TL_CLI_WHOLE_RECORDS_H
-#define TL_CLI_WHOLE_RECORDS_H
+#ifndef TL_ARCHIVE_BACKUP_RECORDS_H
+#define TL_ARCHIVE_BACKUP_RECORDS_H
 
 #include "tl/file.h"
 

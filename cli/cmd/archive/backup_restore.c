@@ -1,16 +1,16 @@
-/* Entry by entry, each to its place.  See whole_restore.h. */
+/* Entry by entry, each to its place.  See backup_restore.h. */
 #define _DEFAULT_SOURCE /* sync */
-#include "whole_restore.h"
+#include "backup_restore.h"
 
 #include "afresh.h"
+#include "backup_books.h"
+#include "backup_records.h"
+#include "backup_settings.h"
 #include "call/say.h"
 #include "copy.h"
 #include "records/copy.h"
 #include "records/restores.h"
 #include "replay/stopped.h"
-#include "whole_books.h"
-#include "whole_records.h"
-#include "whole_settings.h"
 
 #include "tl/backup_file.h"
 #include "tl/backup_stage.h"

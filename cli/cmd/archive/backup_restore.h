@@ -1,11 +1,11 @@
-/* whole_restore.h -- a member's directory out of its backup (whole_make.h).
+/* backup_restore.h -- a member's directory out of its backup (backup_make.h).
  *
  * The file is held to its sum before anything is written.  Everything goes where the tallyd.conf
  * in it says; what is there already is never replaced.  The directory is marked first, so that
  * the member cannot vote as if nothing had happened, and gets its genesis file last, so that
  * nothing starts in a directory that is not complete. */
-#ifndef TL_CLI_WHOLE_RESTORE_H
-#define TL_CLI_WHOLE_RESTORE_H
+#ifndef TL_ARCHIVE_BACKUP_RESTORE_H
+#define TL_ARCHIVE_BACKUP_RESTORE_H
 
 #include "tl/json.h"
 #include "tl/keyfile.h"

@@ -1,6 +1,6 @@
 /* Adds the settings to a backup, with the files that they name. */
 #define _DEFAULT_SOURCE /* realpath */
-#include "whole_settings.h"
+#include "backup_settings.h"
 
 #include "call/say.h"
 #include "intake/yaml_file.h"

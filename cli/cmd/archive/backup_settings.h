@@ -1,11 +1,11 @@
-/* whole_settings.h -- a member's settings in a backup (whole_make.h): send.yaml, serve.yaml, the
+/* backup_settings.h -- a member's settings in a backup (backup_make.h): send.yaml, serve.yaml, the
  * files that they name, and the folders webhooks and policies.
  *
  * Their entries are "send/" and the path from the folder of the settings.  Passwords and keys are
  * among them: the backup is encrypted, and a restore makes every file private.  Mail, letters,
  * invoices and dropped files are not settings, and stay out.  One thread. */
-#ifndef TL_CLI_WHOLE_SETTINGS_H
-#define TL_CLI_WHOLE_SETTINGS_H
+#ifndef TL_ARCHIVE_BACKUP_SETTINGS_H
+#define TL_ARCHIVE_BACKUP_SETTINGS_H
 
 #include "tl/backup_file.h"
 #include "tl/file.h"

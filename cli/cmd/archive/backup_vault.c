@@ -1,5 +1,5 @@
-/* Compares a vault with its ledger.  See whole_vault.h. */
-#include "whole_vault.h"
+/* Compares a vault with its ledger.  See backup_vault.h. */
+#include "backup_vault.h"
 
 #include "base/mem.h"
 

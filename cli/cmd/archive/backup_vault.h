@@ -1,10 +1,10 @@
-/* whole_vault.h -- finds the personal data and documents that a backup lacks (whole_make.h).
+/* backup_vault.h -- finds the personal data and documents that a backup lacks (backup_make.h).
  *
  * The backup's ledger says what the member is entitled to.  Of that, it must have what it had a key
  * for before the vault was put aside, and what it stored itself and nobody else can deliver.  The
  * rest may be on its way.  One thread; time and memory are linear in the vault. */
-#ifndef TL_CLI_WHOLE_VAULT_H
-#define TL_CLI_WHOLE_VAULT_H
+#ifndef TL_ARCHIVE_BACKUP_VAULT_H
+#define TL_ARCHIVE_BACKUP_VAULT_H
 
 #include "replay/stopped.h"
 

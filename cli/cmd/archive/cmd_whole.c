@@ -1,7 +1,7 @@
 /* Backups of a member that runs: its key, the backup, and whether it is whole. */
+#include "backup_make.h"
+#include "backup_restore.h"
 #include "commands.h"
-#include "whole_make.h"
-#include "whole_restore.h"
 #include "workspace/inside.h"
 
 #include "tl/backup_file.h"

@@ -1,8 +1,8 @@
 /* The commands that look at one case. */
 #include "commands.h"
 
+#include "tl/case_timeline.h"
 #include "tl/cases.h"
-#include "tl/story.h"
 
 #include <errno.h>
 #include <stdlib.h>

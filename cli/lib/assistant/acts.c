@@ -3,7 +3,7 @@
  * An intent is a guess, so each act is one that staff can take back.  In particular, news of a
  * death, a bankruptcy or a lawyer sets the neutral hold `manual`: the ledger could never forget a
  * wrong word for it. */
-#include "hearing.h"
+#include "reply_analysis.h"
 
 #include "base/moment.h"
 #include "base/today.h"

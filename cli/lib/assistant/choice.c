@@ -1,5 +1,5 @@
 /* Chooses what an answer says, and whether a person is needed.  It changes nothing. */
-#include "hearing.h"
+#include "reply_analysis.h"
 
 #include "base/date_read.h"
 #include "base/mem.h"

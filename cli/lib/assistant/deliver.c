@@ -2,7 +2,7 @@
  *
  * An answer leaves the list of those to send in the transaction that puts it into the journal.  A
  * crash after that makes it unclear, like any message, and its reply still waits for a person. */
-#include "hearing.h"
+#include "reply_analysis.h"
 
 #include "base/mem.h"
 #include "base/today.h"

@@ -1,5 +1,5 @@
 /* Takes a question on the portal, and gives the conversation there. */
-#include "hearing.h"
+#include "reply_analysis.h"
 
 #include "base/date_read.h"
 #include "base/mem.h"

@@ -1,5 +1,5 @@
-/* Takes one reply through the assistant's steps (hearing.h). */
-#include "hearing.h"
+/* Takes one reply through the assistant's steps (reply_analysis.h). */
+#include "reply_analysis.h"
 
 #include "base/tell.h"
 #include "records/wording.h"

@@ -1,4 +1,5 @@
-/* hearing.h -- one reply while the assistant reads it (tl/assistant.h).  The parts, in order:
+/* reply_analysis.h -- one reply while the assistant reads it (tl/assistant.h).  The parts, in
+ * order:
  *
  *   hearing.c   who wrote, about which debts, and what came before
  *   acts.c      what protects the writer
@@ -10,8 +11,8 @@
  * The acts are on disk before the first is done, and a repeat of each has no effect.  A reply gets
  * one answer, which claims only acts that are done.  The reply waits, and pauses reminders, until a
  * routine answer has been delivered or a person marks it done. */
-#ifndef TL_ASSISTANT_HEARING_H
-#define TL_ASSISTANT_HEARING_H
+#ifndef TL_ASSISTANT_REPLY_ANALYSIS_H
+#define TL_ASSISTANT_REPLY_ANALYSIS_H
 
 #include "messages/pass.h"
 #include "messages/reply_acts.h"

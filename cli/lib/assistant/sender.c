@@ -1,5 +1,5 @@
 /* Gives the assistant the replies that a pass finds. */
-#include "hearing.h"
+#include "reply_analysis.h"
 
 #include "base/tell.h"
 #include "workspace/inside.h"

@@ -1,5 +1,5 @@
 /* Takes back what the assistant did because of a reply. */
-#include "hearing.h"
+#include "reply_analysis.h"
 
 #include "base/tell.h"
 #include "workspace/inside.h"

@@ -1,8 +1,8 @@
 /* Looks through the bank register and the portal's payments. */
 #include "doubts.h"
 
+#include "bank_files/statement.h"
 #include "records/register.h"
-#include "statements/statement.h"
 
 #include "tl/listing.h"
 

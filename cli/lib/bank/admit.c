@@ -2,7 +2,7 @@
  *
  * An entry is known if its identity is, or if it has a twin: an entry of the same account, day and
  * amount that the file does not have otherwise.  A twin that is not certain waits for a person. */
-#include "banking.h"
+#include "bank_session.h"
 
 #include "repeats.h"
 #include "tokens.h"

@@ -1,5 +1,5 @@
 /* The steps that every operation on the register takes. */
-#include "banking.h"
+#include "bank_session.h"
 
 #include "base/today.h"
 #include "client/names.h"

@@ -1,10 +1,10 @@
-/* banking.h -- one operation on the register, and its steps.
+/* bank_session.h -- one operation on the register, and its steps.
  *
  * tl_banking_begin reads the debts, takes the records' write lock and reads the
  * items, which the operation then changes.  tl_banking_finish writes them, and only then sends what
  * they intend.  Failures of the two databases stay in their handles until a step returns them. */
-#ifndef TL_BANK_BANKING_H
-#define TL_BANK_BANKING_H
+#ifndef TL_BANK_BANK_SESSION_H
+#define TL_BANK_BANK_SESSION_H
 
 #include "items.h"
 

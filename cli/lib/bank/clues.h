@@ -2,8 +2,8 @@
 #ifndef TL_BANK_CLUES_H
 #define TL_BANK_CLUES_H
 
+#include "bank_files/statement.h"
 #include "debts.h"
-#include "statements/statement.h"
 
 #define TL_CLUE_OPTIONS  8u
 #define TL_CLUE_MENTIONS 400u

@@ -4,7 +4,7 @@
 #ifndef TL_BANK_DECIDE_H
 #define TL_BANK_DECIDE_H
 
-#include "banking.h"
+#include "bank_session.h"
 
 struct tl_bank_key {
     char id[TL_ITEM_ID + 1u];

@@ -1,5 +1,5 @@
 /* Keeps the member's own debits in step with the returns that the register has matched. */
-#include "banking.h"
+#include "bank_session.h"
 
 #include "base/mem.h"
 #include "debits/answers.h"

@@ -1,5 +1,5 @@
 /* The identity of a bank entry (ADR 47). */
-#include "banking.h"
+#include "bank_session.h"
 
 #include "tokens.h"
 

@@ -1,7 +1,7 @@
 /* Ties the register's items to the payments that the ledger has.
  *
  * Either may have been restored from an older backup, and people record payments by hand. */
-#include "banking.h"
+#include "bank_session.h"
 
 #include "base/mem.h"
 #include "base/tell.h"

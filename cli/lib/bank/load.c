@@ -1,5 +1,5 @@
 /* Reads a member's debts from its reporting database, and how far its lists reach. */
-#include "banking.h"
+#include "bank_session.h"
 
 #include "book/former.h"
 #include "book/table.h"

@@ -1,5 +1,5 @@
 /* Keeps customers' names and confirmed payers in the register, so that the vault is read once. */
-#include "banking.h"
+#include "bank_session.h"
 
 #include "base/mem.h"
 #include "base/tell.h"

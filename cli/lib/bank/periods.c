@@ -1,5 +1,5 @@
 /* Keeps which accounts and days the register has seen, and which held files a person accepted. */
-#include "banking.h"
+#include "bank_session.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"

@@ -1,7 +1,7 @@
 /* Sends what the register intends, and notes what became of it.
  *
  * Each entry's reference follows from its item, so sending one again has no effect. */
-#include "banking.h"
+#include "bank_session.h"
 
 #include "base/tell.h"
 #include "base/today.h"

@@ -1,5 +1,5 @@
 /* Reads and writes the register's items.  The bank's texts are encrypted. */
-#include "banking.h"
+#include "bank_session.h"
 
 #include "base/mem.h"
 #include "records/labels.h"

@@ -1,7 +1,7 @@
 /* Finds receipts that come again with another day, inside a batch, or in a second report. */
 #include "repeats.h"
 
-#include "banking.h"
+#include "bank_session.h"
 
 #include "base/mem.h"
 

@@ -1,5 +1,5 @@
 /* Describes items for people and programs, and lists the register and its inbox. */
-#include "banking.h"
+#include "bank_session.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"

@@ -2,7 +2,7 @@
 #ifndef TL_BANK_RUN_H
 #define TL_BANK_RUN_H
 
-#include "banking.h"
+#include "bank_session.h"
 
 struct tl_bank_run {
     struct tl_banking b;

@@ -1,6 +1,6 @@
 /* camt.h -- what the two halves of the camt reader share.  Private to this folder. */
-#ifndef TL_STATEMENTS_CAMT_H
-#define TL_STATEMENTS_CAMT_H
+#ifndef TL_BANK_FILES_CAMT_H
+#define TL_BANK_FILES_CAMT_H
 
 #include "element.h"
 

@@ -2,8 +2,8 @@
  *
  * A reader names the elements that it wants whole, such as an entry; only one of them is in memory.
  * A path is local names parted by "/".  Every function takes NULL for an element that is absent. */
-#ifndef TL_STATEMENTS_ELEMENT_H
-#define TL_STATEMENTS_ELEMENT_H
+#ifndef TL_BANK_FILES_ELEMENT_H
+#define TL_BANK_FILES_ELEMENT_H
 
 #include "reading.h"
 

@@ -2,8 +2,8 @@
  *
  * The first refusal is kept and later ones are ignored, so a reader may go on to the end of a
  * record before it looks at `status`.  Texts live as long as the file. */
-#ifndef TL_STATEMENTS_READING_H
-#define TL_STATEMENTS_READING_H
+#ifndef TL_BANK_FILES_READING_H
+#define TL_BANK_FILES_READING_H
 
 #include "statement.h"
 

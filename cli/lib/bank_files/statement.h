@@ -2,8 +2,8 @@
  *
  * Reading is strict about money and lenient about the rest.  It needs no node and keeps nothing.
  * The file owns all that it points to; texts are UTF-8 and never NULL.  One thread per file. */
-#ifndef TL_STATEMENTS_STATEMENT_H
-#define TL_STATEMENTS_STATEMENT_H
+#ifndef TL_BANK_FILES_STATEMENT_H
+#define TL_BANK_FILES_STATEMENT_H
 
 #include "tl/entry.h"
 #include "tl/entry_words.h"

@@ -3,8 +3,8 @@
  * In order: table_cells.c loads the rows; table_columns.c finds what each column is; table_rows.c
  * finds the entries; table_values.c reads their days and amounts; table_signs.c settles their
  * direction; table_order.c follows the running balance; table_lines.c writes the result. */
-#ifndef TL_STATEMENTS_TABLE_READER_H
-#define TL_STATEMENTS_TABLE_READER_H
+#ifndef TL_BANK_FILES_TABLE_READER_H
+#define TL_BANK_FILES_TABLE_READER_H
 
 #include "reading.h"
 

@@ -26,7 +26,7 @@ struct tl_book_last {
 };
 
 struct tl_book_policy;  /* policies.c */
-struct tl_book_records; /* much.c */
+struct tl_book_records; /* seen_cases.c */
 
 struct tl_casebook {
     struct tl_pubkey owner; /* the client's key, or one that sees the same */

@@ -48,8 +48,8 @@ void tl_book_put_currency(struct tl_casebook *book, const struct tl_cell *id, ui
 TL_MUST_USE enum tl_status tl_book_put_in_order(struct tl_casebook *book, uint64_t *needed,
                                                 struct tl_why *why);
 
-/* much.c: tl_book_much prepares for a large update with about so many records of cases; 0 ends it.
- * Meanwhile the other two say whether they were asked the same before, and may forget. */
+/* seen_cases.c: tl_book_much prepares for a large update with about so many records of cases; 0
+ * ends it. Meanwhile the other two say whether they were asked the same before, and may forget. */
 void tl_book_much(struct tl_casebook *book, uint64_t records);
 bool tl_book_had_record(struct tl_casebook *book, const struct tl_case_item *item);
 bool tl_book_had_currency(struct tl_casebook *book, const struct tl_id *id);

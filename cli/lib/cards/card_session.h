@@ -1,8 +1,8 @@
-/* carding.h -- one operation on card payments, and their rows in the member's records.
+/* card_session.h -- one operation on card payments, and their rows in the member's records.
  *
  * The first failure stays in `status` or in the database's handle, and later calls do nothing. */
-#ifndef TL_CARDS_CARDING_H
-#define TL_CARDS_CARDING_H
+#ifndef TL_CARDS_CARD_SESSION_H
+#define TL_CARDS_CARD_SESSION_H
 
 #include "course.h"
 

@@ -1,5 +1,5 @@
 /* Gets the address of a hosted page, for a payment or for a card to save. */
-#include "carding.h"
+#include "card_session.h"
 
 #include <string.h>
 

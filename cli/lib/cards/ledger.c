@@ -1,5 +1,5 @@
 /* Reads the debts of a card payment, and what became of its entries. */
-#include "carding.h"
+#include "card_session.h"
 
 #include "records/labels.h"
 

@@ -1,5 +1,5 @@
 /* Lists card payments for staff, and ties them out against the ledger. */
-#include "carding.h"
+#include "card_session.h"
 
 #include "base/mem.h"
 #include "base/tell.h"

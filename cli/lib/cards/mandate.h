@@ -8,7 +8,7 @@
 #ifndef TL_CARDS_MANDATE_H
 #define TL_CARDS_MANDATE_H
 
-#include "carding.h"
+#include "card_session.h"
 
 #include "tl/offers.h"
 

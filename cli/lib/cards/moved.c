@@ -2,7 +2,7 @@
  *
  * The portal's key cannot refund such credit.  It reverses the payment, and the credit then pays
  * what would be owed again.  If no refund follows, the customer still has the credit, once. */
-#include "carding.h"
+#include "card_session.h"
 
 #include "base/today.h"
 

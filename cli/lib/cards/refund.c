@@ -1,7 +1,7 @@
 /* What a person decides: a refund to the card, or that nothing is left to do.
  *
  * Staff only note a refund.  The program that has the processor's key sends it. */
-#include "carding.h"
+#include "card_session.h"
 
 #include "base/mem.h"
 #include "base/tell.h"

@@ -2,7 +2,7 @@
  *
  * Each entry is in the records before it is sent, and its reference follows from its number there.
  * So after a crash the same entry is sent again, and has no second effect. */
-#include "carding.h"
+#include "card_session.h"
 
 #include "debtor/left.h"
 #include "work/due.h"

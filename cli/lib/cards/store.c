@@ -1,5 +1,5 @@
 /* Keeps checkouts, facts and intended entries in the member's records. */
-#include "carding.h"
+#include "card_session.h"
 
 #include "base/mem.h"
 #include "base/moment.h"

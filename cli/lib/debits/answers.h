@@ -7,7 +7,7 @@
 
 #include "autopay/originator.h"
 #include "autopay/store.h"
-#include "statements/statement.h"
+#include "bank_files/statement.h"
 
 enum tl_debit_answer_kind {
     TL_ANSWER_NONE,  /* the line has nothing to do with a debit */

@@ -1,5 +1,5 @@
 /* Notes what debtors did, and finds the entries that prove it. */
-#include "deeds.h"
+#include "activity.h"
 #include "links.h"
 
 #include "base/mem.h"

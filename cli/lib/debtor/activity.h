@@ -1,8 +1,8 @@
-/* deeds.h -- tl_debtor_did, for a caller that has a transaction open.  Failures stay in
+/* activity.h -- tl_debtor_did, for a caller that has a transaction open.  Failures stay in
  * records->db.
  */
-#ifndef TL_DEBTOR_DEEDS_H
-#define TL_DEBTOR_DEEDS_H
+#ifndef TL_DEBTOR_ACTIVITY_H
+#define TL_DEBTOR_ACTIVITY_H
 
 #include "records/records.h"
 

@@ -1,5 +1,5 @@
 /* Checks the second fact, slows guessing, and keeps debtors' sessions. */
-#include "deeds.h"
+#include "activity.h"
 #include "known.h"
 #include "links.h"
 

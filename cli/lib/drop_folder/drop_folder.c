@@ -1,7 +1,7 @@
 /* Lists and moves the dropped files. */
 #define _GNU_SOURCE /* renameat2, F_SETLEASE */
 
-#include "inbox.h"
+#include "drop_folder.h"
 
 #include "base/mem.h"
 #include "base/tree.h"

@@ -1,10 +1,10 @@
-/* inbox.h -- the folder of dropped files: what is in it, and how a file moves.
+/* drop_folder.h -- the folder of dropped files: what is in it, and how a file moves.
  *
  * A file is claimed by a rename into .taking/, so that nobody replaces it while it is read.  From
  * there it goes to done/DATE/ or failed/, or back.  Each of these trees has the subfolders of the
  * top one.  Links are never followed.  One thread. */
-#ifndef TL_INBOX_H
-#define TL_INBOX_H
+#ifndef TL_DROP_FOLDER_DROP_FOLDER_H
+#define TL_DROP_FOLDER_DROP_FOLDER_H
 
 #include "fields/fields.h"
 

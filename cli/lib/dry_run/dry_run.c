@@ -1,5 +1,5 @@
 /* Runs the sender's dry run with the routine's copy of the settings. */
-#include "tl/rehearsal.h"
+#include "tl/dry_run.h"
 
 #include "rules.h"
 

@@ -1,6 +1,6 @@
 /* rules.h -- the rules of sending in the routine's copy of the settings. */
-#ifndef TL_REHEARSAL_RULES_H
-#define TL_REHEARSAL_RULES_H
+#ifndef TL_DRY_RUN_RULES_H
+#define TL_DRY_RUN_RULES_H
 
 #include "tl/messages.h"
 

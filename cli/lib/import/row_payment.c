@@ -1,10 +1,10 @@
 /* Checks payments against the day their debts were taken over, and points out returns. */
 #include "row_payment.h"
 
+#include "bank_files/statement.h"
 #include "base/tell.h"
 #include "client/requests.h"
 #include "mapping/column_role.h"
-#include "statements/statement.h"
 
 #include "tl/case.h"
 #include "tl/replay.h"

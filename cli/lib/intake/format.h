@@ -11,7 +11,7 @@
  * text.  Both give "a PDF: ..." as it goes on behind "it is ", or NULL. */
 const char *tl_format_binary(struct tl_bytes head);
 const char *tl_format_text(struct tl_bytes head);
-/* How the text begins for a format that statements/statement.h reads. */
+/* How the text begins for a format that bank_files/statement.h reads. */
 #define TL_FORMAT_OF_BANK "a bank's file "
 /* True for a zip archive, which a workbook (.xlsx) is. */
 bool tl_format_zip(struct tl_bytes head);

@@ -20,8 +20,8 @@
 #define TL_TABLE_H
 
 #include "base/csv_rows.h"
-#include "book.h"
 #include "text.h"
+#include "workbook.h"
 
 #include "tl/listener.h"
 

@@ -1,10 +1,10 @@
 /* A workbook and the rows of its sheets. */
-#include "book.h"
+#include "workbook.h"
 
 #include "base/expansion.h"
 #include "base/mem.h"
-#include "book_parts.h"
 #include "column.h"
+#include "workbook_parts.h"
 #include "xml_part.h"
 
 #include <stdio.h>

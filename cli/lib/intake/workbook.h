@@ -1,4 +1,4 @@
-/* book.h -- the sheets of a workbook (.xlsx, ISO/IEC 29500), as rows of text.
+/* workbook.h -- the sheets of a workbook (.xlsx, ISO/IEC 29500), as rows of text.
  *
  * A cell is given as it holds its value, not as it looks: a number with all its digits and no
  * grouping, a date as a date, whatever colour, width or format hides of it.  Excel keeps dates
@@ -10,8 +10,8 @@
  * The archive lies in memory, its sheets are streamed; texts that cells share are held.
  * TL_ERR_LIMIT: the workbook is past one of tl/input_limits.h.
  * One thread per book.  Ownership: tl_book_close. */
-#ifndef TL_BOOK_H
-#define TL_BOOK_H
+#ifndef TL_INTAKE_WORKBOOK_H
+#define TL_INTAKE_WORKBOOK_H
 
 #include "base/csv_rows.h"
 

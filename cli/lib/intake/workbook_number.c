@@ -1,5 +1,5 @@
 /* Numbers and dates of cells, as text.  Excel keeps both as binary fractions. */
-#include "book_parts.h"
+#include "workbook_parts.h"
 
 #include "base/date_read.h"
 

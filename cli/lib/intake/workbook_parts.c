@@ -1,5 +1,5 @@
 /* workbook.xml, its relations and styles.xml. */
-#include "book_parts.h"
+#include "workbook_parts.h"
 #include "base/mem.h"
 #include "xml_part.h"
 

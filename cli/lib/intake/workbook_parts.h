@@ -1,8 +1,8 @@
-/* book_parts.h -- what a workbook's parts say besides the cells; private to book*.c. */
-#ifndef TL_BOOK_PARTS_H
-#define TL_BOOK_PARTS_H
+/* workbook_parts.h -- what a workbook's parts say besides the cells; private to book*.c. */
+#ifndef TL_INTAKE_WORKBOOK_PARTS_H
+#define TL_INTAKE_WORKBOOK_PARTS_H
 
-#include "book.h"
+#include "workbook.h"
 #include "zip_file.h"
 
 struct tl_book_sheet {

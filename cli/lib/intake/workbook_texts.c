@@ -1,6 +1,6 @@
 /* sharedStrings.xml: texts that cells name by their number. */
 #include "base/mem.h"
-#include "book_parts.h"
+#include "workbook_parts.h"
 #include "xml_part.h"
 
 #include <string.h>

@@ -1,7 +1,7 @@
 /* Counts what followed the messages of a period. */
 #include "tl/funnel.h"
 
-#include "debtor/deeds.h"
+#include "debtor/activity.h"
 
 #include "base/today.h"
 #include "journal.h"

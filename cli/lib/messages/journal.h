@@ -5,15 +5,15 @@
  *      ├──► unclear ──► sent, unsent
  *      └──► unsent, bounced
  *
- * A message is `sending` or `batched`, and its steps are claimed (work/given.h), in one transaction
- * that is on disk before it leaves.  Only `unsent` gives the steps back.  Failures stay in
- * records->db, where no status is returned. */
+ * A message is `sending` or `batched`, and its steps are claimed (work/exported.h), in one
+ * transaction that is on disk before it leaves.  Only `unsent` gives the steps back.  Failures stay
+ * in records->db, where no status is returned. */
 #ifndef TL_MESSAGES_JOURNAL_H
 #define TL_MESSAGES_JOURNAL_H
 
 #include "records/labels.h"
 #include "records/messages.h"
-#include "work/given.h"
+#include "work/exported.h"
 
 #include "tl/messages.h"
 

@@ -2,7 +2,7 @@
  * repeated, so after a crash the next plan has what is left. */
 #include "plan.h"
 
-#include "bank/banking.h"
+#include "bank/bank_session.h"
 #include "base/mem.h"
 #include "base/tell.h"
 #include "import/import.h"

@@ -1,5 +1,5 @@
 /* Fills the table `stood`, from a replayed ledger or from a reporting database. */
-#include "stood.h"
+#include "as_of.h"
 
 #include "book/made.h"
 #include "book/table.h"

@@ -1,10 +1,10 @@
-/* stood.h -- cases as they were at the end of past days, in a temporary database.
+/* as_of.h -- cases as they were at the end of past days, in a temporary database.
  *
  * Its table `stood` has one row for each case and day: date, case_id, currency, stage, ended,
  * charged_off, owed_minor, principal_minor, days_past_due and opened_leaf.  Cases that are undone
  * or only hold credit are left out. */
-#ifndef TL_REPORT_STOOD_H
-#define TL_REPORT_STOOD_H
+#ifndef TL_REPORT_AS_OF_H
+#define TL_REPORT_AS_OF_H
 
 #include "book/casebook.h"
 #include "replay/shadow.h"

@@ -1,6 +1,6 @@
 /* Reports on past days: aging as of one day, and roll rates and cure between two. */
+#include "as_of.h"
 #include "report.h"
-#include "stood.h"
 
 #include "base/tell.h"
 #include "book/made.h"

@@ -1,9 +1,9 @@
 /* Adds to a story what the debtor did on the portal. */
-#include "telling.h"
+#include "timeline.h"
 
 #include "base/moment.h"
 #include "base/today.h"
-#include "debtor/deeds.h"
+#include "debtor/activity.h"
 #include "records/debtors.h"
 #include "records/messages.h"
 #include "work/ways.h"

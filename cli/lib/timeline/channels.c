@@ -1,5 +1,5 @@
 /* Asks, for each channel, whether the member may contact the debtor at this minute. */
-#include "telling.h"
+#include "timeline.h"
 
 #include "base/mem.h"
 #include "client/names.h"

@@ -1,5 +1,5 @@
 /* Says what is odd about a payment that a person has typed. */
-#include "telling.h"
+#include "timeline.h"
 
 #include "base/date_read.h"
 #include "base/today.h"

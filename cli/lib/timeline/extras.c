@@ -1,5 +1,5 @@
 /* Adds to a story what the ledger does not have: notes, and the words of messages. */
-#include "telling.h"
+#include "timeline.h"
 
 #include "actions/act.h"
 #include "base/mem.h"

@@ -3,7 +3,7 @@
 
 #include "base/money_text.h"
 
-#include "tl/story.h"
+#include "tl/case_timeline.h"
 
 #include <ctype.h>
 #include <inttypes.h>

@@ -1,6 +1,6 @@
 /* line.h -- builds a sentence for people.  What does not fit is cut between two letters.  Pure. */
-#ifndef TL_STORY_LINE_H
-#define TL_STORY_LINE_H
+#ifndef TL_TIMELINE_LINE_H
+#define TL_TIMELINE_LINE_H
 
 #include "tl/json.h"
 #include "tl/policy.h"

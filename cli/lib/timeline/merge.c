@@ -1,5 +1,5 @@
 /* Merges the records, messages and notes of a case or customer into one timeline. */
-#include "telling.h"
+#include "timeline.h"
 
 #include "base/mem.h"
 #include "db/db_json.h"

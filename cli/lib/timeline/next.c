@@ -1,5 +1,5 @@
 /* Says what happens next with a case, and what staff must know before they touch it. */
-#include "telling.h"
+#include "timeline.h"
 
 #include "base/mem.h"
 #include "book/money_waits.h"

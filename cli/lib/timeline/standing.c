@@ -1,5 +1,5 @@
 /* How one case stands: its figures, its person, and why it is with an agency. */
-#include "telling.h"
+#include "timeline.h"
 
 #include "base/today.h"
 #include "customer/columns.h"

@@ -1,5 +1,5 @@
 /* Finds the case, and tells one record with its reason or its author. */
-#include "telling.h"
+#include "timeline.h"
 
 #include "base/mem.h"
 #include "client/names.h"

@@ -1,15 +1,16 @@
-/* telling.h -- the case that an operation of tl/story.h is about, and how its records are told.
+/* timeline.h -- the case that an operation of tl/case_timeline.h is about, and how its records are
+ * told.
  *
  * Failures stay in the handles of the reporting database and the records. */
-#ifndef TL_STORY_TELLING_H
-#define TL_STORY_TELLING_H
+#ifndef TL_TIMELINE_TIMELINE_H
+#define TL_TIMELINE_TIMELINE_H
 
 #include "line.h"
 
 #include "show/outlook.h"
 #include "workspace/inside.h"
 
-#include "tl/story.h"
+#include "tl/case_timeline.h"
 
 struct tl_telling {
     struct tl_workspace *ws;

@@ -3,7 +3,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "intake/book.h"
+#include "intake/workbook.h"
 #include "records/loading.h"
 #include "records/messages.h"
 #include "workspace/inside.h"

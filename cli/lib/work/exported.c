@@ -1,5 +1,5 @@
 /* Tracks exported steps in the member's records. */
-#include "given.h"
+#include "exported.h"
 
 #include "base/today.h"
 #include "records/exported.h"

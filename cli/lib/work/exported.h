@@ -1,4 +1,4 @@
-/* given.h -- what was exported to a vendor, in the member's records.
+/* exported.h -- what was exported to a vendor, in the member's records.
  *
  * A letter answers several steps, one for each debt in it.  Each step is stored with the entry to
  * post once the letter is sent, so the entry has the amount and deadline that the letter named.
@@ -9,8 +9,8 @@
  *
  * Each transaction that writes has the next tick.  An export skips every step that was written
  * after it opened the records: its view of the ledger may be older than that. */
-#ifndef TL_WORK_GIVEN_H
-#define TL_WORK_GIVEN_H
+#ifndef TL_WORK_EXPORTED_H
+#define TL_WORK_EXPORTED_H
 
 #include "due.h"
 

@@ -1,5 +1,5 @@
 /* Stores each exported step with the entry that will record it as done. */
-#include "given.h"
+#include "exported.h"
 
 #include "tl/check.h"
 

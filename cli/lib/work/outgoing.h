@@ -9,7 +9,7 @@
 #ifndef TL_WORK_OUTGOING_H
 #define TL_WORK_OUTGOING_H
 
-#include "given.h"
+#include "exported.h"
 #include "people/same_person.h"
 #include "permission.h"
 #include "reached.h"

@@ -1,9 +1,9 @@
 /* results.h -- what vendors and dialers send back, as entries.
  *
  * A table with a column for the reference, and maybe one each for the result, the day and the time.
- * Each row is looked up in what was given out (given.h): all steps that the letter or call answered
- * get the entry that was kept for them.  References of entries follow from the file alone, so a
- * file that comes twice adds nothing. */
+ * Each row is looked up in what was given out (exported.h): all steps that the letter or call
+ * answered get the entry that was kept for them.  References of entries follow from the file alone,
+ * so a file that comes twice adds nothing. */
 #ifndef TL_WORK_RESULTS_H
 #define TL_WORK_RESULTS_H
 
@@ -11,7 +11,7 @@
 #include "client/faults.h"
 #include "import/batch.h"
 
-#include "given.h"
+#include "exported.h"
 #include "result_columns.h"
 #include "result_when.h"
 

@@ -2,7 +2,7 @@
 #include "unrecorded.h"
 
 #include "base/tell.h"
-#include "inbox/inbox.h"
+#include "drop_folder/drop_folder.h"
 #include "records/loading.h"
 #include "records/messages.h"
 

@@ -1,7 +1,7 @@
 /* The commands `send`, `send check` and `send templates`. */
 #include "office.h"
 
-#include "inbox/inbox.h"
+#include "drop_folder/drop_folder.h"
 #include "records/messages.h"
 #include "workspace/inside.h"
 

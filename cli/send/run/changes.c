@@ -4,9 +4,9 @@
 #include "jobs.h"
 
 #include "base/mem.h"
+#include "dry_run/rules.h"
 #include "policy/policy_send.h"
 #include "records/wording.h"
-#include "rehearsal/rules.h"
 #include "settings/schedule.h"
 #include "setup/routine.h"
 #include "wording/compose.h"

@@ -1,7 +1,7 @@
 /* Reads the routine's settings. */
 #include "plan.h"
 
-#include "inbox/inbox.h"
+#include "drop_folder/drop_folder.h"
 #include "mail/email.h"
 
 #include <string.h>

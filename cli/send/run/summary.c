@@ -1,7 +1,7 @@
 /* Writes the daily summary: what failed, what needs a person, what came in and what went out. */
 #include "summary.h"
 
-#include "inbox/inbox.h"
+#include "drop_folder/drop_folder.h"
 #include "jobs.h"
 
 #include "base/mem.h"

@@ -2,7 +2,7 @@
 #ifndef TL_RUN_TAKE_H
 #define TL_RUN_TAKE_H
 
-#include "inbox/inbox.h"
+#include "drop_folder/drop_folder.h"
 #include "round.h"
 
 enum tl_taken_as {

@@ -1,10 +1,10 @@
-/* tl/story.h -- a case in plain sentences: how it stands, and what has happened.
+/* tl/case_timeline.h -- a case in plain sentences: how it stands, and what has happened.
  *
  * Both operations read the reporting database by index, and replay nothing.  The sentences are for
  * people, and may change in any release.  TL_ERR_NOT_FOUND: there is no such case, or the member
  * may not see it.  tl/workspace.h has the rules for errors, ownership and threads. */
-#ifndef TL_STORY_H
-#define TL_STORY_H
+#ifndef TL_CASE_TIMELINE_H
+#define TL_CASE_TIMELINE_H
 
 #include "tl/record.h"
 #include "tl/result.h"

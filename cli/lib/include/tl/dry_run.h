@@ -1,9 +1,9 @@
-/* tl/rehearsal.h -- what a member would send, for a program that cannot read its settings.
+/* tl/dry_run.h -- what a member would send, for a program that cannot read its settings.
  *
  * It works from the routine's copy of the settings (tl/settings.h), and sends and records nothing.
  * tl/workspace.h has the rules for errors, ownership and threads.  Trees are the caller's. */
-#ifndef TL_REHEARSAL_H
-#define TL_REHEARSAL_H
+#ifndef TL_DRY_RUN_H
+#define TL_DRY_RUN_H
 
 #include "tl/json.h"
 #include "tl/workspace.h"

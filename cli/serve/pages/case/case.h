@@ -6,7 +6,7 @@
 #include "web/fields.h"
 #include "web/words.h"
 
-#include "tl/story.h"
+#include "tl/case_timeline.h"
 
 /* The case that the path names. */
 struct tl_open_case {

@@ -4,7 +4,7 @@
 #include "pages/today/today.h"
 
 #include "tl/case_names.h"
-#include "tl/rehearsal.h"
+#include "tl/dry_run.h"
 #include "tl/settings.h"
 
 #include <string.h>

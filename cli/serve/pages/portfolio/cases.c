@@ -4,8 +4,8 @@
 #include "web/words.h"
 
 #include "tl/case_names.h"
+#include "tl/case_timeline.h"
 #include "tl/staff.h"
-#include "tl/story.h"
 
 #include <stdio.h>
 #include <string.h>
