@@ -37,7 +37,7 @@ struct tl_act_step {
     char rule[40]; /* that denied or flagged it, if one did */
 };
 
-struct tl_acting {
+struct tl_action_session {
     struct tl_workspace *ws;
     struct tl_casebook *book;
     struct tl_records *records;
@@ -72,25 +72,25 @@ struct tl_acting {
 /* ---- target.c ---- */
 
 /* tl_act_open finds no debts.  tl_act_begin finds the target's; `need` is what it must be. */
-void tl_act_open(struct tl_acting *a, struct tl_workspace *ws, const struct tl_target *target,
-                 struct tl_why *why);
-void tl_act_begin(struct tl_acting *a, struct tl_workspace *ws, const struct tl_target *target,
-                  enum tl_target_kind need, struct tl_why *why);
+void tl_act_open(struct tl_action_session *a, struct tl_workspace *ws,
+                 const struct tl_target *target, struct tl_why *why);
+void tl_act_begin(struct tl_action_session *a, struct tl_workspace *ws,
+                  const struct tl_target *target, enum tl_target_kind need, struct tl_why *why);
 /* tl_act_find is the second half of tl_act_begin.  It holds the customer's lock until tl_act_free.
  */
-void tl_act_find(struct tl_acting *a, enum tl_target_kind need);
+void tl_act_find(struct tl_action_session *a, enum tl_target_kind need);
 /* tl_act_begin_money also finds the debts that have left an agency, as a paid one does at once: the
  * entry may be on one of them already.  tl_act_is_new must follow. */
-void tl_act_begin_money(struct tl_acting *a, struct tl_workspace *ws,
+void tl_act_begin_money(struct tl_action_session *a, struct tl_workspace *ws,
                         const struct tl_target *target, struct tl_why *why);
 /* It fails if no debt is left. */
-void tl_act_drop_former(struct tl_acting *a);
+void tl_act_drop_former(struct tl_action_session *a);
 /* tl_act_load adds the member's debts that meet an SQL condition on case_now c and name n. */
-void tl_act_load(struct tl_acting *a, const char *condition, const char *value);
-void tl_act_fail(struct tl_acting *a, enum tl_status status, const char *field, const char *format,
-                 ...) TL_PRINTF(4, 5);
+void tl_act_load(struct tl_action_session *a, const char *condition, const char *value);
+void tl_act_fail(struct tl_action_session *a, enum tl_status status, const char *field,
+                 const char *format, ...) TL_PRINTF(4, 5);
 /* Returns the status. */
-enum tl_status tl_act_free(struct tl_acting *a);
+enum tl_status tl_act_free(struct tl_action_session *a);
 const char *tl_act_hex(char out[TL_ACT_HEX], const struct tl_act_debt *debt);
 /* It has not ended, and something is owed. */
 bool tl_act_owes(const struct tl_act_debt *debt);
@@ -99,12 +99,13 @@ bool tl_act_owes(const struct tl_act_debt *debt);
 
 /* tl_act_amount settles the currency, drops a customer's debts in others, and reads the amount,
  * which is 0 if there is none. */
-int64_t tl_act_amount(struct tl_acting *a, const struct tl_amount *amount, bool required);
+int64_t tl_act_amount(struct tl_action_session *a, const struct tl_amount *amount, bool required);
 /* The same for a debt that is not there yet; `usual` is the default currency, or 0. */
-int64_t tl_act_new_amount(struct tl_acting *a, const struct tl_amount *amount, uint16_t usual);
-const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_acting *a, int64_t minor);
+int64_t tl_act_new_amount(struct tl_action_session *a, const struct tl_amount *amount,
+                          uint16_t usual);
+const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_action_session *a, int64_t minor);
 /* tl_act_divide adds to the shares as a payment goes, and returns what is left. */
-int64_t tl_act_divide(struct tl_acting *a, int64_t amount);
+int64_t tl_act_divide(struct tl_action_session *a, int64_t amount);
 
 /* ---- earlier.c ---- */
 
@@ -124,46 +125,46 @@ struct tl_act_entries {
     size_t count;
     size_t cap;
 };
-struct tl_act_entries tl_act_entries(struct tl_acting *a, uint16_t type);
+struct tl_act_entries tl_act_entries(struct tl_action_session *a, uint16_t type);
 /* The sum of the entries that are parts of the same one as `one`. */
 int64_t tl_act_entries_sum(const struct tl_act_entries *entries, const struct tl_act_entry *one);
 /* What the customer has put into the debts and not taken out again: payments and credit. */
-int64_t tl_act_put_in(struct tl_acting *a);
+int64_t tl_act_put_in(struct tl_action_session *a);
 /* tl_act_is_new is false for a repeat, which gets its rows; and for a conflict, which fails.  An
  * amount of 0 equals any.  For a new entry, it drops the debts that have left the member. */
-bool tl_act_is_new(struct tl_acting *a, struct tl_act_step step, bool again);
+bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool again);
 /* tl_act_check_once follows the planning.  It fails if a customer's repeated reference would add an
  * entry of this type: the first request cannot have meant the debts that fit only now. */
-void tl_act_check_once(struct tl_acting *a, uint16_t type);
+void tl_act_check_once(struct tl_action_session *a, uint16_t type);
 
 /* ---- listed.c ---- */
 
 /* tl_act_is_listed fails if a list may have shown the step and the user has not said.  True: one
  * has, and the operation's date and the shares are now those that explain it. */
-bool tl_act_is_listed(struct tl_acting *a, const struct tl_act_step *step,
+bool tl_act_is_listed(struct tl_action_session *a, const struct tl_act_step *step,
                       enum tl_pay_listed listed);
 /* tl_act_check_unlisted fails, or warns if no later date is possible, when the contract would take
  * a share of new money to explain a list's decrease. */
-void tl_act_check_unlisted(struct tl_acting *a, const struct tl_act_step *step);
+void tl_act_check_unlisted(struct tl_action_session *a, const struct tl_act_step *step);
 /* The debt has this number, or is a list's credit row with it.  Accepts NULL. */
 bool tl_act_is_numbered(const struct tl_act_debt *debt, const char *ref);
 
 /* ---- send.c ---- */
 
 /* Without a body the step is a repeat.  Without a reference it has the operation's. */
-void tl_act_add(struct tl_acting *a, struct tl_act_step step, const void *body);
+void tl_act_add(struct tl_action_session *a, struct tl_act_step step, const void *body);
 /* The operation's reference: the user's, or one that follows from the debts' state and `salt`. */
-void tl_act_name(struct tl_acting *a, const char *prefix, int64_t salt);
-bool tl_act_has_ref(const struct tl_acting *a, size_t debt, uint16_t type, const char *ref);
-void tl_act_send(struct tl_acting *a);
+void tl_act_name(struct tl_action_session *a, const char *prefix, int64_t salt);
+bool tl_act_has_ref(const struct tl_action_session *a, size_t debt, uint16_t type, const char *ref);
+void tl_act_send(struct tl_action_session *a);
 /* tl_act_report sends the rows; tl_act_end is tl_act_send, that, and tl_act_free. */
-void tl_act_report(struct tl_acting *a, struct tl_sink *sink);
-enum tl_status tl_act_end(struct tl_acting *a, struct tl_sink *sink);
+void tl_act_report(struct tl_action_session *a, struct tl_sink *sink);
+enum tl_status tl_act_end(struct tl_action_session *a, struct tl_sink *sink);
 
 /* ---- stops.c ---- */
 
 /* The regime of a dispute that reaches the member about this debt. */
-uint8_t tl_act_regime(const struct tl_acting *a, const struct tl_case *c);
+uint8_t tl_act_regime(const struct tl_action_session *a, const struct tl_case *c);
 /* Such a dispute is open already. */
 bool tl_act_is_disputed_so(const struct tl_case *c, const struct tl_body_dispute *body);
 
@@ -176,6 +177,6 @@ struct tl_json *tl_notes_field(struct tl_list fields, unsigned number);
 /* ---- credit.c ---- */
 
 /* tl_act_credit_case plans a case without debt for the customer, and returns its place. */
-size_t tl_act_credit_case(struct tl_acting *a, const char *number);
+size_t tl_act_credit_case(struct tl_action_session *a, const char *number);
 
 #endif

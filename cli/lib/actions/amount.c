@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_acting *a, int64_t minor)
+const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_action_session *a, int64_t minor)
 {
     return tl_money_text(out, minor, a->currency, TL_MONEY_FULL);
 }
@@ -42,7 +42,8 @@ static const struct tl_currency *currency_named(const char *text)
     return strpbrk(text, "0123456789") == NULL ? tl_currency_find(tl_bytes_str(text)) : NULL;
 }
 
-static int64_t parse(struct tl_acting *a, const char *text, const struct tl_currency *currency)
+static int64_t parse(struct tl_action_session *a, const char *text,
+                     const struct tl_currency *currency)
 {
     const struct typed typed = typed_of(text);
     const struct tl_decimal_style style = {
@@ -63,7 +64,7 @@ static int64_t parse(struct tl_acting *a, const char *text, const struct tl_curr
 }
 
 /* The one that the request names, or 0. */
-static uint16_t currency_asked(struct tl_acting *a, const char *text)
+static uint16_t currency_asked(struct tl_action_session *a, const char *text)
 {
     const struct typed typed = typed_of(text != NULL ? text : "");
     const struct tl_currency *marked = typed.mark[0] != '\0' ? currency_named(typed.mark) : NULL;
@@ -81,7 +82,7 @@ static uint16_t currency_asked(struct tl_acting *a, const char *text)
 }
 
 /* The entry may have cleared its debt, and its repeat must not go to another currency. */
-static bool has_entry(const struct tl_acting *a, size_t debt)
+static bool has_entry(const struct tl_action_session *a, size_t debt)
 {
     const char *ref = a->target->ref;
 
@@ -90,7 +91,7 @@ static bool has_entry(const struct tl_acting *a, size_t debt)
                            tl_act_has_ref(a, debt, TL_ENTRY_REFUND_PAID, ref));
 }
 
-static uint16_t currency_owed(struct tl_acting *a)
+static uint16_t currency_owed(struct tl_action_session *a)
 {
     uint16_t found = 0;
 
@@ -106,7 +107,7 @@ static uint16_t currency_owed(struct tl_acting *a)
     return found;
 }
 
-static void keep_currency(struct tl_acting *a)
+static void keep_currency(struct tl_action_session *a)
 {
     const struct tl_currency *first = tl_currency_numbered(a->debt[0].c.currency);
     size_t kept = 0;
@@ -126,14 +127,15 @@ static void keep_currency(struct tl_acting *a)
                     first != NULL ? first->code : "another currency");
 }
 
-static void currency_settle(struct tl_acting *a, const struct tl_amount *amount, bool required)
+static void currency_settle(struct tl_action_session *a, const struct tl_amount *amount,
+                            bool required)
 {
     if (amount->text != NULL ? amount->minor != 0 : required && amount->minor == 0)
         tl_act_fail(a, TL_ERR_USAGE, "amount", "one amount is needed");
     a->currency = currency_asked(a, amount->text);
 }
 
-static int64_t amount_read(struct tl_acting *a, const struct tl_amount *amount)
+static int64_t amount_read(struct tl_action_session *a, const struct tl_amount *amount)
 {
     const bool given = amount->text != NULL || amount->minor != 0;
     int64_t minor = amount->minor;
@@ -148,7 +150,7 @@ static int64_t amount_read(struct tl_acting *a, const struct tl_amount *amount)
     return a->status == TL_OK ? minor : 0;
 }
 
-int64_t tl_act_amount(struct tl_acting *a, const struct tl_amount *amount, bool required)
+int64_t tl_act_amount(struct tl_action_session *a, const struct tl_amount *amount, bool required)
 {
     currency_settle(a, amount, required);
     if (a->currency == 0)
@@ -158,7 +160,8 @@ int64_t tl_act_amount(struct tl_acting *a, const struct tl_amount *amount, bool 
     return amount_read(a, amount);
 }
 
-int64_t tl_act_new_amount(struct tl_acting *a, const struct tl_amount *amount, uint16_t usual)
+int64_t tl_act_new_amount(struct tl_action_session *a, const struct tl_amount *amount,
+                          uint16_t usual)
 {
     currency_settle(a, amount, true);
     if (a->currency == 0)
@@ -170,7 +173,7 @@ int64_t tl_act_new_amount(struct tl_acting *a, const struct tl_amount *amount, u
 
 /* ---- dividing ---- */
 
-static int64_t give(const struct tl_acting *a, struct tl_act_debt *debt, int64_t most)
+static int64_t give(const struct tl_action_session *a, struct tl_act_debt *debt, int64_t most)
 {
     int64_t room = tl_case_owed(&debt->c, a->book->closed_on) - debt->share;
 
@@ -194,7 +197,7 @@ static int64_t paid_in_plan(const struct tl_act_debt *debt)
 
 /* Each invoice of a customer's plan has its part of every installment.  To pay off the oldest first
  * would break the plan on the others. */
-static int64_t give_installment(struct tl_acting *a, int64_t amount)
+static int64_t give_installment(struct tl_action_session *a, int64_t amount)
 {
     int64_t next = TL_DEAL_PARTS_MAX; /* the first installment that is not paid on every invoice */
     int64_t given = 0;
@@ -213,7 +216,7 @@ static int64_t give_installment(struct tl_acting *a, int64_t amount)
 }
 
 /* More than its settlement would only pay what is to be forgiven. */
-static int64_t within_settlement(const struct tl_acting *a, const struct tl_act_debt *debt,
+static int64_t within_settlement(const struct tl_action_session *a, const struct tl_act_debt *debt,
                                  int64_t amount)
 {
     const struct tl_case *c = &debt->c;
@@ -224,7 +227,7 @@ static int64_t within_settlement(const struct tl_acting *a, const struct tl_act_
     return rest < amount ? rest : amount;
 }
 
-int64_t tl_act_divide(struct tl_acting *a, int64_t amount)
+int64_t tl_act_divide(struct tl_action_session *a, int64_t amount)
 {
     amount -= give_installment(a, amount);
     for (size_t i = 0; i < a->debts; i++) {

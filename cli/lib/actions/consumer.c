@@ -16,7 +16,7 @@
 #include <string.h>
 
 struct recording {
-    struct tl_acting a;
+    struct tl_action_session a;
     uint8_t debtor;
     struct tl_facets *facets; /* of the debt that was looked at last */
 };
@@ -31,7 +31,7 @@ static void begin(struct recording *r, struct tl_workspace *ws,
                   const struct tl_consumer_target *who, enum tl_target_kind need,
                   struct tl_why *why)
 {
-    struct tl_acting *a = &r->a;
+    struct tl_action_session *a = &r->a;
 
     r->facets = tl_mem_new(1, sizeof *r->facets);
     r->debtor = 0;
@@ -57,7 +57,7 @@ static enum tl_status end(struct recording *r, struct tl_sink *sink)
 }
 
 /* A customer's ended debts are left out, unless there is no other to carry the fact. */
-static bool is_meant(const struct tl_acting *a, size_t debt)
+static bool is_meant(const struct tl_action_session *a, size_t debt)
 {
     bool any_open = false;
 
@@ -92,10 +92,11 @@ static bool is_covered(struct recording *r, size_t debt)
 
 /* The debts of the customer whose invoice is the target, if the first debtor is meant.  The caller
  * gives the result to tl_act_free. */
-static struct tl_acting customers_debts(const struct recording *r)
+static struct tl_action_session customers_debts(const struct recording *r)
 {
-    const struct tl_acting *a = &r->a;
-    struct tl_acting all = {.book = a->book, .why = a->why, .self = a->self, .status = a->status};
+    const struct tl_action_session *a = &r->a;
+    struct tl_action_session all = {
+        .book = a->book, .why = a->why, .self = a->self, .status = a->status};
 
     if (!a->whole && a->customer != NULL && r->debtor == 0)
         tl_act_load(&all, "n.customer = ?", a->customer);
@@ -105,8 +106,8 @@ static struct tl_acting customers_debts(const struct recording *r)
 /* Says so if the customer has open debts that the entry on one invoice does not reach. */
 static void warn_of_others(struct recording *r, bool by_contract)
 {
-    struct tl_acting *a = &r->a;
-    struct tl_acting all = customers_debts(r);
+    struct tl_action_session *a = &r->a;
+    struct tl_action_session all = customers_debts(r);
     size_t missed = 0;
 
     for (size_t i = 0; i < all.debts; i++) {
@@ -132,7 +133,8 @@ static uint32_t carry_of(enum tl_consumer_fact fact)
     return fact == TL_FACT_CEASE ? TL_CARRIES_CEASE : TL_CARRIES_ATTORNEY;
 }
 
-static void check_report(struct tl_acting *a, const struct tl_consumer_report_request *request)
+static void check_report(struct tl_action_session *a,
+                         const struct tl_consumer_report_request *request)
 {
     const uint32_t chapters = 1u << 7 | 1u << 9 | 1u << 11 | 1u << 12 | 1u << 13 | 1u << 15;
     const bool service = request->fact == TL_FACT_MILITARY;
@@ -412,7 +414,7 @@ static void add_zones_of(struct recording *r, const struct tl_case *c, struct tl
  * 1006), so they have to include those. */
 static void add_found_zones(struct recording *r, struct tl_buf *zones)
 {
-    struct tl_acting all = customers_debts(r);
+    struct tl_action_session all = customers_debts(r);
 
     for (size_t i = 0; i < r->a.debts; i++)
         if (is_meant(&r->a, i))

@@ -23,7 +23,7 @@ const struct tl_shape tl_consumer_match_shape = {
     "person.match", "Matched debts", {{.columns = columns}}};
 
 struct matching {
-    struct tl_acting a;
+    struct tl_action_session a;
     bool shared;
     struct tl_hash key; /* the consortium's */
     struct tl_ties *ties;

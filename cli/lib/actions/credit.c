@@ -12,7 +12,7 @@
 /* ---- a case for credit that belongs to no invoice ---- */
 
 struct sibling {
-    struct tl_acting *a;
+    struct tl_action_session *a;
     struct tl_hash subject;
     bool has_subject;
     char *source;
@@ -39,7 +39,7 @@ static bool take_source(void *host, const struct tl_label *label)
     return false;
 }
 
-static void label(struct tl_acting *a, const struct tl_act_debt *debt, const char *source)
+static void label(struct tl_action_session *a, const struct tl_act_debt *debt, const char *source)
 {
     struct tl_labeling labeling;
 
@@ -53,7 +53,7 @@ static void label(struct tl_acting *a, const struct tl_act_debt *debt, const cha
     a->status = tl_records_commit(a->records->db, a->why);
 }
 
-static struct tl_act_debt credit_debt(struct tl_acting *a, const char *number)
+static struct tl_act_debt credit_debt(struct tl_action_session *a, const char *number)
 {
     const struct tl_cell wanted = tl_cell_text(number);
     struct tl_act_debt debt = {.c = {.currency = a->currency, .opened_on = a->on}};
@@ -72,7 +72,7 @@ static struct tl_act_debt credit_debt(struct tl_acting *a, const char *number)
     return debt;
 }
 
-size_t tl_act_credit_case(struct tl_acting *a, const char *number)
+size_t tl_act_credit_case(struct tl_action_session *a, const char *number)
 {
     const struct tl_case like = a->debt[a->debts - 1u].c;
     const struct tl_cell leaf = tl_cell_int((int64_t)like.opened_leaf);
@@ -103,7 +103,7 @@ size_t tl_act_credit_case(struct tl_acting *a, const char *number)
 }
 
 /* Gives all of a credit that no list has shown to the invoice, or to a new case. */
-static void place_credit(struct tl_acting *a, const struct tl_act_step *step)
+static void place_credit(struct tl_action_session *a, const struct tl_act_step *step)
 {
     const char *ref = a->target->ref;
     size_t debt = 0;
@@ -124,7 +124,7 @@ enum tl_status tl_give_credit(struct tl_workspace *ws, const struct tl_credit_re
 {
     const enum tl_adjust_reason reason = request->reason;
     struct tl_act_step step = {.type = TL_ENTRY_ADJUSTMENT};
-    struct tl_acting a;
+    struct tl_action_session a;
 
     tl_act_begin_money(&a, ws, &request->target, why);
     if (reason != TL_ADJUST_GOODWILL && reason != TL_ADJUST_RETURNED_GOODS &&
@@ -158,7 +158,7 @@ static int64_t credit_left(const struct tl_act_debt *debt)
 }
 
 /* Gives the amount to use; 0 after a failure or for a repeat. */
-static int64_t begin_use(struct tl_acting *a, const struct tl_credit_use_request *request,
+static int64_t begin_use(struct tl_action_session *a, const struct tl_credit_use_request *request,
                          struct tl_act_step step)
 {
     char money[TL_MONEY_TEXT];
@@ -183,7 +183,7 @@ enum tl_status tl_refund_credit(struct tl_workspace *ws,
                                 struct tl_why *why)
 {
     struct tl_act_step step = {.type = TL_ENTRY_REFUND_PAID, .what = "refund"};
-    struct tl_acting a;
+    struct tl_action_session a;
     int64_t left;
 
     tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
@@ -201,7 +201,7 @@ enum tl_status tl_refund_credit(struct tl_workspace *ws,
 }
 
 /* Returns how much the invoice took. */
-static int64_t move_to(struct tl_acting *a, struct tl_act_debt *taker, int64_t most)
+static int64_t move_to(struct tl_action_session *a, struct tl_act_debt *taker, int64_t most)
 {
     const int64_t room = tl_case_net(&taker->c) - taker->share;
     int64_t left = room < most ? room : most;
@@ -230,7 +230,7 @@ static int64_t move_to(struct tl_acting *a, struct tl_act_debt *taker, int64_t m
     return taken;
 }
 
-static struct tl_act_debt *named(struct tl_acting *a, const char *number)
+static struct tl_act_debt *named(struct tl_action_session *a, const char *number)
 {
     struct tl_id id;
 
@@ -244,7 +244,8 @@ static struct tl_act_debt *named(struct tl_acting *a, const char *number)
     return NULL;
 }
 
-static bool is_named(struct tl_acting *a, const struct tl_credit_use_request *request, size_t debt)
+static bool is_named(struct tl_action_session *a, const struct tl_credit_use_request *request,
+                     size_t debt)
 {
     struct tl_id id;
 
@@ -258,7 +259,8 @@ static bool is_named(struct tl_acting *a, const struct tl_credit_use_request *re
 }
 
 /* A repeated reference must name the invoices that got the credit the first time. */
-static void check_same_invoices(struct tl_acting *a, const struct tl_credit_use_request *request)
+static void check_same_invoices(struct tl_action_session *a,
+                                const struct tl_credit_use_request *request)
 {
     for (size_t i = 0; request->invoice_count > 0 && i < a->steps; i++)
         if (!is_named(a, request, a->step[i].debt))
@@ -273,7 +275,7 @@ enum tl_status tl_apply_credit(struct tl_workspace *ws, const struct tl_credit_u
     const struct tl_act_step step = {.type = TL_ENTRY_CREDIT_MOVED, .what = "credit applied"};
     const bool exact = request->amount.text != NULL || request->amount.minor != 0;
     char money[TL_MONEY_TEXT];
-    struct tl_acting a;
+    struct tl_action_session a;
     int64_t amount;
     int64_t used = 0;
 

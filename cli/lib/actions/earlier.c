@@ -8,7 +8,7 @@
 #include <string.h>
 
 struct reading {
-    struct tl_acting *a;
+    struct tl_action_session *a;
     struct tl_act_entries entries;
     size_t debt;
     size_t first; /* of this debt's entries */
@@ -87,7 +87,7 @@ static void read_type(struct reading *r, uint16_t type)
               cells, 3, &(struct tl_db_visitor){take, r});
 }
 
-struct tl_act_entries tl_act_entries(struct tl_acting *a, uint16_t type)
+struct tl_act_entries tl_act_entries(struct tl_action_session *a, uint16_t type)
 {
     struct reading r = {.a = a};
 
@@ -117,7 +117,7 @@ int64_t tl_act_entries_sum(const struct tl_act_entries *entries, const struct tl
     return sum;
 }
 
-int64_t tl_act_put_in(struct tl_acting *a)
+int64_t tl_act_put_in(struct tl_action_session *a)
 {
     static const uint16_t types[] = {TL_ENTRY_PAYMENT, TL_ENTRY_TAKEN_OVER, TL_ENTRY_CREDIT_MOVED,
                                      TL_ENTRY_REFUND_PAID};
@@ -138,7 +138,7 @@ int64_t tl_act_put_in(struct tl_acting *a)
     return sum;
 }
 
-static void check_repeat(struct tl_acting *a, const struct tl_act_entries *entries,
+static void check_repeat(struct tl_action_session *a, const struct tl_act_entries *entries,
                          const struct tl_act_entry *one, int64_t amount)
 {
     const int64_t sum = tl_act_entries_sum(entries, one);
@@ -154,7 +154,7 @@ static void check_repeat(struct tl_acting *a, const struct tl_act_entries *entri
     a->on = one->on;
 }
 
-bool tl_act_is_new(struct tl_acting *a, struct tl_act_step step, bool again)
+bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool again)
 {
     const struct tl_act_entries entries = tl_act_entries(a, step.type);
     const char *ref = a->target->ref;
@@ -188,14 +188,14 @@ bool tl_act_is_new(struct tl_acting *a, struct tl_act_step step, bool again)
     return a->status == TL_OK && a->steps == before;
 }
 
-void tl_act_check_once(struct tl_acting *a, uint16_t type)
+void tl_act_check_once(struct tl_action_session *a, uint16_t type)
 {
-    struct tl_acting all = {.ws = a->ws,
-                            .book = a->book,
-                            .records = a->records,
-                            .why = a->why,
-                            .self = a->self,
-                            .former = true};
+    struct tl_action_session all = {.ws = a->ws,
+                                    .book = a->book,
+                                    .records = a->records,
+                                    .why = a->why,
+                                    .self = a->self,
+                                    .former = true};
     size_t at = 0;
 
     while (at < a->steps && (a->step[at].type != type || a->step[at].bytes == NULL))

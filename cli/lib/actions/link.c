@@ -20,7 +20,7 @@ static const struct tl_column columns[] = {
 const struct tl_shape tl_customer_link_shape = {
     "customer.link", "Linked customers", {{.columns = columns}}};
 
-static void report(struct tl_acting *a, const char *other, const char *outcome,
+static void report(struct tl_action_session *a, const char *other, const char *outcome,
                    struct tl_sink *sink)
 {
     struct tl_json *row;
@@ -35,7 +35,7 @@ static void report(struct tl_acting *a, const char *other, const char *outcome,
 }
 
 /* Two social security or tax numbers are two people, whatever their names. */
-static void check_one_person(struct tl_acting *a)
+static void check_one_person(struct tl_action_session *a)
 {
     static const struct tl_hash none;
     struct tl_hash number = none;
@@ -60,7 +60,7 @@ static void check_one_person(struct tl_acting *a)
     }
 }
 
-static void link_set(struct tl_acting *a, struct tl_link_change link)
+static void link_set(struct tl_action_session *a, struct tl_link_change link)
 {
     struct tl_id *cases = tl_mem_new(a->debts + 1u, sizeof *cases);
 
@@ -74,7 +74,8 @@ static void link_set(struct tl_acting *a, struct tl_link_change link)
     tl_mem_free(cases);
 }
 
-static void join(struct tl_acting *a, const struct tl_acting *b, struct tl_sink *sink)
+static void join(struct tl_action_session *a, const struct tl_action_session *b,
+                 struct tl_sink *sink)
 {
     const uint32_t holds = b->whole ? tl_customer_holds(a->records, b->customer) : 0;
     char hex[TL_ACT_HEX];
@@ -109,8 +110,8 @@ enum tl_status tl_customer_link(struct tl_workspace *ws, const char *customer, c
 {
     const struct tl_target first = {.name = customer};
     struct tl_target second = {.name = other};
-    struct tl_acting a;
-    struct tl_acting b;
+    struct tl_action_session a;
+    struct tl_action_session b;
 
     tl_act_begin(&b, ws, &second, TL_TARGET_EITHER, why);
     if (b.status == TL_ERR_USAGE && b.whole && why->field != NULL) { /* an invoice's number too */
@@ -133,7 +134,7 @@ enum tl_status tl_customer_unlink(struct tl_workspace *ws, const char *other, st
     const struct tl_target target = {.name = other};
     struct tl_link_change link = {.customer = tl_bytes_str(other != NULL ? other : "")};
     struct tl_why cause = {0};
-    struct tl_acting a;
+    struct tl_action_session a;
     struct tl_id id;
     uint32_t holds;
 

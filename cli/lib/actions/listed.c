@@ -52,7 +52,7 @@ bool tl_act_is_numbered(const struct tl_act_debt *debt, const char *ref)
 /* How well a debt's decrease fits the step. */
 enum fit { FIT_NONE, FIT_PART, FIT_AMOUNT, FIT_REF };
 
-static enum fit fit_of(const struct tl_acting *a, const struct tl_act_debt *debt,
+static enum fit fit_of(const struct tl_action_session *a, const struct tl_act_debt *debt,
                        const struct tl_act_step *step, int32_t from)
 {
     const int64_t fall = fall_of(debt, from).minor;
@@ -77,7 +77,7 @@ struct suspect {
     struct fall fall;
 };
 
-static struct suspect suspect_of(const struct tl_acting *a, const struct tl_act_step *step,
+static struct suspect suspect_of(const struct tl_action_session *a, const struct tl_act_step *step,
                                  int32_t from)
 {
     struct suspect best = {.fall = {0, TL_DATE_NONE}};
@@ -94,7 +94,7 @@ static struct suspect suspect_of(const struct tl_acting *a, const struct tl_act_
 
 /* The entry may have gone to another row before.  Or one check paid two equal amounts: only the
  * user can tell. */
-static void check_not_moved(struct tl_acting *others, const struct tl_act_step *step)
+static void check_not_moved(struct tl_action_session *others, const struct tl_act_step *step)
 {
     const char *ref = others->target->ref;
     struct tl_act_entries entries;
@@ -117,10 +117,10 @@ static void check_not_moved(struct tl_acting *others, const struct tl_act_step *
 
 /* The accounting system may have put the money on another row of the invoice's customer.  That row
  * then takes the invoice's place. */
-static bool look_elsewhere(struct tl_acting *a, const struct tl_act_step *step,
+static bool look_elsewhere(struct tl_action_session *a, const struct tl_act_step *step,
                            enum tl_pay_listed listed)
 {
-    struct tl_acting others = {
+    struct tl_action_session others = {
         .ws = a->ws, .book = a->book, .target = a->target, .why = a->why, .self = a->self};
     struct suspect suspect;
     size_t kept = 0;
@@ -135,9 +135,9 @@ static bool look_elsewhere(struct tl_acting *a, const struct tl_act_step *step,
         others.debt[i] = others.debt[kept];
         others.debt[kept++] = one;
     }
-    suspect =
-        suspect_of(&(struct tl_acting){.target = a->target, .debt = others.debt, .debts = kept},
-                   step, a->on - DOUBT_DAYS);
+    suspect = suspect_of(
+        &(struct tl_action_session){.target = a->target, .debt = others.debt, .debts = kept}, step,
+        a->on - DOUBT_DAYS);
     found = suspect.fit >= FIT_AMOUNT;
     if (listed == TL_PAY_LISTED_YES && (found || fall_of(&a->debt[0], TL_DATE_MIN).minor == 0))
         check_not_moved(&others, step);
@@ -152,7 +152,8 @@ static bool look_elsewhere(struct tl_acting *a, const struct tl_act_step *step,
     return found;
 }
 
-static void ask(struct tl_acting *a, const struct tl_act_step *step, const struct suspect *suspect)
+static void ask(struct tl_action_session *a, const struct tl_act_step *step,
+                const struct suspect *suspect)
 {
     const struct tl_act_debt *debt = &a->debt[suspect->debt];
     char money[TL_MONEY_TEXT];
@@ -171,7 +172,7 @@ static void ask(struct tl_acting *a, const struct tl_act_step *step, const struc
 }
 
 /* Gives what the lists from the operation's day on cannot have shown. */
-static int64_t divide(struct tl_acting *a, const struct tl_act_step *step)
+static int64_t divide(struct tl_action_session *a, const struct tl_act_step *step)
 {
     int64_t left = step->amount_minor;
 
@@ -190,7 +191,7 @@ static int64_t divide(struct tl_acting *a, const struct tl_act_step *step)
 }
 
 /* A list shows only what is dated up to its own day. */
-static void divide_listed(struct tl_acting *a, const struct tl_act_step *step,
+static void divide_listed(struct tl_action_session *a, const struct tl_act_step *step,
                           const struct suspect *suspect)
 {
     const int32_t given = a->on;
@@ -216,7 +217,7 @@ static void divide_listed(struct tl_acting *a, const struct tl_act_step *step,
                 "the %s is dated %s, the day of the list that showed it", step->what, day);
 }
 
-bool tl_act_is_listed(struct tl_acting *a, const struct tl_act_step *step,
+bool tl_act_is_listed(struct tl_action_session *a, const struct tl_act_step *step,
                       enum tl_pay_listed listed)
 {
     const bool recent = a->whole && listed != TL_PAY_LISTED_YES;
@@ -247,7 +248,7 @@ static int32_t explained_on(const struct tl_act_debt *debt, int32_t on)
                                                        : TL_DATE_NONE;
 }
 
-void tl_act_check_unlisted(struct tl_acting *a, const struct tl_act_step *step)
+void tl_act_check_unlisted(struct tl_action_session *a, const struct tl_act_step *step)
 {
     for (size_t i = 0; i < a->debts && a->status == TL_OK; i++) {
         const struct tl_act_debt *debt = &a->debt[i];

@@ -57,7 +57,7 @@ struct tl_json *tl_notes_field(struct tl_list fields, unsigned number)
     return NULL;
 }
 
-static enum tl_status read_notes(struct tl_acting *a, const struct tl_act_debt *debt,
+static enum tl_status read_notes(struct tl_action_session *a, const struct tl_act_debt *debt,
                                  struct notes *notes, struct tl_json *rows)
 {
     const struct tl_vault_query query = {debt->c.id, tl_bytes_str("notes")};
@@ -88,8 +88,8 @@ static enum tl_status read_notes(struct tl_acting *a, const struct tl_act_debt *
     return tl_why_wrap(a->why, status, "cannot read the notes of '%s'", debt->number);
 }
 
-static void begin(struct tl_acting *a, struct tl_workspace *ws, const struct tl_target *target,
-                  struct tl_why *why)
+static void begin(struct tl_action_session *a, struct tl_workspace *ws,
+                  const struct tl_target *target, struct tl_why *why)
 {
     tl_act_begin(a, ws, target, TL_TARGET_EITHER, why);
     if (target->ref != NULL || target->currency != NULL)
@@ -101,7 +101,7 @@ enum tl_status tl_case_notes(struct tl_workspace *ws, const struct tl_target *ta
 {
     struct tl_json *rows = tl_json_array();
     struct notes notes;
-    struct tl_acting a;
+    struct tl_action_session a;
     bool missing = false;
 
     begin(&a, ws, target, why);
@@ -142,7 +142,7 @@ static char *appended(struct notes *notes, const struct tl_json *note)
     }
 }
 
-static void store(struct tl_acting *a, const struct tl_act_debt *debt, struct notes *notes,
+static void store(struct tl_action_session *a, const struct tl_act_debt *debt, struct notes *notes,
                   const struct tl_json *note)
 {
     char *text = appended(notes, note);
@@ -173,7 +173,7 @@ static bool has_note(const struct tl_json *rows, const char *day, const char *te
     return false;
 }
 
-static void add_note(struct tl_acting *a, const char *text, struct tl_sink *sink)
+static void add_note(struct tl_action_session *a, const char *text, struct tl_sink *sink)
 {
     struct tl_json *rows = tl_json_array();
     struct tl_json *note = tl_json_array();
@@ -206,7 +206,7 @@ static void add_note(struct tl_acting *a, const char *text, struct tl_sink *sink
 enum tl_status tl_case_note(struct tl_workspace *ws, const struct tl_target *target,
                             const char *text, struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_acting a;
+    struct tl_action_session a;
 
     if (text == NULL || text[0] == '\0' || strlen(text) > TL_NOTE_BYTES_MAX ||
         !tl_utf8_ok(tl_bytes_str(text)))

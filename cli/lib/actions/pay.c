@@ -12,7 +12,7 @@
 
 /* ---- paying ---- */
 
-static void divide(struct tl_acting *a, int64_t amount)
+static void divide(struct tl_action_session *a, int64_t amount)
 {
     const int64_t left = a->whole ? tl_act_divide(a, amount) : amount;
     size_t last = a->debts - 1u;
@@ -29,7 +29,7 @@ enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *requ
                       struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_act_step step = {.type = TL_ENTRY_PAYMENT, .what = "payment"};
-    struct tl_acting a;
+    struct tl_action_session a;
     int64_t amount;
 
     tl_act_begin_money(&a, ws, &request->target, why);
@@ -97,7 +97,7 @@ static const char *state_of(const struct tl_act_entries *entries, const struct t
 }
 
 /* Reversed payments count too: otherwise a repeat would reverse the next one. */
-static const struct tl_act_entry *choose(struct tl_acting *a,
+static const struct tl_act_entry *choose(struct tl_action_session *a,
                                          const struct tl_pay_reverse_request *request,
                                          const struct tl_act_entries *entries, int64_t amount)
 {
@@ -130,7 +130,8 @@ static const struct tl_act_entry *choose(struct tl_acting *a,
 }
 
 /* The usual currency is that of the open debts, but a payment may have closed its debt. */
-static void check_one_currency(struct tl_acting *a, const struct tl_pay_reverse_request *request)
+static void check_one_currency(struct tl_action_session *a,
+                               const struct tl_pay_reverse_request *request)
 {
     struct tl_act_entries entries;
     uint16_t found = 0;
@@ -154,7 +155,8 @@ static void check_one_currency(struct tl_acting *a, const struct tl_pay_reverse_
     tl_mem_free(entries.item);
 }
 
-static void warn_of_other_days(const struct tl_acting *a, const struct tl_act_entries *entries,
+static void warn_of_other_days(const struct tl_action_session *a,
+                               const struct tl_act_entries *entries,
                                const struct tl_act_entry *meant)
 {
     for (size_t i = 0; i < entries->count; i++) {
@@ -171,10 +173,10 @@ static void warn_of_other_days(const struct tl_acting *a, const struct tl_act_en
 }
 
 /* `meant` is the payment that was reversed on one invoice. */
-static void warn_of_rest(const struct tl_acting *a, const struct tl_act_entry *meant)
+static void warn_of_rest(const struct tl_action_session *a, const struct tl_act_entry *meant)
 {
     struct tl_why why = {0};
-    struct tl_acting all = {.ws = a->ws, .book = a->book, .why = &why, .self = a->self};
+    struct tl_action_session all = {.ws = a->ws, .book = a->book, .why = &why, .self = a->self};
     struct tl_act_entries entries;
 
     all.owners = UINT32_C(1) << a->debt[0].c.owner;
@@ -199,7 +201,7 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
 {
     const struct tl_act_entry *meant;
     struct tl_act_entries entries;
-    struct tl_acting a;
+    struct tl_action_session a;
     int64_t amount;
 
     tl_act_open(&a, ws, &request->target, why);

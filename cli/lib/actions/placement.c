@@ -29,7 +29,7 @@ static const struct {
                        "is not a debt placed with you whose recall was announced"},
     [TL_PLACE_RETURN] = {TL_ENTRY_PLACEMENT_RETURN, "return", "is not placed with you"}};
 
-static bool fits(const struct tl_acting *a, const struct tl_act_debt *debt,
+static bool fits(const struct tl_action_session *a, const struct tl_act_debt *debt,
                  enum tl_placement_step step)
 {
     const struct tl_case *c = &debt->c;
@@ -72,7 +72,7 @@ static enum tl_status check(const struct tl_placement_request *request, struct t
     return TL_OK;
 }
 
-static void find_debts(struct tl_acting *a, struct tl_workspace *ws,
+static void find_debts(struct tl_action_session *a, struct tl_workspace *ws,
                        const struct tl_placement_request *request, struct tl_why *why)
 {
     struct tl_member member;
@@ -103,7 +103,7 @@ static bool has_terms(const struct tl_policy *policy, const struct tl_placement_
 }
 
 /* The contract takes the agency's usual terms for a name that it does not know, or else none. */
-static void check_terms(struct tl_acting *a, const struct tl_placement_request *request)
+static void check_terms(struct tl_action_session *a, const struct tl_placement_request *request)
 {
     struct tl_outlook *outlook = tl_outlook_new(a->ws->client);
     const char *lacking = NULL;
@@ -129,7 +129,7 @@ static void check_terms(struct tl_acting *a, const struct tl_placement_request *
 }
 
 /* A second notice would begin the period again. */
-static void keep_notice(struct tl_acting *a, struct tl_act_step step)
+static void keep_notice(struct tl_action_session *a, struct tl_act_step step)
 {
     char day[11];
 
@@ -139,8 +139,8 @@ static void keep_notice(struct tl_acting *a, struct tl_act_step step)
     tl_act_add(a, step, NULL);
 }
 
-static void plan_debt(struct tl_acting *a, struct tl_act_step step, enum tl_placement_step what,
-                      const union tl_body *body)
+static void plan_debt(struct tl_action_session *a, struct tl_act_step step,
+                      enum tl_placement_step what, const union tl_body *body)
 {
     const bool fit = fits(a, &a->debt[step.debt], what);
 
@@ -156,7 +156,7 @@ enum tl_status tl_placement(struct tl_workspace *ws, const struct tl_placement_r
 {
     union tl_body body = {.answer = {TL_BYTES_NONE}};
     struct tl_act_step step = {0};
-    struct tl_acting a;
+    struct tl_action_session a;
     enum tl_status status = check(request, why);
 
     if (status != TL_OK)

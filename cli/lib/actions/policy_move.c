@@ -39,7 +39,7 @@ struct version {
 };
 
 struct moving {
-    struct tl_acting a;
+    struct tl_action_session a;
     struct version *version;
     size_t count;
     size_t cap;

@@ -44,12 +44,13 @@ static void set_day(struct tl_json *row, const char *key, int32_t day)
 }
 
 /* With the interest that is not booked yet, as the case's page and the reports show it. */
-static int64_t net_of(const struct tl_acting *now, const struct tl_case *c)
+static int64_t net_of(const struct tl_action_session *now, const struct tl_case *c)
 {
     return tl_case_net(c) + tl_case_owed(c, now->book->closed_on) - tl_case_balance(c);
 }
 
-static int64_t net_now(const struct tl_acting *now, const struct tl_act_debt *debt, uint16_t type)
+static int64_t net_now(const struct tl_action_session *now, const struct tl_act_debt *debt,
+                       uint16_t type)
 {
     for (size_t i = 0; i < now->debts; i++)
         if (memcmp(now->debt[i].c.id.b, debt->c.id.b, TL_ID_BYTES) == 0)
@@ -60,7 +61,8 @@ static int64_t net_now(const struct tl_acting *now, const struct tl_act_debt *de
                : 0;
 }
 
-static struct tl_json *entry_row(const struct tl_acting *a, const struct tl_acting *now,
+static struct tl_json *entry_row(const struct tl_action_session *a,
+                                 const struct tl_action_session *now,
                                  const struct tl_act_step *step)
 {
     static const char *const outcomes[] = {"recorded", "unchanged", "violation", "denied"};
@@ -93,7 +95,7 @@ static struct tl_json *entry_row(const struct tl_acting *a, const struct tl_acti
     return row;
 }
 
-static struct tl_json *customer_rows(const struct tl_acting *now)
+static struct tl_json *customer_rows(const struct tl_action_session *now)
 {
     struct tl_json *rows = tl_json_array();
     bool seen[1000] = {false};
@@ -119,7 +121,8 @@ static struct tl_json *customer_rows(const struct tl_acting *now)
     return rows;
 }
 
-static void emit(struct tl_acting *a, const struct tl_acting *now, struct tl_sink *sink)
+static void emit(struct tl_action_session *a, const struct tl_action_session *now,
+                 struct tl_sink *sink)
 {
     struct tl_json *take[] = {tl_json_array(), NULL, customer_rows(now)};
     size_t count[TL_STEP_DENIED + 1] = {0};
@@ -139,9 +142,9 @@ static void emit(struct tl_acting *a, const struct tl_acting *now, struct tl_sin
         a->status = count[TL_STEP_DENIED] == a->steps ? TL_ERR_REFUSED : TL_ERR_PARTIAL;
 }
 
-void tl_act_report(struct tl_acting *a, struct tl_sink *sink)
+void tl_act_report(struct tl_action_session *a, struct tl_sink *sink)
 {
-    struct tl_acting now = {.book = a->book, .why = a->why, .self = a->self};
+    struct tl_action_session now = {.book = a->book, .why = a->why, .self = a->self};
     char hex[TL_ACT_HEX];
 
     if (a->status != TL_OK)

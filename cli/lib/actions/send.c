@@ -21,7 +21,7 @@
 /* ---- planning ---- */
 
 /* Two programs that saw the same state make the same reference, so the contract drops one. */
-void tl_act_name(struct tl_acting *a, const char *prefix, int64_t salt)
+void tl_act_name(struct tl_action_session *a, const char *prefix, int64_t salt)
 {
     static const char letters[] = "bcdfghjkmnpqrstvwxz";
     char code[CODE_LETTERS + 1u] = "";
@@ -43,7 +43,7 @@ void tl_act_name(struct tl_acting *a, const char *prefix, int64_t salt)
 }
 
 /* Without the case's own list of references.  An undone reversal leaves its payment standing. */
-static bool was_sent(const struct tl_acting *a, size_t debt, uint16_t type, const char *ref)
+static bool was_sent(const struct tl_action_session *a, size_t debt, uint16_t type, const char *ref)
 {
     char hex[TL_ACT_HEX];
     const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, &a->debt[debt])),
@@ -62,7 +62,7 @@ static bool was_sent(const struct tl_acting *a, size_t debt, uint16_t type, cons
                         cells, 4, 0) > 0;
 }
 
-bool tl_act_has_ref(const struct tl_acting *a, size_t debt, uint16_t type, const char *ref)
+bool tl_act_has_ref(const struct tl_action_session *a, size_t debt, uint16_t type, const char *ref)
 {
     uint8_t mark[TL_CASE_REF_BYTES];
 
@@ -72,7 +72,8 @@ bool tl_act_has_ref(const struct tl_acting *a, size_t debt, uint16_t type, const
     return tl_case_has_ref(&a->debt[debt].c, mark);
 }
 
-static bool is_repeat(struct tl_acting *a, const struct tl_act_step *step, struct tl_bytes entry)
+static bool is_repeat(struct tl_action_session *a, const struct tl_act_step *step,
+                      struct tl_bytes entry)
 {
     struct tl_repeat repeat = {.entry = entry};
 
@@ -85,7 +86,7 @@ static bool is_repeat(struct tl_acting *a, const struct tl_act_step *step, struc
     return true;
 }
 
-static void encode(struct tl_acting *a, struct tl_act_step *step, const void *body)
+static void encode(struct tl_action_session *a, struct tl_act_step *step, const void *body)
 {
     const uint32_t rules = tl_names(a->ws->client)->rules;
     const uint16_t type = step->type;
@@ -116,7 +117,7 @@ static void encode(struct tl_acting *a, struct tl_act_step *step, const void *bo
     step->len = bytes.len;
 }
 
-void tl_act_add(struct tl_acting *a, struct tl_act_step step, const void *body)
+void tl_act_add(struct tl_action_session *a, struct tl_act_step step, const void *body)
 {
     if (a->status != TL_OK)
         return;
@@ -132,7 +133,7 @@ void tl_act_add(struct tl_acting *a, struct tl_act_step step, const void *body)
 /* ---- outcomes ---- */
 
 struct judging {
-    struct tl_acting *a;
+    struct tl_action_session *a;
     struct tl_act_step *step;
     bool found;
 };
@@ -187,7 +188,7 @@ static bool take_leaf(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static void judge(struct tl_acting *a, struct tl_act_step *step, const uint64_t span[2])
+static void judge(struct tl_action_session *a, struct tl_act_step *step, const uint64_t span[2])
 {
     static const char unknown[] = "the ledger does not show it on this case";
     struct judging j = {a, step, false};
@@ -208,7 +209,7 @@ static void judge(struct tl_acting *a, struct tl_act_step *step, const uint64_t 
 /* ---- sending ---- */
 
 /* The entries are one operation, so they stay in one envelope. */
-static size_t submit(struct tl_acting *a, struct tl_write *writes)
+static size_t submit(struct tl_action_session *a, struct tl_write *writes)
 {
     size_t count = 0;
 
@@ -230,7 +231,7 @@ static size_t submit(struct tl_acting *a, struct tl_write *writes)
     return count;
 }
 
-static void judge_all(struct tl_acting *a, const struct tl_write *writes, size_t count)
+static void judge_all(struct tl_action_session *a, const struct tl_write *writes, size_t count)
 {
     const uint64_t before = a->book->next;
     union tl_body body;
@@ -255,7 +256,7 @@ static void judge_all(struct tl_acting *a, const struct tl_write *writes, size_t
     (void)tl_why_wrap(a->why, a->status, "the entries are final, but their effect is not known");
 }
 
-void tl_act_send(struct tl_acting *a)
+void tl_act_send(struct tl_action_session *a)
 {
     struct tl_write *writes = tl_mem_new(a->steps, sizeof *writes);
     const size_t count = a->status == TL_OK ? submit(a, writes) : 0;
@@ -265,7 +266,7 @@ void tl_act_send(struct tl_acting *a)
     tl_mem_free(writes);
 }
 
-enum tl_status tl_act_end(struct tl_acting *a, struct tl_sink *sink)
+enum tl_status tl_act_end(struct tl_action_session *a, struct tl_sink *sink)
 {
     tl_act_send(a);
     tl_act_report(a, sink);

@@ -5,13 +5,13 @@
 
 #include "tl/agency.h"
 
-static bool is_denied(const struct tl_acting *a)
+static bool is_denied(const struct tl_action_session *a)
 {
     return a->steps > 0 && a->step[0].outcome == TL_STEP_DENIED;
 }
 
 /* Alone, so that a denied offer does not leave an older one accepted. */
-static void offer(struct tl_acting *a, struct tl_act_step step)
+static void offer(struct tl_action_session *a, struct tl_act_step step)
 {
     const struct tl_body_settlement body = {step.amount_minor, step.due.days, step.due.days};
 
@@ -32,7 +32,7 @@ enum tl_status tl_settle(struct tl_workspace *ws, const struct tl_settle_request
     struct tl_act_step step = {
         .type = TL_ENTRY_SETTLEMENT_ACCEPT, .what = "settlement", .due = request->pay_by};
     const struct tl_case *c;
-    struct tl_acting a;
+    struct tl_action_session a;
 
     tl_act_begin(&a, ws, &request->target, TL_TARGET_INVOICE, why);
     step.amount_minor = tl_act_amount(&a, &request->amount, request->pay_by.given);

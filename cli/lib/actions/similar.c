@@ -33,7 +33,7 @@ struct someone {
 };
 
 struct search {
-    struct tl_acting *a;
+    struct tl_action_session *a;
     struct someone *one;
     size_t count;
     size_t cap;
@@ -169,7 +169,7 @@ enum tl_status tl_customer_similar(struct tl_workspace *ws, struct tl_sink *sink
                                    struct tl_why *why)
 {
     const struct tl_target nobody = {.name = NULL};
-    struct tl_acting a;
+    struct tl_action_session a;
     struct search s = {.a = &a};
     struct tl_cell member;
 

@@ -12,7 +12,7 @@
 
 /* ---- disputes ---- */
 
-uint8_t tl_act_regime(const struct tl_acting *a, const struct tl_case *c)
+uint8_t tl_act_regime(const struct tl_action_session *a, const struct tl_case *c)
 {
     return tl_dispute_regime(a->book->names, c, a->self);
 }
@@ -31,7 +31,7 @@ bool tl_act_is_disputed_so(const struct tl_case *c, const struct tl_body_dispute
     return false;
 }
 
-static int64_t invoice_amount(struct tl_acting *a, const struct tl_amount *amount)
+static int64_t invoice_amount(struct tl_action_session *a, const struct tl_amount *amount)
 {
     char money[TL_MONEY_TEXT];
     int64_t minor;
@@ -52,7 +52,7 @@ enum tl_status tl_dispute(struct tl_workspace *ws, const struct tl_dispute_reque
                           struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_act_step step = {.type = TL_ENTRY_DISPUTE_OPENED, .what = "dispute"};
-    struct tl_acting a;
+    struct tl_action_session a;
 
     tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
     step.amount_minor = invoice_amount(&a, &request->amount);
@@ -74,7 +74,7 @@ enum tl_status tl_dispute(struct tl_workspace *ws, const struct tl_dispute_reque
     return tl_act_end(&a, sink);
 }
 
-static bool dispute_meant(struct tl_acting *a, size_t debt, const char *name,
+static bool dispute_meant(struct tl_action_session *a, size_t debt, const char *name,
                           struct tl_open_dispute *out)
 {
     struct tl_list open = a->debt[debt].c.disputes;
@@ -91,14 +91,14 @@ static bool dispute_meant(struct tl_acting *a, size_t debt, const char *name,
 }
 
 /* Only a date that was given: the debtor's calendar may be a day ahead of this machine's. */
-static void check_end_date(struct tl_acting *a, const struct tl_open_dispute *dispute)
+static void check_end_date(struct tl_action_session *a, const struct tl_open_dispute *dispute)
 {
     if (a->target->on.given && a->on < dispute->opened_on)
         tl_act_fail(a, TL_ERR_USAGE, "on", "a dispute cannot end before the day it began");
 }
 
 struct ending {
-    struct tl_acting *a;
+    struct tl_action_session *a;
     const char *outcome; /* or the beginning of the ledger's words for it */
     int64_t amount;      /* 0 equals any */
 };
@@ -156,7 +156,7 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
         .outcome =
             request->outcome == TL_ENDS_REJECTED ? TL_OUTCOME_REJECTED : TL_OUTCOME_WITHDRAWN};
     struct tl_open_dispute dispute;
-    struct tl_acting a;
+    struct tl_action_session a;
     int64_t amount;
 
     if ((unsigned)request->outcome > TL_ENDS_UPHELD)
@@ -190,7 +190,7 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
 
 /* ---- holds ---- */
 
-static void hold_debts(struct tl_acting *a, bool release, enum tl_hold kind)
+static void hold_debts(struct tl_action_session *a, bool release, enum tl_hold kind)
 {
     struct tl_act_step step = {.type = release ? TL_ENTRY_HOLD_RELEASE : TL_ENTRY_HOLD_SET,
                                .what = release ? "release" : "hold"};
@@ -210,7 +210,7 @@ static void hold_debts(struct tl_acting *a, bool release, enum tl_hold kind)
 
 /* A debt has this reference, and its hold has changed since.  Then it is a repeat for all debts, or
  * it fails. */
-static bool is_overtaken(struct tl_acting *a, bool release, enum tl_hold kind)
+static bool is_overtaken(struct tl_action_session *a, bool release, enum tl_hold kind)
 {
     const uint16_t type = release ? TL_ENTRY_HOLD_RELEASE : TL_ENTRY_HOLD_SET;
     const char *number = NULL;
@@ -226,7 +226,7 @@ static bool is_overtaken(struct tl_acting *a, bool release, enum tl_hold kind)
     return number != NULL;
 }
 
-static struct tl_held_customer held_customer(const struct tl_acting *a)
+static struct tl_held_customer held_customer(const struct tl_action_session *a)
 {
     struct tl_member owner;
     const bool placed = a->debt[0].c.owner != a->self &&
@@ -239,7 +239,7 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
                        struct tl_sink *sink, struct tl_why *why)
 {
     const enum tl_hold kind = request->has_kind ? request->kind : TL_HOLD_MANUAL;
-    struct tl_acting a;
+    struct tl_action_session a;
     enum tl_status status;
     struct tl_id id;
     uint32_t held = 0;

@@ -14,8 +14,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-void tl_act_fail(struct tl_acting *a, enum tl_status status, const char *field, const char *format,
-                 ...)
+void tl_act_fail(struct tl_action_session *a, enum tl_status status, const char *field,
+                 const char *format, ...)
 {
     va_list args;
 
@@ -44,7 +44,7 @@ static char *copy(const struct tl_cell *cell)
     return tl_mem_copy((const char *)cell->bytes.ptr, cell->bytes.len);
 }
 
-static bool is_also_meant(const struct tl_acting *a, const struct tl_case *c)
+static bool is_also_meant(const struct tl_action_session *a, const struct tl_case *c)
 {
     return a->offers && c->placement == TL_PLACEMENT_OFFERED && c->agency == a->self;
 }
@@ -59,7 +59,7 @@ static bool take_source(void *host, const struct tl_label *label)
 
 /* A reporting database that was built after the debt left lacks its owner; the label has it.  The
  * member itself stands for one that is not known. */
-static uint8_t last_owner(const struct tl_acting *a, const struct tl_id *id,
+static uint8_t last_owner(const struct tl_action_session *a, const struct tl_id *id,
                           const struct tl_cell *owner)
 {
     char name[TL_MEMBER_ID_MAX + 1u] = "";
@@ -74,7 +74,8 @@ static uint8_t last_owner(const struct tl_acting *a, const struct tl_id *id,
     return (uint8_t)(index >= 0 ? index : a->self);
 }
 
-static void read_case(struct tl_acting *a, struct tl_act_debt *debt, const struct tl_db_row *row)
+static void read_case(struct tl_action_session *a, struct tl_act_debt *debt,
+                      const struct tl_db_row *row)
 {
     bool read;
 
@@ -95,7 +96,7 @@ static void read_case(struct tl_acting *a, struct tl_act_debt *debt, const struc
 
 static bool take_debt(void *host, const struct tl_db_row *row)
 {
-    struct tl_acting *a = host;
+    struct tl_action_session *a = host;
     struct tl_act_debt debt = {.record = NULL};
 
     read_case(a, &debt, row);
@@ -127,7 +128,7 @@ static int oldest_first(const void *left, const void *right)
                   ((const struct tl_act_debt *)right)->number);
 }
 
-void tl_act_load(struct tl_acting *a, const char *condition, const char *value)
+void tl_act_load(struct tl_action_session *a, const char *condition, const char *value)
 {
     const struct tl_cell cell = tl_cell_text(value);
     const char *former = a->former ? TL_BOOK_WAS_PLACED : "1 = 0";
@@ -148,12 +149,13 @@ void tl_act_load(struct tl_acting *a, const char *condition, const char *value)
         qsort(a->debt, a->debts, sizeof *a->debt, oldest_first);
 }
 
-void tl_act_open(struct tl_acting *a, struct tl_workspace *ws, const struct tl_target *target,
-                 struct tl_why *why)
+void tl_act_open(struct tl_action_session *a, struct tl_workspace *ws,
+                 const struct tl_target *target, struct tl_why *why)
 {
     struct tl_member member;
 
-    *a = (struct tl_acting){.ws = ws, .target = target, .why = why, .mark = tl_lock_mark(ws)};
+    *a = (struct tl_action_session){
+        .ws = ws, .target = target, .why = why, .mark = tl_lock_mark(ws)};
     a->on = target->on.given ? target->on.days : tl_today();
     if (a->on > tl_today_anywhere())
         tl_act_fail(a, TL_ERR_USAGE, "on", "the date is in the future");
@@ -169,7 +171,7 @@ void tl_act_open(struct tl_acting *a, struct tl_workspace *ws, const struct tl_t
 }
 
 struct creditors {
-    const struct tl_acting *a;
+    const struct tl_action_session *a;
     uint32_t all; /* as bits */
 };
 
@@ -184,7 +186,7 @@ static bool take_creditor(void *host, const struct tl_db_row *row)
 }
 
 /* Debts that have left the member count too: their debtor may still pay or call. */
-static bool is_shared(struct tl_acting *a)
+static bool is_shared(struct tl_action_session *a)
 {
     struct creditors found = {a, 0};
 
@@ -200,7 +202,7 @@ static bool is_shared(struct tl_acting *a)
     return (found.all & (found.all - 1u)) != 0;
 }
 
-static void load_numbered(struct tl_acting *a, const char *number)
+static void load_numbered(struct tl_action_session *a, const char *number)
 {
     char *linked = tl_link_of(a->records, tl_bytes_str(number), NULL);
 
@@ -210,7 +212,7 @@ static void load_numbered(struct tl_acting *a, const char *number)
 }
 
 /* One whose debt the member still has, if there is any. */
-static uint8_t likely_owner(const struct tl_acting *a)
+static uint8_t likely_owner(const struct tl_action_session *a)
 {
     for (size_t i = 0; i < a->debts; i++)
         if (!a->debt[i].former)
@@ -218,7 +220,7 @@ static uint8_t likely_owner(const struct tl_acting *a)
     return a->debt[0].c.owner;
 }
 
-static void load_customer(struct tl_acting *a)
+static void load_customer(struct tl_action_session *a)
 {
     uint32_t creditor = 0;
     const char *number = NULL;
@@ -241,7 +243,7 @@ static void load_customer(struct tl_acting *a)
                     a->customer, (int)one.id.len, (const char *)one.id.ptr, a->customer);
 }
 
-static void load_invoice(struct tl_acting *a)
+static void load_invoice(struct tl_action_session *a)
 {
     const char *name = a->target->name;
     struct tl_why cause = {0};
@@ -263,7 +265,7 @@ static void load_invoice(struct tl_acting *a)
         tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "your member owns or holds no debt '%s'", name);
 }
 
-static bool is_invoice_too(const struct tl_acting *a)
+static bool is_invoice_too(const struct tl_action_session *a)
 {
     const struct tl_cell name = tl_cell_text(a->target->name);
 
@@ -273,14 +275,14 @@ static bool is_invoice_too(const struct tl_acting *a)
                         &name, 1, 0) > 0;
 }
 
-void tl_act_begin(struct tl_acting *a, struct tl_workspace *ws, const struct tl_target *target,
-                  enum tl_target_kind need, struct tl_why *why)
+void tl_act_begin(struct tl_action_session *a, struct tl_workspace *ws,
+                  const struct tl_target *target, enum tl_target_kind need, struct tl_why *why)
 {
     tl_act_open(a, ws, target, why);
     tl_act_find(a, need);
 }
 
-void tl_act_begin_money(struct tl_acting *a, struct tl_workspace *ws,
+void tl_act_begin_money(struct tl_action_session *a, struct tl_workspace *ws,
                         const struct tl_target *target, struct tl_why *why)
 {
     tl_act_open(a, ws, target, why);
@@ -288,7 +290,7 @@ void tl_act_begin_money(struct tl_acting *a, struct tl_workspace *ws,
     tl_act_find(a, TL_TARGET_EITHER);
 }
 
-void tl_act_drop_former(struct tl_acting *a)
+void tl_act_drop_former(struct tl_action_session *a)
 {
     size_t kept = 0;
 
@@ -306,7 +308,7 @@ void tl_act_drop_former(struct tl_acting *a)
                     a->whole ? "of customer " : "", a->target->name);
 }
 
-static void find(struct tl_acting *a, enum tl_target_kind need)
+static void find(struct tl_action_session *a, enum tl_target_kind need)
 {
     const struct tl_target *target = a->target;
     const enum tl_target_kind kind = need != TL_TARGET_EITHER ? need : target->kind;
@@ -332,7 +334,7 @@ static void find(struct tl_acting *a, enum tl_target_kind need)
                            target->name);
 }
 
-static void forget_debts(struct tl_acting *a)
+static void forget_debts(struct tl_action_session *a)
 {
     for (size_t i = 0; i < a->debts; i++) {
         tl_mem_free(a->debt[i].record);
@@ -344,21 +346,21 @@ static void forget_debts(struct tl_acting *a)
     a->whole = false;
 }
 
-static void unlock(struct tl_acting *a)
+static void unlock(struct tl_action_session *a)
 {
     if (a->locked)
         tl_lock_release(a->ws);
     a->locked = false;
 }
 
-static const char *lock_name(char hex[TL_ACT_HEX], const struct tl_acting *a)
+static const char *lock_name(char hex[TL_ACT_HEX], const struct tl_action_session *a)
 {
     return a->customer != NULL ? a->customer : tl_act_hex(hex, &a->debt[0]);
 }
 
 /* Only the debts tell whose lock it is.  So they are read again if another operation had the lock
  * meanwhile, and that one may have linked them to another customer. */
-void tl_act_find(struct tl_acting *a, enum tl_target_kind need)
+void tl_act_find(struct tl_action_session *a, enum tl_target_kind need)
 {
     char hex[TL_ACT_HEX];
     bool stale;
@@ -378,7 +380,7 @@ void tl_act_find(struct tl_acting *a, enum tl_target_kind need)
     }
 }
 
-enum tl_status tl_act_free(struct tl_acting *a)
+enum tl_status tl_act_free(struct tl_action_session *a)
 {
     unlock(a);
     forget_debts(a);

@@ -9,7 +9,7 @@
 
 /* The credit note that leaves what was paid as credit, or 0.  The contract books the interest up to
  * its day first, but not past the open business day. */
-static int64_t void_credit(struct tl_acting *a)
+static int64_t void_credit(struct tl_action_session *a)
 {
     const struct tl_case *c = &a->debt[0].c;
     const int32_t on = a->on <= a->book->closed_on ? a->on : a->book->closed_on + 1;
@@ -24,7 +24,7 @@ static int64_t void_credit(struct tl_acting *a)
 }
 
 /* An upheld dispute cancels only the rest, so "unchanged" would hide that what was paid stays. */
-static void check_canceled(struct tl_acting *a)
+static void check_canceled(struct tl_action_session *a)
 {
     char hex[TL_ACT_HEX];
     char money[TL_MONEY_TEXT];
@@ -49,7 +49,7 @@ enum tl_status tl_void(struct tl_workspace *ws, const struct tl_void_request *re
 {
     const struct tl_act_step step = {.type = TL_ENTRY_CANCEL_DEBT, .what = "void"};
     const struct tl_case *c;
-    struct tl_acting a;
+    struct tl_action_session a;
     int64_t credit = 0;
 
     tl_act_begin(&a, ws, &request->target, TL_TARGET_INVOICE, why);
@@ -86,7 +86,7 @@ enum tl_status tl_due_date(struct tl_workspace *ws, const struct tl_due_date_req
                            struct tl_sink *sink, struct tl_why *why)
 {
     const int32_t due_on = request->due_on.days;
-    struct tl_acting a;
+    struct tl_action_session a;
 
     tl_act_begin(&a, ws, &request->target, TL_TARGET_INVOICE, why);
     (void)tl_act_amount(&a, &(struct tl_amount){0}, false);
@@ -103,7 +103,7 @@ enum tl_status tl_due_date(struct tl_workspace *ws, const struct tl_due_date_req
 }
 
 /* After a payment, the same words promise new money, unless they are dated before it. */
-static bool is_promised(const struct tl_acting *a, const struct tl_case *c,
+static bool is_promised(const struct tl_action_session *a, const struct tl_case *c,
                         const struct tl_body_promise *body)
 {
     return c->promise_on == body->pay_by_on && c->promise_minor == body->amount_minor &&
@@ -117,7 +117,7 @@ enum tl_status tl_promise_to_pay(struct tl_workspace *ws,
     struct tl_act_step step = {
         .type = TL_ENTRY_PROMISE_TO_PAY, .what = "promise", .due = request->pay_by};
     char money[TL_MONEY_TEXT];
-    struct tl_acting a;
+    struct tl_action_session a;
     int64_t amount;
     int64_t left = 0;
 
@@ -155,20 +155,20 @@ struct planning {
     int64_t sum[TL_DEAL_PARTS_MAX];
 };
 
-static void accept_plan(struct tl_acting *a, size_t debt)
+static void accept_plan(struct tl_action_session *a, size_t debt)
 {
     tl_act_add(a, (struct tl_act_step){.debt = debt, .type = TL_ENTRY_PLAN_ACCEPT},
                &(union tl_body){0});
 }
 
 /* If the contract denied the new offer, an acceptance would take this one. */
-static bool has_older_offer(const struct tl_acting *a, size_t debt)
+static bool has_older_offer(const struct tl_action_session *a, size_t debt)
 {
     return a->debt[debt].c.deal == TL_DEAL_PLAN_OFFERED;
 }
 
 /* Sends what is planned, and plans the acceptances that had to wait for that. */
-static void accept_later(struct tl_acting *a)
+static void accept_later(struct tl_action_session *a)
 {
     const size_t sent = a->steps;
 
@@ -181,7 +181,7 @@ static void accept_later(struct tl_acting *a)
     }
 }
 
-static void plan_debt(struct tl_acting *a, size_t debt, struct planning *p)
+static void plan_debt(struct tl_action_session *a, size_t debt, struct planning *p)
 {
     const struct tl_case *c = &a->debt[debt].c;
     struct tl_act_step step = {debt, TL_ENTRY_PLAN_OFFER_INTEREST, "plan",
@@ -213,7 +213,7 @@ static void plan_debt(struct tl_acting *a, size_t debt, struct planning *p)
         accept_plan(a, debt);
 }
 
-static void list_installments(struct tl_acting *a, const struct planning *p)
+static void list_installments(struct tl_action_session *a, const struct planning *p)
 {
     a->installments = tl_json_array();
     for (uint32_t i = 0; a->status == TL_OK && i < p->body.parts; i++) {
@@ -232,7 +232,7 @@ static void list_installments(struct tl_acting *a, const struct planning *p)
     }
 }
 
-static void plan_debts(struct tl_acting *a, struct planning *p)
+static void plan_debts(struct tl_action_session *a, struct planning *p)
 {
     for (size_t i = 0; a->status == TL_OK && i < a->debts; i++) {
         const struct tl_act_debt *debt = &a->debt[i];
@@ -251,7 +251,7 @@ static void plan_debts(struct tl_acting *a, struct planning *p)
                     a->target->name);
 }
 
-static size_t count_owing(const struct tl_acting *a)
+static size_t count_owing(const struct tl_action_session *a)
 {
     size_t count = 0;
 
@@ -260,7 +260,7 @@ static size_t count_owing(const struct tl_acting *a)
     return count;
 }
 
-static void choose_currency(struct tl_acting *a)
+static void choose_currency(struct tl_action_session *a)
 {
     const size_t owing = count_owing(a);
 
@@ -279,7 +279,7 @@ enum tl_status tl_payment_plan(struct tl_workspace *ws,
                                   .grace_days = request->grace_days,
                                   .first_on = request->first_on.days,
                                   .expires_on = TL_DATE_NONE}};
-    struct tl_acting a;
+    struct tl_action_session a;
 
     if (request->every != TL_PLAN_MONTHLY)
         p.body.step = request->every == TL_PLAN_WEEKLY ? TL_STEP_WEEK : TL_STEP_FORTNIGHT;

@@ -10,7 +10,7 @@
 enum tl_status tl_creditor_request(struct tl_workspace *ws, const struct tl_target *target,
                                    struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_acting a;
+    struct tl_action_session a;
 
     tl_act_begin(&a, ws, target, TL_TARGET_INVOICE, why);
     if (a.status == TL_OK && a.debts > 0 && a.debt[0].c.validation_until_on == TL_DATE_NONE)
@@ -53,7 +53,7 @@ static bool match_name(void *host, const struct tl_db_row *row)
 }
 
 /* By hash and not by leaf: a verification that came back opens its dispute under a new one. */
-static struct opening opening_of(struct tl_acting *a, size_t debt, uint64_t hash)
+static struct opening opening_of(struct tl_action_session *a, size_t debt, uint64_t hash)
 {
     struct opening opening = {.request = hash == hash_of("original creditor")};
     char hex[TL_ACT_HEX];
@@ -66,7 +66,7 @@ static struct opening opening_of(struct tl_acting *a, size_t debt, uint64_t hash
 }
 
 /* Each answer of one operation needs a reference of its own. */
-static void answer(struct tl_acting *a, size_t debt, uint64_t hash, uint32_t earlier)
+static void answer(struct tl_action_session *a, size_t debt, uint64_t hash, uint32_t earlier)
 {
     const struct opening opening = opening_of(a, debt, hash);
     struct tl_act_step step = {
@@ -85,7 +85,7 @@ static void answer(struct tl_acting *a, size_t debt, uint64_t hash, uint32_t ear
 enum tl_status tl_dispute_verify(struct tl_workspace *ws, const struct tl_target *target,
                                  const char *dispute, struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_acting a;
+    struct tl_action_session a;
 
     tl_act_begin(&a, ws, target, TL_TARGET_EITHER, why);
     tl_act_name(&a, "verify", 0);

@@ -72,7 +72,7 @@ static enum standing standing_of(struct tl_casebook *book, const struct tl_id *i
 /* ---- planning ---- */
 
 struct planning {
-    struct tl_hearing *h;
+    struct tl_reply_analysis *h;
     struct tl_casebook *book;
     struct tl_json *did;
     struct tl_json *held; /* the cases that have such an act */
@@ -126,7 +126,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
 /* The same name at the same address also has the debts of other creditors. */
 static void add_holds(struct planning *p)
 {
-    const struct tl_hearing *h = p->h;
+    const struct tl_reply_analysis *h = p->h;
 
     for (size_t i = 0; i < tl_json_count(h->debts); i++)
         if (tl_heard_is(tl_json_at(h->debts, i), "state", "open"))
@@ -167,7 +167,7 @@ static bool awaits_payment(const struct planning *p)
 
 static void add_requests(struct planning *p)
 {
-    const struct tl_hearing *h = p->h;
+    const struct tl_reply_analysis *h = p->h;
     const struct tl_intents *intents = &h->reply.intents;
     const bool creditor = TL_HAS(intents, PROOF) && (tl_heard_words(h, "original creditor") ||
                                                      tl_heard_words(h, "acreedor original"));
@@ -188,7 +188,7 @@ static void add_requests(struct planning *p)
 }
 
 /* A form has done what it is for, so only a danger in its words is left to act on. */
-enum tl_status tl_acts_plan(struct tl_hearing *h, struct tl_why *why)
+enum tl_status tl_acts_plan(struct tl_reply_analysis *h, struct tl_why *why)
 {
     const bool form = tl_json_get(h->reply.ask.notes, "topic") != NULL;
     struct planning p = {.h = h, .debtor = h->reply.ask.debtor};
@@ -217,7 +217,7 @@ enum tl_status tl_acts_plan(struct tl_hearing *h, struct tl_why *why)
 /* ---- doing ---- */
 
 struct doing {
-    struct tl_hearing *h;
+    struct tl_reply_analysis *h;
     const struct tl_json *act;
     struct tl_id case_id;
     char ref[REF_TEXT];
@@ -331,7 +331,7 @@ static enum tl_status dispute(struct doing *d, enum tl_request_kind kind, struct
 
 static enum tl_status opt_out(const struct doing *d, struct tl_why *why)
 {
-    const struct tl_hearing *h = d->h;
+    const struct tl_reply_analysis *h = d->h;
     char key[TL_OPT_OUT_KEY];
 
     return tl_message_receive(
@@ -412,7 +412,7 @@ static enum tl_status do_one(struct doing *d, struct tl_why *why)
     return strcmp(act, TL_DID_AUTOPAY) == 0 ? stop_autopay(d, why) : says_paid(d, why);
 }
 
-enum tl_status tl_acts_do(struct tl_hearing *h, struct tl_why *why)
+enum tl_status tl_acts_do(struct tl_reply_analysis *h, struct tl_why *why)
 {
     const struct tl_json *did = tl_json_get(h->reply.ask.notes, "did");
 

@@ -25,7 +25,7 @@
 #define YEAR_DAYS  366
 #define DOLLARS    840
 
-bool tl_heard_words(const struct tl_hearing *h, const char *letters)
+bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters)
 {
     const size_t len = strlen(letters);
 
@@ -67,7 +67,7 @@ static bool may_prompt(const struct tl_json *debts)
     return !any_debt(debts, "paused");
 }
 
-bool tl_answer_is_routine(const struct tl_hearing *h)
+bool tl_answer_is_routine(const struct tl_reply_analysis *h)
 {
     const struct tl_intents *intents = &h->reply.intents;
     const size_t debts = tl_json_count(h->about);
@@ -86,7 +86,8 @@ bool tl_answer_is_routine(const struct tl_hearing *h)
 
 /* ---- links ---- */
 
-static struct tl_json *add_link(const struct tl_hearing *h, struct tl_json *answer, const char *to)
+static struct tl_json *add_link(const struct tl_reply_analysis *h, struct tl_json *answer,
+                                const char *to)
 {
     struct tl_json *links = tl_json_keep(tl_json_get(answer, "links"));
     struct tl_json *link = tl_json_object();
@@ -99,7 +100,7 @@ static struct tl_json *add_link(const struct tl_hearing *h, struct tl_json *answ
     return link;
 }
 
-static void add_links(const struct tl_hearing *h, struct tl_json *answer, uint32_t found)
+static void add_links(const struct tl_reply_analysis *h, struct tl_json *answer, uint32_t found)
 {
     static const struct {
         uint32_t intents;
@@ -126,7 +127,7 @@ static void add_links(const struct tl_hearing *h, struct tl_json *answer, uint32
 
 /* ---- routine answers ---- */
 
-static int32_t received_on(const struct tl_hearing *h)
+static int32_t received_on(const struct tl_reply_analysis *h)
 {
     return tl_moment_of(h->reply.time_s, tl_local_offset_min(h->reply.time_s)).date;
 }
@@ -150,7 +151,7 @@ static bool is_named_day(const struct tl_named_day *named, int32_t day, int32_t 
     return false;
 }
 
-static int32_t promised_on(const struct tl_hearing *h)
+static int32_t promised_on(const struct tl_reply_analysis *h)
 {
     const int32_t from = received_on(h);
 
@@ -161,7 +162,7 @@ static int32_t promised_on(const struct tl_hearing *h)
 }
 
 /* The recognizer reads hundredths, and cannot tell which of two currencies is meant. */
-static int64_t promised_cents(const struct tl_hearing *h)
+static int64_t promised_cents(const struct tl_reply_analysis *h)
 {
     for (size_t i = 0; i < tl_json_count(h->about); i++)
         if (tl_heard_number(tl_json_at(h->about, i), "currency") != DOLLARS)
@@ -177,7 +178,7 @@ static bool takes_promise(const struct tl_arranged *debt, int32_t day)
 
 /* A promise that the portal would not take would reach nobody.  Under a plan or settlement, the
  * debtor would also think that the day is accepted. */
-static bool may_confirm(const struct tl_hearing *h)
+static bool may_confirm(const struct tl_reply_analysis *h)
 {
     const int32_t day = promised_on(h);
     struct tl_arranged *debt = tl_mem_new(1, sizeof *debt);
@@ -195,7 +196,7 @@ static bool may_confirm(const struct tl_hearing *h)
     return takes && left <= 0;
 }
 
-static void read_back(const struct tl_hearing *h, struct tl_json *answer)
+static void read_back(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
     struct tl_json *both[] = {add_link(h, answer, "promise"), answer};
     const int64_t cents = promised_cents(h);
@@ -226,7 +227,7 @@ static struct tl_json *offer_of(const struct tl_offer *offer)
 }
 
 /* The menu's offers of the kinds that were asked for; none if the node does not say. */
-static struct tl_json *offers_of(const struct tl_hearing *h, const struct tl_json *debt)
+static struct tl_json *offers_of(const struct tl_reply_analysis *h, const struct tl_json *debt)
 {
     const struct tl_intents *intents = &h->reply.intents;
     const struct tl_id id = tl_heard_case(debt);
@@ -243,7 +244,7 @@ static struct tl_json *offers_of(const struct tl_hearing *h, const struct tl_jso
 }
 
 /* False: offers were asked for, and there are none.  Only the page gets the figures. */
-static bool set_debts(const struct tl_hearing *h, struct tl_json *answer)
+static bool set_debts(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
     static const char *const keys[] = {"number", "creditor", "currency", "owed_minor", "owed_on"};
     const bool wants_offers = (h->reply.intents.found & (BIT(PLAN) | BIT(SETTLE))) != 0;
@@ -266,7 +267,7 @@ static bool set_debts(const struct tl_hearing *h, struct tl_json *answer)
     return offered || !wants_offers;
 }
 
-static bool answer_routine(const struct tl_hearing *h, struct tl_json *answer)
+static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
     static const struct {
         uint32_t intents;
@@ -303,7 +304,7 @@ static bool answer_routine(const struct tl_hearing *h, struct tl_json *answer)
 
 /* ---- the rest ---- */
 
-static void tell_autopay(const struct tl_hearing *h, struct tl_json *answer)
+static void tell_autopay(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
     const struct tl_json *did = tl_json_get(h->reply.ask.notes, "did");
 
@@ -317,7 +318,7 @@ static void tell_autopay(const struct tl_hearing *h, struct tl_json *answer)
     }
 }
 
-static void offer_pause(const struct tl_hearing *h, struct tl_json *answer)
+static void offer_pause(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
     struct tl_request_standing standing;
     struct tl_why ignored = {0};
@@ -332,7 +333,7 @@ static void offer_pause(const struct tl_hearing *h, struct tl_json *answer)
 }
 
 /* A bare request to stop needs nobody, once it is in effect. */
-static void hand_over(const struct tl_hearing *h, struct tl_json *answer)
+static void hand_over(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
     const struct tl_json *notes = h->reply.ask.notes;
     const struct tl_intents *intents = &h->reply.intents;
@@ -353,7 +354,7 @@ static void hand_over(const struct tl_hearing *h, struct tl_json *answer)
         set_day(answer, "answer_by", h->reply.ask.due_on);
 }
 
-static const char *language_of(const struct tl_hearing *h)
+static const char *language_of(const struct tl_reply_analysis *h)
 {
     const struct tl_intents *intents = &h->reply.intents;
     const bool refuses_english = tl_heard_words(h, "no ") || tl_heard_words(h, "n't ");
@@ -368,7 +369,7 @@ static const char *language_of(const struct tl_hearing *h)
     return h->question != NULL ? h->question->language : NULL;
 }
 
-static enum tl_answer_rank rank_of(const struct tl_hearing *h)
+static enum tl_answer_rank rank_of(const struct tl_reply_analysis *h)
 {
     const struct tl_intents *intents = &h->reply.intents;
 
@@ -385,7 +386,7 @@ static enum tl_answer_rank rank_of(const struct tl_hearing *h)
     return h->again ? TL_RANK_NONE : TL_RANK_ROUTINE;
 }
 
-struct tl_json *tl_answer_choose(struct tl_hearing *h)
+struct tl_json *tl_answer_choose(struct tl_reply_analysis *h)
 {
     const enum tl_answer_rank rank = rank_of(h);
     const struct tl_json *first = tl_json_at(h->debts, 0);

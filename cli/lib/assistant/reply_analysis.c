@@ -18,7 +18,7 @@
 
 /* ---- who, and about what ---- */
 
-static bool was_named(const struct tl_hearing *h, const struct tl_json *debt)
+static bool was_named(const struct tl_reply_analysis *h, const struct tl_json *debt)
 {
     const struct tl_cell cells[] = {tl_cell_text(tl_heard_text(debt, "case")),
                                     tl_cell_text(h->origin.id)};
@@ -29,7 +29,7 @@ static bool was_named(const struct tl_hearing *h, const struct tl_json *debt)
 }
 
 /* Naming one debt may be an aside, so the words never narrow what is protected. */
-static void find_about(struct tl_hearing *h)
+static void find_about(struct tl_reply_analysis *h)
 {
     for (size_t i = 0; i < tl_json_count(h->debts); i++) {
         const struct tl_json *debt = tl_json_at(h->debts, i);
@@ -39,7 +39,7 @@ static void find_about(struct tl_hearing *h)
     }
 }
 
-static enum tl_status find_debts(struct tl_hearing *h, struct tl_why *why)
+static enum tl_status find_debts(struct tl_reply_analysis *h, struct tl_why *why)
 {
     enum tl_status status = tl_workspace_reach(h->ws, why);
 
@@ -66,12 +66,12 @@ static enum tl_status find_debts(struct tl_hearing *h, struct tl_why *why)
 /* ---- what came before ---- */
 
 struct recalling {
-    struct tl_hearing *h;
+    struct tl_reply_analysis *h;
     struct tl_reply_reader *reader;
     bool seen_on_page;
 };
 
-static void recall_answers(struct tl_hearing *h, const struct tl_stored_reply *earlier)
+static void recall_answers(struct tl_reply_analysis *h, const struct tl_stored_reply *earlier)
 {
     struct tl_json *answers = tl_answer_rows(h->records, earlier->id);
     const struct tl_json *answer = tl_json_at(answers, 0);
@@ -89,7 +89,7 @@ static void recall_answers(struct tl_hearing *h, const struct tl_stored_reply *e
 static bool recall(void *host, const struct tl_db_row *row)
 {
     struct recalling *r = host;
-    struct tl_hearing *h = r->h;
+    struct tl_reply_analysis *h = r->h;
     struct tl_stored_reply earlier;
 
     tl_stored_reply_read(&earlier, r->reader, row);
@@ -107,7 +107,7 @@ static bool recall(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static void recall_earlier(struct tl_hearing *h, struct tl_reply_reader *reader)
+static void recall_earlier(struct tl_reply_analysis *h, struct tl_reply_reader *reader)
 {
     const struct tl_cell cells[] = {tl_cell_text(h->reply.customer.text), tl_cell_text(h->reply.id),
                                     tl_cell_int(TL_INBOUND_REPLY),
@@ -122,7 +122,7 @@ static void recall_earlier(struct tl_hearing *h, struct tl_reply_reader *reader)
 /* ---- the steps ---- */
 
 /* Whoever gets a reply that is not closed has it by the next business day at the latest. */
-static void set_deadline(struct tl_hearing *h)
+static void set_deadline(struct tl_reply_analysis *h)
 {
     struct tl_stored_reply *reply = &h->reply;
     const enum tl_urgency urgency =
@@ -134,7 +134,7 @@ static void set_deadline(struct tl_hearing *h)
     reply->ask.due_on = tl_answer_deadline(reply->time_s, urgency);
 }
 
-static void raise_alarm(struct tl_hearing *h)
+static void raise_alarm(struct tl_reply_analysis *h)
 {
     if (!TL_HAS(&h->reply.intents, SELF_HARM) || tl_heard_flag(h->reply.ask.notes, "alarm"))
         return;
@@ -144,7 +144,8 @@ static void raise_alarm(struct tl_hearing *h)
 }
 
 /* Nothing comes back that an erasure has removed meanwhile. */
-static enum tl_status keep(struct tl_hearing *h, const struct tl_json *answer, struct tl_why *why)
+static enum tl_status keep(struct tl_reply_analysis *h, const struct tl_json *answer,
+                           struct tl_why *why)
 {
     const struct tl_alias id = tl_alias_of(h->records, "answer", h->reply.id);
     const struct tl_cell reply = tl_cell_text(h->reply.id);
@@ -161,7 +162,7 @@ static enum tl_status keep(struct tl_hearing *h, const struct tl_json *answer, s
     return tl_records_commit(db, why);
 }
 
-static enum tl_status protect(struct tl_hearing *h, struct tl_why *why)
+static enum tl_status protect(struct tl_reply_analysis *h, struct tl_why *why)
 {
     enum tl_status status = h->known ? find_debts(h, why) : TL_OK;
 
@@ -176,7 +177,7 @@ static enum tl_status protect(struct tl_hearing *h, struct tl_why *why)
 }
 
 /* The footer of the page has the disclosure, but only in the page's language. */
-static enum tl_status word_for_page(const struct tl_hearing *h, struct tl_json *answer,
+static enum tl_status word_for_page(const struct tl_reply_analysis *h, struct tl_json *answer,
                                     struct tl_why *why)
 {
     const struct tl_question *q = h->question;
@@ -207,7 +208,7 @@ static enum tl_status word_for_page(const struct tl_hearing *h, struct tl_json *
     return TL_OK;
 }
 
-static enum tl_status answer_now(struct tl_hearing *h, struct tl_why *why)
+static enum tl_status answer_now(struct tl_reply_analysis *h, struct tl_why *why)
 {
     const bool listens = h->known && (!h->page || h->question != NULL);
     struct tl_json *answer = listens ? tl_answer_choose(h) : NULL;
@@ -226,7 +227,8 @@ static enum tl_status answer_now(struct tl_hearing *h, struct tl_why *why)
     return status;
 }
 
-static enum tl_status hear(struct tl_hearing *h, struct tl_reply_reader *reader, struct tl_why *why)
+static enum tl_status hear(struct tl_reply_analysis *h, struct tl_reply_reader *reader,
+                           struct tl_why *why)
 {
     struct tl_ask_row *ask = &h->reply.ask;
     struct tl_why cause = {0};
@@ -259,7 +261,7 @@ static enum tl_status hear(struct tl_hearing *h, struct tl_reply_reader *reader,
 enum tl_status tl_hear(struct tl_workspace *ws, struct tl_reply_reader *reader, const char *id,
                        const struct tl_question *question, struct tl_why *why)
 {
-    struct tl_hearing h = {
+    struct tl_reply_analysis h = {
         .ws = ws, .records = reader->records, .question = question, .about = tl_json_array()};
     const bool found = tl_stored_reply_find(&h.reply, reader, id);
     enum tl_status status = tl_db_status(h.records->db, why);

@@ -40,7 +40,7 @@ enum tl_answer_rank {
     TL_RANK_SAFETY
 };
 
-struct tl_hearing {
+struct tl_reply_analysis {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_stored_reply reply;
@@ -65,9 +65,9 @@ TL_MUST_USE enum tl_status tl_hear(struct tl_workspace *ws, struct tl_reply_read
                                    struct tl_why *why);
 
 /* acts.c; messages/reply_acts.h has the form of their notes. */
-TL_MUST_USE enum tl_status tl_acts_plan(struct tl_hearing *h, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_acts_plan(struct tl_reply_analysis *h, struct tl_why *why);
 /* A refusal fails that act alone.  After any other failure, the rest stays planned. */
-TL_MUST_USE enum tl_status tl_acts_do(struct tl_hearing *h, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_acts_do(struct tl_reply_analysis *h, struct tl_why *why);
 void tl_act_mark(const struct tl_json *act, const char *state);
 /* The key of the opt-out that a reply caused. */
 #define TL_OPT_OUT_KEY 48u
@@ -78,11 +78,11 @@ void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *r
 
 /* choice.c.  tl_answer_choose gives the caller the facts of the answer (wording/answer.h) with
  * `rank`, `links`, and `closes` if no person is needed; or NULL for silence. */
-struct tl_json *tl_answer_choose(struct tl_hearing *h);
+struct tl_json *tl_answer_choose(struct tl_reply_analysis *h);
 /* Whether a routine answer would do, as far as the message and the debts tell. */
-bool tl_answer_is_routine(const struct tl_hearing *h);
+bool tl_answer_is_routine(const struct tl_reply_analysis *h);
 /* Whether the reply's text has these letters, in any case of ASCII. */
-bool tl_heard_words(const struct tl_hearing *h, const char *letters);
+bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters);
 
 /* deliver.c: sends the answers that may go now, drops those that never will, and records them. */
 TL_MUST_USE enum tl_status tl_answers_send(struct tl_pass *p, struct tl_why *why);

@@ -33,7 +33,7 @@ struct entry {
 };
 
 struct admitting {
-    struct tl_banking *b;
+    struct tl_bank_session *b;
     struct tl_bank_input *input;
     struct entry *entry; /* the file's come first */
     size_t own;
@@ -99,7 +99,7 @@ static struct tl_item *item_of(const struct admitting *a, const struct entry *e)
     char id[TL_ITEM_ID + 1u];
 
     id_of(id, a, e, 0);
-    return tl_banking_item(a->b, id);
+    return tl_bank_session_item(a->b, id);
 }
 
 static bool is_other_check(const struct entry *e)
@@ -130,7 +130,7 @@ static void known_list(struct admitting *a)
 {
     const struct tl_items *all = &a->b->all;
 
-    tl_banking_order_ids(a->b);
+    tl_bank_session_order_ids(a->b);
     for (size_t i = 0; i < all->count; i++)
         all->item[i]->in_file = false;
     for (size_t from = 0, to = 1; from < a->own; from = to++) {
@@ -393,7 +393,7 @@ static bool is_inside(const struct tl_bank_file *file, const struct tl_item *ite
 static const char *why_held(const struct admitting *a)
 {
     const struct tl_bank_file *file = &a->input->file;
-    const char *account = tl_banking_new_account(a->b, file);
+    const char *account = tl_bank_session_new_account(a->b, file);
     char text[TL_WHY_MAX] = "";
     char money[TL_MONEY_TEXT];
     char day[11];
@@ -456,7 +456,7 @@ static void count_known(const struct admitting *a, const struct entry *e)
         struct tl_item *item;
 
         id_of(id, a, e, i);
-        item = i > 0 ? tl_banking_item(a->b, id) : e->known;
+        item = i > 0 ? tl_bank_session_item(a->b, id) : e->known;
         if (item != NULL)
             item->seen = true;
     }
@@ -478,7 +478,7 @@ static void take(const struct admitting *a, const struct entry *e)
         count_known(a, e);
 }
 
-void tl_banking_admit(struct tl_banking *b, struct tl_bank_input *input, bool accept)
+void tl_bank_session_admit(struct tl_bank_session *b, struct tl_bank_input *input, bool accept)
 {
     struct admitting a = {.b = b, .input = input, .clues = tl_mem_new(1, sizeof *a.clues)};
     const size_t before = b->all.count;
@@ -488,14 +488,14 @@ void tl_banking_admit(struct tl_banking *b, struct tl_bank_input *input, bool ac
     entries_list(&a);
     known_list(&a);
     twins_find(&a);
-    input->held = tl_banking_was_accepted(b, input) ? NULL : why_held(&a);
+    input->held = tl_bank_session_was_accepted(b, input) ? NULL : why_held(&a);
     input->accepted = input->held != NULL && accept;
     for (size_t i = 0; i < a.count && (input->held == NULL || accept); i++)
         if (a.entry[i].item == NULL)
             take(&a, &a.entry[i]);
     tl_repeats_find(&b->all, before);
     if (input->held == NULL || accept)
-        tl_banking_keep_periods(b, input);
+        tl_bank_session_keep_periods(b, input);
     tl_mem_free(a.entry);
     tl_mem_free(a.clues);
 }

@@ -31,7 +31,7 @@ static void target_find(struct assigning *a, const struct tl_bank_target *typed,
     const struct tl_currency *currency = tl_currency_numbered(a->d.key.currency);
     const struct tl_target target = {.name = typed->name,
                                      .currency = currency != NULL ? currency->code : NULL};
-    struct tl_acting act;
+    struct tl_action_session act;
 
     if (tl_deciding_find(&a->d, typed->name, &out->entry) == 1)
         return;
@@ -210,7 +210,7 @@ static void check_words(struct assigning *a)
 
 static void remember(struct assigning *a)
 {
-    struct tl_banking *b = &a->d.b;
+    struct tl_bank_session *b = &a->d.b;
     const struct tl_item *item = a->d.item;
     const char *words = a->request->payer != NULL ? a->request->payer : item->line.payer;
     const bool one = is_one_party(&b->all.debts, &item->chosen);
@@ -225,7 +225,7 @@ static void remember(struct assigning *a)
     clues = tl_mem_new(1, sizeof *clues);
     tl_clues_find(clues, &b->all.debts, &item->line);
     if (words[0] != '\0' || item->line.payer_account[0] != '\0')
-        tl_banking_keep_payer(b, item, words);
+        tl_bank_session_keep_payer(b, item, words);
     else if (clues->payers == 0)
         tl_inform(tl_workspace_listener(b->ws), "payer",
                   "the bank names no payer apart from the text, so none is remembered");
@@ -428,9 +428,9 @@ static struct tl_item *payment_meant(struct assigning *a)
     if (a->d.status != TL_OK)
         return NULL;
     if (candidate != NULL)
-        return candidate->other[0] != '\0' ? tl_banking_item(&a->d.b, candidate->other)
+        return candidate->other[0] != '\0' ? tl_bank_session_item(&a->d.b, candidate->other)
                                            : foreign_of(&a->d.b.all, candidate);
-    return a->target[0].entry.id[0] != '\0' ? tl_banking_item(&a->d.b, a->target[0].entry.id)
+    return a->target[0].entry.id[0] != '\0' ? tl_bank_session_item(&a->d.b, a->target[0].entry.id)
                                             : payment_on(a, &a->target[0]);
 }
 
@@ -457,7 +457,7 @@ static void post_if_listed(struct assigning *a, struct tl_item *credit)
         struct tl_choice choice = *offered;
 
         choice.reason = "a person's choice";
-        credit->decided_by = tl_banking_who(&a->d.b);
+        credit->decided_by = tl_bank_session_who(&a->d.b);
         tl_item_post(&a->d.b.all, credit, choice);
     } else if (r->candidate == 0 && r->listed == TL_PAY_LISTED_UNKNOWN) {
         ask_about_list(a, offered->listed_on);

@@ -6,7 +6,7 @@
 #include "records/register.h"
 #include "workspace/customer_holds.h"
 
-enum tl_status tl_banking_status(const struct tl_banking *b, struct tl_why *why)
+enum tl_status tl_bank_session_status(const struct tl_bank_session *b, struct tl_why *why)
 {
     const enum tl_status status = tl_db_status(b->records->db, why);
 
@@ -14,11 +14,12 @@ enum tl_status tl_banking_status(const struct tl_banking *b, struct tl_why *why)
                            : tl_why_wrap(why, status, "cannot use the bank register");
 }
 
-enum tl_status tl_banking_connect(struct tl_banking *b, struct tl_workspace *ws, struct tl_why *why)
+enum tl_status tl_bank_session_connect(struct tl_bank_session *b, struct tl_workspace *ws,
+                                       struct tl_why *why)
 {
     enum tl_status status;
 
-    *b = (struct tl_banking){.ws = ws, .all = {.today = tl_today_anywhere()}};
+    *b = (struct tl_bank_session){.ws = ws, .all = {.today = tl_today_anywhere()}};
     status = tl_workspace_book(ws, &b->book, why);
     if (status == TL_OK)
         status = tl_client_place(ws->client, &b->self, why);
@@ -33,7 +34,7 @@ enum tl_status tl_banking_connect(struct tl_banking *b, struct tl_workspace *ws,
     return tl_register_need(b->records, why);
 }
 
-static enum tl_status debts_read(struct tl_banking *b, int32_t from_on, struct tl_why *why)
+static enum tl_status debts_read(struct tl_bank_session *b, int32_t from_on, struct tl_why *why)
 {
     const struct tl_register_waiting waiting = tl_register_waiting(b->records);
     enum tl_status status;
@@ -41,9 +42,9 @@ static enum tl_status debts_read(struct tl_banking *b, int32_t from_on, struct t
     if (b->book->ahead)
         return tl_why_set(why, TL_ERR_STALE, "the node is behind; try again when it has caught up");
     b->from_on = waiting.entries > 0 && waiting.oldest_on < from_on ? waiting.oldest_on : from_on;
-    tl_banking_load_debts(b);
-    status = tl_banking_status(b, why);
-    return status == TL_OK ? tl_banking_name_debts(b, why) : status;
+    tl_bank_session_load_debts(b);
+    status = tl_bank_session_status(b, why);
+    return status == TL_OK ? tl_bank_session_name_debts(b, why) : status;
 }
 
 static bool take_rule(void *host, const struct tl_db_row *row)
@@ -54,7 +55,7 @@ static bool take_rule(void *host, const struct tl_db_row *row)
     return true;
 }
 
-enum tl_status tl_banking_begin(struct tl_banking *b, int32_t from_on, struct tl_why *why)
+enum tl_status tl_bank_session_begin(struct tl_bank_session *b, int32_t from_on, struct tl_why *why)
 {
     struct tl_db *db = b->records->db;
     const enum tl_status status = debts_read(b, from_on, why);
@@ -72,41 +73,41 @@ enum tl_status tl_banking_begin(struct tl_banking *b, int32_t from_on, struct tl
         sizeof(const char *));
     tl_db_each(db, "SELECT words FROM bank_rule", NULL, 0,
                &(struct tl_db_visitor){take_rule, &b->all});
-    tl_banking_load_payers(b);
+    tl_bank_session_load_payers(b);
     tl_bank_debts_index(&b->all.debts);
-    tl_banking_load_items(b, b->from_on - TL_RETURN_DAYS, TL_DATE_MAX, true);
-    return tl_banking_status(b, why);
+    tl_bank_session_load_items(b, b->from_on - TL_RETURN_DAYS, TL_DATE_MAX, true);
+    return tl_bank_session_status(b, why);
 }
 
-enum tl_status tl_banking_finish(struct tl_banking *b, struct tl_why *why)
+enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *why)
 {
-    enum tl_status status = tl_banking_status(b, why);
+    enum tl_status status = tl_bank_session_status(b, why);
     bool reopens = false;
 
     if (status == TL_OK)
-        status = tl_banking_follow_returns(b, why);
+        status = tl_bank_session_follow_returns(b, why);
     if (status != TL_OK)
         return status;
     for (size_t i = 0; i < b->all.count; i++) {
         const struct tl_item *item = b->all.item[i];
 
         if (item->dirty && item->state < TL_ITEM_OUT)
-            tl_banking_write_item(b, item);
+            tl_bank_session_write_item(b, item);
         reopens = reopens || item->state == TL_ITEM_UNDOING ||
                   (item->state == TL_ITEM_POSTING && item->line.amount_minor < 0);
     }
-    tl_banking_write_pauses(b);
+    tl_bank_session_write_pauses(b);
     status = tl_why_wrap(why, tl_records_commit(b->records->db, why),
                          "cannot write the bank register, so nothing was posted");
     if (status == TL_OK)
-        status = tl_why_wrap(why, tl_banking_post(b, why),
+        status = tl_why_wrap(why, tl_bank_session_post(b, why),
                              "the register has the entries, and the next run posts the rest");
     if (status == TL_OK && reopens)
         tl_customer_holds_extend(b->ws);
     return status;
 }
 
-const char *tl_banking_who(struct tl_banking *b)
+const char *tl_bank_session_who(struct tl_bank_session *b)
 {
     char hex[2u * sizeof b->ws->key.pub.b + 1u];
 
@@ -114,7 +115,7 @@ const char *tl_banking_who(struct tl_banking *b)
     return tl_pool_text(&b->all.debts.pool, tl_bytes_str(hex));
 }
 
-void tl_banking_free(struct tl_banking *b)
+void tl_bank_session_free(struct tl_bank_session *b)
 {
     if (b->records != NULL && b->records->db != NULL)
         tl_db_rollback(b->records->db);

@@ -1,8 +1,9 @@
 /* bank_session.h -- one operation on the register, and its steps.
  *
- * tl_banking_begin reads the debts, takes the records' write lock and reads the
- * items, which the operation then changes.  tl_banking_finish writes them, and only then sends what
- * they intend.  Failures of the two databases stay in their handles until a step returns them. */
+ * tl_bank_session_begin reads the debts, takes the records' write lock and reads the
+ * items, which the operation then changes.  tl_bank_session_finish writes them, and only then sends
+ * what they intend.  Failures of the two databases stay in their handles until a step returns them.
+ */
 #ifndef TL_BANK_BANK_SESSION_H
 #define TL_BANK_BANK_SESSION_H
 
@@ -13,7 +14,7 @@
 
 #include "tl/bank.h"
 
-struct tl_banking {
+struct tl_bank_session {
     struct tl_workspace *ws;
     struct tl_records *records;
     struct tl_casebook *book;
@@ -42,46 +43,50 @@ struct tl_bank_input {
 /* ---- banking.c ---- */
 
 /* Connects, and opens the register.  Free `b` also after a failure. */
-TL_MUST_USE enum tl_status tl_banking_connect(struct tl_banking *b, struct tl_workspace *ws,
-                                              struct tl_why *why);
+TL_MUST_USE enum tl_status tl_bank_session_connect(struct tl_bank_session *b,
+                                                   struct tl_workspace *ws, struct tl_why *why);
 /* It reads what can bear on the entries from a day on, and on all that are not done. */
-TL_MUST_USE enum tl_status tl_banking_begin(struct tl_banking *b, int32_t from_on,
-                                            struct tl_why *why);
-TL_MUST_USE enum tl_status tl_banking_finish(struct tl_banking *b, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_banking_status(const struct tl_banking *b, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_bank_session_begin(struct tl_bank_session *b, int32_t from_on,
+                                                 struct tl_why *why);
+TL_MUST_USE enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_bank_session_status(const struct tl_bank_session *b,
+                                                  struct tl_why *why);
 /* The key that decides, for the register. */
-const char *tl_banking_who(struct tl_banking *b);
-void tl_banking_free(struct tl_banking *b);
+const char *tl_bank_session_who(struct tl_bank_session *b);
+void tl_bank_session_free(struct tl_bank_session *b);
 
 /* ---- load.c, names.c ---- */
 
-void tl_banking_load_debts(struct tl_banking *b);
+void tl_bank_session_load_debts(struct tl_bank_session *b);
 /* Gives the debts their names, from the vault where the register lacks them. */
-TL_MUST_USE enum tl_status tl_banking_name_debts(struct tl_banking *b, struct tl_why *why);
-void tl_banking_load_payers(struct tl_banking *b);
-void tl_banking_keep_payer(struct tl_banking *b, const struct tl_item *item, const char *words);
+TL_MUST_USE enum tl_status tl_bank_session_name_debts(struct tl_bank_session *b,
+                                                      struct tl_why *why);
+void tl_bank_session_load_payers(struct tl_bank_session *b);
+void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_item *item,
+                                const char *words);
 
 /* ---- register.c ---- */
 
 #define TL_SEALED_TEXTS 11u
 /* Encrypts texts for one row.  tl_mem_free(result.ptr). */
-struct tl_bytes tl_banking_seal(const struct tl_banking *b, const char *row,
-                                const char *const *texts, size_t count);
+struct tl_bytes tl_bank_session_seal(const struct tl_bank_session *b, const char *row,
+                                     const char *const *texts, size_t count);
 /* It leaves the texts as they are if the cell is empty. */
-void tl_banking_unseal(struct tl_banking *b, const char *row, const struct tl_cell *cell,
-                       const char **const *texts, size_t count);
+void tl_bank_session_unseal(struct tl_bank_session *b, const char *row, const struct tl_cell *cell,
+                            const char **const *texts, size_t count);
 /* The items of those days, and with `open_too` all that are not done. */
-void tl_banking_load_items(struct tl_banking *b, int32_t from_on, int32_t to_on, bool open_too);
+void tl_bank_session_load_items(struct tl_bank_session *b, int32_t from_on, int32_t to_on,
+                                bool open_too);
 /* The items that a clause such as " WHERE e.id = ?" selects. */
-void tl_banking_load_where(struct tl_banking *b, const char *where, const struct tl_cell *cells,
-                           size_t count);
-void tl_banking_write_item(struct tl_banking *b, const struct tl_item *item);
-void tl_banking_write_pauses(struct tl_banking *b);
+void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
+                                const struct tl_cell *cells, size_t count);
+void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_item *item);
+void tl_bank_session_write_pauses(struct tl_bank_session *b);
 
 /* ---- identity.c, admit.c, periods.c ---- */
 
 /* Adds the file's lines that the register lacks, unless the file is held. */
-void tl_banking_admit(struct tl_banking *b, struct tl_bank_input *input, bool accept);
+void tl_bank_session_admit(struct tl_bank_session *b, struct tl_bank_input *input, bool accept);
 /* An entry's identity.  `alike` counts earlier entries of the file with its hash.  To change either
  * function would post every known entry again. */
 void tl_bank_line_hash(struct tl_hash *out, const char *account, const struct tl_bank_line *line);
@@ -92,22 +97,22 @@ static inline bool tl_bank_line_is_credit(const struct tl_bank_line *line)
 {
     return line->entry_minor > 0 && line->kind <= TL_LINE_RETURN;
 }
-bool tl_banking_was_accepted(struct tl_banking *b, const struct tl_bank_input *input);
+bool tl_bank_session_was_accepted(struct tl_bank_session *b, const struct tl_bank_input *input);
 /* The same account, however each format writes it.  Neither is empty. */
 bool tl_bank_account_same(const char *a, const char *b);
 /* An account of the file that is new to a register that has others; or NULL. */
-const char *tl_banking_new_account(struct tl_banking *b, const struct tl_bank_file *file);
-void tl_banking_keep_periods(struct tl_banking *b, const struct tl_bank_input *input);
-void tl_banking_warn_of_gaps(struct tl_banking *b);
+const char *tl_bank_session_new_account(struct tl_bank_session *b, const struct tl_bank_file *file);
+void tl_bank_session_keep_periods(struct tl_bank_session *b, const struct tl_bank_input *input);
+void tl_bank_session_warn_of_gaps(struct tl_bank_session *b);
 
 /* ---- join.c, post.c ---- */
 
 /* Ties the items to the ledger's payments, adds the foreign ones, and indexes all. */
-void tl_banking_join(struct tl_banking *b);
-void tl_banking_order_ids(struct tl_banking *b);
+void tl_bank_session_join(struct tl_bank_session *b);
+void tl_bank_session_order_ids(struct tl_bank_session *b);
 /* Among the items that were there when the ids were ordered; or NULL. */
-struct tl_item *tl_banking_item(const struct tl_banking *b, const char *id);
-TL_MUST_USE enum tl_status tl_banking_post(struct tl_banking *b, struct tl_why *why);
+struct tl_item *tl_bank_session_item(const struct tl_bank_session *b, const char *id);
+TL_MUST_USE enum tl_status tl_bank_session_post(struct tl_bank_session *b, struct tl_why *why);
 
 /* ---- follow_debits.c ---- */
 
@@ -115,22 +120,26 @@ TL_MUST_USE enum tl_status tl_banking_post(struct tl_banking *b, struct tl_why *
  * money again. */
 bool tl_bank_is_report(const char *format);
 /* The payment is one of the member's own debits. */
-bool tl_banking_is_debit(const struct tl_banking *b, const struct tl_share *share);
+bool tl_bank_session_is_debit(const struct tl_bank_session *b, const struct tl_share *share);
 /* For the undo of an entry that confirmed or returned debits: they forget it.  True: it alone has
  * reversed a debit's payment, which is now its share, so that the reversal can be undone. */
-bool tl_banking_release_debits(struct tl_banking *b, struct tl_item *item, struct tl_why *why);
+bool tl_bank_session_release_debits(struct tl_bank_session *b, struct tl_item *item,
+                                    struct tl_why *why);
 /* In the register's transaction, the debits follow the returns that were matched, assigned or
- * undone.  After it, tl_banking_settle_debits makes the ledger follow the debits. */
-TL_MUST_USE enum tl_status tl_banking_follow_returns(struct tl_banking *b, struct tl_why *why);
-TL_MUST_USE enum tl_status tl_banking_settle_debits(struct tl_banking *b, struct tl_why *why);
+ * undone.  After it, tl_bank_session_settle_debits makes the ledger follow the debits. */
+TL_MUST_USE enum tl_status tl_bank_session_follow_returns(struct tl_bank_session *b,
+                                                          struct tl_why *why);
+TL_MUST_USE enum tl_status tl_bank_session_settle_debits(struct tl_bank_session *b,
+                                                         struct tl_why *why);
 
 /* ---- rows.c ---- */
 
 extern const struct tl_column tl_bank_entry_columns[];
 /* The caller owns the row. */
-struct tl_json *tl_banking_row(const struct tl_banking *b, const struct tl_item *item);
+struct tl_json *tl_bank_session_row(const struct tl_bank_session *b, const struct tl_item *item);
 /* The same with its candidates. */
-struct tl_json *tl_banking_inbox_row(const struct tl_banking *b, const struct tl_item *item);
+struct tl_json *tl_bank_session_inbox_row(const struct tl_bank_session *b,
+                                          const struct tl_item *item);
 /* Changes when the choice would do something else. */
 struct tl_choice_stamp {
     char text[17];

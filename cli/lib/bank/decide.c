@@ -74,11 +74,11 @@ void tl_deciding_open(struct tl_deciding *d, struct tl_workspace *ws, const char
     size_t found;
 
     *d = (struct tl_deciding){.why = why};
-    d->status = tl_banking_connect(&d->b, ws, why);
+    d->status = tl_bank_session_connect(&d->b, ws, why);
     if (d->status != TL_OK)
         return;
     found = tl_deciding_find(d, entry, &d->key);
-    d->status = tl_banking_status(&d->b, why);
+    d->status = tl_bank_session_status(&d->b, why);
     if (found == 0)
         tl_deciding_fail(d, TL_ERR_NOT_FOUND, "entry", "the register has no entry '%.40s'",
                          entry != NULL ? entry : "");
@@ -90,36 +90,36 @@ void tl_deciding_open(struct tl_deciding *d, struct tl_workspace *ws, const char
 void tl_deciding_begin(struct tl_deciding *d, bool waiting)
 {
     if (d->status == TL_OK)
-        d->status = tl_banking_begin(&d->b, d->key.booked_on, d->why);
+        d->status = tl_bank_session_begin(&d->b, d->key.booked_on, d->why);
     if (d->status != TL_OK)
         return;
-    tl_banking_join(&d->b);
-    d->item = tl_banking_item(&d->b, d->key.id);
-    d->status = tl_banking_status(&d->b, d->why);
+    tl_bank_session_join(&d->b);
+    d->item = tl_bank_session_item(&d->b, d->key.id);
+    d->status = tl_bank_session_status(&d->b, d->why);
     if (d->item == NULL)
         tl_deciding_fail(d, TL_ERR_NOT_FOUND, "entry", "the register has lost that entry");
     else if (waiting && d->item->state != TL_ITEM_WAITING)
         tl_deciding_fail(d, TL_ERR_CONFLICT, "undo", "entry %.*s is not in the inbox: it is %s",
                          TL_ITEM_SHOWN, d->item->id, tl_item_state_names[d->item->state]);
     else
-        d->item->decided_by = tl_banking_who(&d->b);
+        d->item->decided_by = tl_bank_session_who(&d->b);
 }
 
 enum tl_status tl_deciding_end(struct tl_deciding *d, struct tl_sink *sink)
 {
-    struct tl_banking *b = &d->b;
-    enum tl_status status = d->status == TL_OK ? tl_banking_finish(b, d->why) : d->status;
+    struct tl_bank_session *b = &d->b;
+    enum tl_status status = d->status == TL_OK ? tl_bank_session_finish(b, d->why) : d->status;
 
     if (status == TL_OK && d->item->line.amount_minor < 0)
-        status = tl_banking_settle_debits(b, d->why);
+        status = tl_bank_session_settle_debits(b, d->why);
     if (status == TL_OK)
         status = tl_emit_begin(sink, &tl_bank_list_shape, d->why);
     for (size_t i = 0; i < b->all.count && status == TL_OK; i++)
         if (b->all.item[i] == d->item || tl_item_is_news(b->all.item[i]))
-            status = tl_emit_row(sink, 0, tl_banking_row(b, b->all.item[i]), d->why);
+            status = tl_emit_row(sink, 0, tl_bank_session_row(b, b->all.item[i]), d->why);
     if (status == TL_OK)
         status = tl_emit_end(sink, d->why);
-    tl_banking_free(b);
+    tl_bank_session_free(b);
     if (status != TL_OK)
         return status;
     status = tl_settled_tell(b->ws, &b->debits, b->flagged > 0 ? TL_ERR_PARTIAL : TL_OK);
@@ -162,7 +162,7 @@ static void undo_return(struct tl_deciding *d)
 {
     struct tl_item *item = d->item;
     struct tl_item *credit =
-        item->chosen.other[0] != '\0' ? tl_banking_item(&d->b, item->chosen.other) : NULL;
+        item->chosen.other[0] != '\0' ? tl_bank_session_item(&d->b, item->chosen.other) : NULL;
 
     if (item->chosen.count > 0 && item->state != TL_ITEM_RECORDED &&
         !tl_rules_have_type(tl_names(d->b.ws->client)->rules, TL_ENTRY_UNDO))
@@ -195,7 +195,7 @@ static void undo(struct tl_deciding *d)
     if (d->status != TL_OK || item->state == TL_ITEM_UNDOING)
         return;
     tl_db_put(d->b.records->db, "DELETE FROM bank_payer WHERE entry = ?", &id, 1);
-    if (posted || tl_banking_release_debits(&d->b, item, d->why))
+    if (posted || tl_bank_session_release_debits(&d->b, item, d->why))
         tl_item_end(item, TL_ITEM_UNDOING, item->chosen.reason);
     else
         reopen(item);
@@ -234,8 +234,8 @@ static bool take_rule(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static enum tl_status rule_change(struct tl_banking *b, const struct tl_bank_rule_request *request,
-                                  struct tl_why *why)
+static enum tl_status rule_change(struct tl_bank_session *b,
+                                  const struct tl_bank_rule_request *request, struct tl_why *why)
 {
     const struct tl_cell cells[] = {tl_cell_text(request->words), tl_cell_int(tl_today())};
     struct tl_tokens t;
@@ -253,15 +253,15 @@ static enum tl_status rule_change(struct tl_banking *b, const struct tl_bank_rul
              tl_db_status(b->records->db, NULL) == TL_OK)
         return tl_why_field(why, TL_ERR_NOT_FOUND, "rule", "no rule has the words '%s'",
                             request->words);
-    return tl_banking_status(b, why);
+    return tl_bank_session_status(b, why);
 }
 
 enum tl_status tl_bank_rule(struct tl_workspace *ws, const struct tl_bank_rule_request *request,
                             struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_json *rows = tl_json_array();
-    struct tl_banking b;
-    enum tl_status status = tl_banking_connect(&b, ws, why);
+    struct tl_bank_session b;
+    enum tl_status status = tl_bank_session_connect(&b, ws, why);
 
     if (status == TL_OK && request->words == NULL && request->remove)
         status = tl_why_field(why, TL_ERR_USAGE, "rule", "name the rule to remove");
@@ -270,9 +270,9 @@ enum tl_status tl_bank_rule(struct tl_workspace *ws, const struct tl_bank_rule_r
     if (status == TL_OK) {
         tl_db_each(b.records->db, "SELECT words, made_on FROM bank_rule ORDER BY words", NULL, 0,
                    &(struct tl_db_visitor){take_rule, rows});
-        status = tl_banking_status(&b, why);
+        status = tl_bank_session_status(&b, why);
     }
-    tl_banking_free(&b);
+    tl_bank_session_free(&b);
     if (status != TL_OK) {
         tl_json_free(rows);
         return status;

@@ -13,7 +13,7 @@ struct tl_bank_key {
 };
 
 struct tl_deciding {
-    struct tl_banking b;
+    struct tl_bank_session b;
     struct tl_why *why;
     enum tl_status status;
     struct tl_bank_key key;

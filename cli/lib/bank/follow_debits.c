@@ -12,7 +12,7 @@ bool tl_bank_is_report(const char *format)
            strcmp(format, tl_bank_format_name(TL_BANK_PAIN002)) == 0;
 }
 
-bool tl_banking_is_debit(const struct tl_banking *b, const struct tl_share *share)
+bool tl_bank_session_is_debit(const struct tl_bank_session *b, const struct tl_share *share)
 {
     const struct tl_cell id = tl_cell_text(share->payment);
 
@@ -37,7 +37,7 @@ static void follow(struct tl_answering *a, const struct tl_item *item, const str
     tl_mem_free(list.item);
 }
 
-enum tl_status tl_banking_follow_returns(struct tl_banking *b, struct tl_why *why)
+enum tl_status tl_bank_session_follow_returns(struct tl_bank_session *b, struct tl_why *why)
 {
     struct tl_answering a = {.dry_run = false};
 
@@ -57,7 +57,8 @@ enum tl_status tl_banking_follow_returns(struct tl_banking *b, struct tl_why *wh
     return a.d.status;
 }
 
-static void give_share(struct tl_banking *b, struct tl_item *item, const struct tl_debit *debit)
+static void give_share(struct tl_bank_session *b, struct tl_item *item,
+                       const struct tl_debit *debit)
 {
     item->chosen = tl_choice_new(&b->all, 1, item->chosen.reason, true);
     item->chosen.share[item->chosen.count++] =
@@ -67,7 +68,8 @@ static void give_share(struct tl_banking *b, struct tl_item *item, const struct 
                           .payment = tl_pool_text(&b->all.debts.pool, tl_bytes_str(debit->id))};
 }
 
-bool tl_banking_release_debits(struct tl_banking *b, struct tl_item *item, struct tl_why *why)
+bool tl_bank_session_release_debits(struct tl_bank_session *b, struct tl_item *item,
+                                    struct tl_why *why)
 {
     const struct tl_cell id = tl_cell_text(item->id);
     struct tl_debiting d;
@@ -88,7 +90,7 @@ bool tl_banking_release_debits(struct tl_banking *b, struct tl_item *item, struc
     return reversed;
 }
 
-enum tl_status tl_banking_settle_debits(struct tl_banking *b, struct tl_why *why)
+enum tl_status tl_bank_session_settle_debits(struct tl_bank_session *b, struct tl_why *why)
 {
     struct tl_debiting d;
 

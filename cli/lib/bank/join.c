@@ -23,7 +23,7 @@ struct paid {
 };
 
 struct joining {
-    struct tl_banking *b;
+    struct tl_bank_session *b;
     struct paid *paid;
     size_t count;
     size_t cap;
@@ -35,7 +35,7 @@ static int by_id(const void *a, const void *b)
     return strcmp((*(struct tl_item *const *)a)->id, (*(struct tl_item *const *)b)->id);
 }
 
-void tl_banking_order_ids(struct tl_banking *b)
+void tl_bank_session_order_ids(struct tl_bank_session *b)
 {
     const size_t size = sizeof(struct tl_item *);
 
@@ -51,7 +51,7 @@ static int before_id(const void *element, const void *id)
     return strncmp((*(struct tl_item *const *)element)->id, id, TL_ITEM_ID);
 }
 
-struct tl_item *tl_banking_item(const struct tl_banking *b, const char *id)
+struct tl_item *tl_bank_session_item(const struct tl_bank_session *b, const char *id)
 {
     const size_t at =
         tl_first_from(id, (const void *)b->by_id, b->ids, sizeof(struct tl_item *), before_id);
@@ -170,7 +170,7 @@ static bool is_recorded(struct joining *j, struct tl_item *item)
 static void item_check(struct joining *j, struct tl_item *item)
 {
     if (item->line.amount_minor > 0 && item->chosen.other[0] != '\0')
-        item->returned_by = tl_banking_item(j->b, item->chosen.other);
+        item->returned_by = tl_bank_session_item(j->b, item->chosen.other);
     if (!is_recorded(j, item) && item->state == TL_ITEM_POSTED) {
         tl_item_end(item, TL_ITEM_POSTING, item->chosen.reason);
         j->lost++;
@@ -193,7 +193,7 @@ static struct tl_item *owner_of(const struct joining *j, const char *name)
     const size_t prefix = strlen(TL_ITEM_PREFIX);
 
     return strncmp(name, TL_ITEM_PREFIX, prefix) == 0 && strlen(name) >= prefix + TL_ITEM_ID
-               ? tl_banking_item(j->b, name + prefix)
+               ? tl_bank_session_item(j->b, name + prefix)
                : NULL;
 }
 
@@ -236,7 +236,7 @@ static void add_foreign(struct joining *j, size_t from, size_t to)
     item->chosen = choice_of(j, from, to);
     item->place = paid->party;
     item->reversed = paid->reversed;
-    item->own_debit = tl_banking_is_debit(j->b, &paid->share);
+    item->own_debit = tl_bank_session_is_debit(j->b, &paid->share);
     item->line.currency = j->b->all.debts.debt[paid->share.debt].currency;
     item->line.booked_on = paid->on;
     item->line.amount_minor = tl_choice_sum(&item->chosen);
@@ -266,11 +266,11 @@ static void take_unclaimed(struct joining *j)
     }
 }
 
-void tl_banking_join(struct tl_banking *b)
+void tl_bank_session_join(struct tl_bank_session *b)
 {
     struct joining j = {.b = b};
 
-    tl_banking_order_ids(b);
+    tl_bank_session_order_ids(b);
     payments_load(&j);
     for (int sign = 1; sign >= -1; sign -= 2)
         for (size_t i = 0; i < b->all.count; i++)

@@ -95,7 +95,7 @@ static void take_former(struct tl_bank_debts *d, const struct tl_db_row *row)
 
 static bool take_case(void *host, const struct tl_db_row *row)
 {
-    struct tl_banking *b = host;
+    struct tl_bank_session *b = host;
     struct tl_bank_debts *d = &b->all.debts;
     struct tl_bank_debt *debt;
     const bool party = row->cell[4].number != 0;
@@ -159,7 +159,7 @@ static bool take_source(void *host, const struct tl_db_row *row)
     return true;
 }
 
-void tl_banking_load_debts(struct tl_banking *b)
+void tl_bank_session_load_debts(struct tl_bank_session *b)
 {
     struct tl_bank_debts *d = &b->all.debts;
 

@@ -18,13 +18,13 @@
 #define PAGE 2048u
 
 struct naming {
-    struct tl_banking *b;
+    struct tl_bank_session *b;
     bool *fresh; /* of each debt: the register has its name as the vault does */
     size_t stale;
 };
 
 /* An agency keeps no name for a debt that has left it. */
-static struct tl_bank_debt *debt_of(const struct tl_banking *b, const struct tl_cell *cell)
+static struct tl_bank_debt *debt_of(const struct tl_bank_session *b, const struct tl_cell *cell)
 {
     struct tl_id id;
     const uint32_t place =
@@ -43,13 +43,13 @@ static bool take_name(void *host, const struct tl_db_row *row)
         tl_register_forget(n->b->records, &row->cell[0]);
         return true;
     }
-    tl_banking_unseal(n->b, (const char *)row->cell[0].bytes.ptr, &row->cell[2],
-                      (const char **const[]){&debt->name, &debt->place}, 2);
+    tl_bank_session_unseal(n->b, (const char *)row->cell[0].bytes.ptr, &row->cell[2],
+                           (const char **const[]){&debt->name, &debt->place}, 2);
     n->fresh[debt - n->b->all.debts.debt] = row->cell[1].number >= debt->vault_leaf;
     return true;
 }
 
-static void take_person(struct tl_banking *b, struct tl_bank_debt *debt, struct tl_bytes body)
+static void take_person(struct tl_bank_session *b, struct tl_bank_debt *debt, struct tl_bytes body)
 {
     struct tl_pool *pool = &b->all.debts.pool;
     struct tl_work_person person;
@@ -70,7 +70,7 @@ static void take_person(struct tl_banking *b, struct tl_bank_debt *debt, struct 
 }
 
 struct page {
-    struct tl_banking *b;
+    struct tl_bank_session *b;
     struct tl_bank_debt *debt[PAGE];
     struct tl_id id[PAGE];
     bool answered[PAGE];
@@ -87,12 +87,12 @@ static void take_answer(void *host, size_t index, const struct tl_answer *answer
         take_person(page->b, page->debt[index], answer->body);
 }
 
-static void name_keep(struct tl_banking *b, const struct tl_bank_debt *debt)
+static void name_keep(struct tl_bank_session *b, const struct tl_bank_debt *debt)
 {
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell id = tl_cell_case(hex, &debt->id);
     const struct tl_bytes sealed =
-        tl_banking_seal(b, hex, (const char *[]){debt->name, debt->place}, 2);
+        tl_bank_session_seal(b, hex, (const char *[]){debt->name, debt->place}, 2);
 
     /* An erasure may have come since the vault answered. */
     if (tl_db_number(b->records->db, "SELECT 1 FROM label WHERE case_id = ? AND sealed IS NULL",
@@ -106,7 +106,7 @@ static void name_keep(struct tl_banking *b, const struct tl_bank_debt *debt)
 
 static enum tl_status page_read(struct page *page, struct tl_why *why)
 {
-    struct tl_banking *b = page->b;
+    struct tl_bank_session *b = page->b;
     const enum tl_status status = tl_vault_read_each(
         b->ws->client,
         &(struct tl_vault_reading){page->id, page->count, "bank-match", take_answer, page}, why);
@@ -152,7 +152,7 @@ static enum tl_status names_read(struct naming *n, struct tl_why *why)
     return tl_why_wrap(why, status, "cannot read customers' names from the vault");
 }
 
-enum tl_status tl_banking_name_debts(struct tl_banking *b, struct tl_why *why)
+enum tl_status tl_bank_session_name_debts(struct tl_bank_session *b, struct tl_why *why)
 {
     struct naming n = {.b = b, .fresh = tl_mem_new(b->all.debts.count + 1u, sizeof *n.fresh)};
     enum tl_status status;
@@ -177,7 +177,7 @@ enum tl_status tl_banking_name_debts(struct tl_banking *b, struct tl_why *why)
 
 static bool take_payer(void *host, const struct tl_db_row *row)
 {
-    struct tl_banking *b = host;
+    struct tl_bank_session *b = host;
     struct tl_bank_debts *d = &b->all.debts;
     const struct tl_bank_debt *debt = debt_of(b, &row->cell[0]);
     const char *words = "";
@@ -185,24 +185,25 @@ static bool take_payer(void *host, const struct tl_db_row *row)
 
     if (debt == NULL)
         return true;
-    tl_banking_unseal(b, (const char *)row->cell[1].bytes.ptr, &row->cell[2],
-                      (const char **const[]){&words, &account}, 2);
+    tl_bank_session_unseal(b, (const char *)row->cell[1].bytes.ptr, &row->cell[2],
+                           (const char **const[]){&words, &account}, 2);
     tl_bank_debt_alias(d, (uint32_t)(debt - d->debt), TL_KEY_PAYER, words);
     tl_bank_debt_alias(d, (uint32_t)(debt - d->debt), TL_KEY_ACCOUNT, account);
     return true;
 }
 
-void tl_banking_load_payers(struct tl_banking *b)
+void tl_bank_session_load_payers(struct tl_bank_session *b)
 {
     tl_db_each(b->records->db, "SELECT case_id, entry, sealed FROM bank_payer", NULL, 0,
                &(struct tl_db_visitor){take_payer, b});
 }
 
-void tl_banking_keep_payer(struct tl_banking *b, const struct tl_item *item, const char *words)
+void tl_bank_session_keep_payer(struct tl_bank_session *b, const struct tl_item *item,
+                                const char *words)
 {
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_bytes sealed =
-        tl_banking_seal(b, item->id, (const char *[]){words, item->line.payer_account}, 2);
+        tl_bank_session_seal(b, item->id, (const char *[]){words, item->line.payer_account}, 2);
     const struct tl_cell cells[] = {tl_cell_case(hex, &item->chosen.share[0].id),
                                     tl_cell_text(item->id), tl_cell_blob(sealed)};
 

@@ -54,7 +54,7 @@ static void read_reports(struct tl_answering *a, const struct tl_bank_run *run)
  * before the returns that take them back, and a return that names nobody gets what is left. */
 enum turn { REPORTS, CREDITS, NAMED, NAMELESS, TURNS };
 
-static enum turn turn_of(const struct tl_banking *b, const struct tl_item *item,
+static enum turn turn_of(const struct tl_bank_session *b, const struct tl_item *item,
                          struct tl_clues *clues)
 {
     char id[TL_DEBIT_ID];
@@ -69,7 +69,7 @@ static enum turn turn_of(const struct tl_banking *b, const struct tl_item *item,
 }
 
 /* The statement's line for it is no item, and no other line may be taken for that one. */
-static void note_echoes(struct tl_answering *a, const struct tl_banking *b)
+static void note_echoes(struct tl_answering *a, const struct tl_bank_session *b)
 {
     for (size_t i = 0; i < b->all.count; i++) {
         const struct tl_item *item = b->all.item[i];
@@ -100,7 +100,7 @@ static enum tl_answer_tie tie(const void *host, const struct tl_id *case_id)
     return n->clues->named ? TL_TIE_OTHER_CUSTOMER : TL_TIE_NONE;
 }
 
-static void settle_items(struct tl_answering *a, const struct tl_banking *b)
+static void settle_items(struct tl_answering *a, const struct tl_bank_session *b)
 {
     struct tl_clues *clues = tl_mem_new(1, sizeof *clues);
     enum turn *turns = tl_mem_new(b->all.count + 1u, sizeof *turns);
@@ -128,7 +128,7 @@ static void settle_items(struct tl_answering *a, const struct tl_banking *b)
 
 enum tl_status tl_bank_run_own_debits(struct tl_bank_run *run, struct tl_why *why)
 {
-    struct tl_banking *b = &run->b;
+    struct tl_bank_session *b = &run->b;
     struct tl_answering a = {.dry_run = b->dry_run};
 
     for (size_t i = 0; i < b->all.count; i++) {
@@ -139,7 +139,7 @@ enum tl_status tl_bank_run_own_debits(struct tl_bank_run *run, struct tl_why *wh
             tl_item_end(item, TL_ITEM_WAITING, "it answers a debit that was not made here");
     }
     if (!tl_debits_in_use(b->records->db))
-        return tl_banking_status(b, why);
+        return tl_bank_session_status(b, why);
     tl_debiting_join(&a.d, b->ws, b->book, why);
     tl_answering_begin(&a, b->from_on);
     read_reports(&a, run);

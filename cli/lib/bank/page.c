@@ -23,7 +23,7 @@ static bool take_id(void *host, const struct tl_db_row *row)
 }
 
 /* With one more than the limit, if there are more. */
-static void ids_find(struct tl_banking *b, const struct tl_bank_page_request *request,
+static void ids_find(struct tl_bank_session *b, const struct tl_bank_page_request *request,
                      struct ids *ids)
 {
     const struct tl_cell cells[] = {tl_cell_int((int64_t)request->limit + 1),
@@ -40,7 +40,7 @@ static void ids_find(struct tl_banking *b, const struct tl_bank_page_request *re
 /* ---- debts ---- */
 
 struct naming {
-    struct tl_banking *b;
+    struct tl_bank_session *b;
     struct tl_bank_debt *debt;
     const char *hex;
 };
@@ -58,11 +58,11 @@ static bool take_name(void *host, const struct tl_db_row *row)
 {
     const struct naming *n = host;
 
-    tl_banking_unseal(n->b, n->hex, &row->cell[0], (const char **const[]){&n->debt->name}, 1);
+    tl_bank_session_unseal(n->b, n->hex, &row->cell[0], (const char **const[]){&n->debt->name}, 1);
     return false;
 }
 
-static void debts_add(struct tl_banking *b, const struct tl_choice *choice)
+static void debts_add(struct tl_bank_session *b, const struct tl_choice *choice)
 {
     for (size_t i = 0; i < choice->count; i++) {
         char hex[2u * TL_ID_BYTES + 1u];
@@ -78,7 +78,7 @@ static void debts_add(struct tl_banking *b, const struct tl_choice *choice)
 
 /* ---- rows ---- */
 
-static void names_set(const struct tl_banking *b, const struct tl_json *holder,
+static void names_set(const struct tl_bank_session *b, const struct tl_json *holder,
                       const struct tl_choice *choice)
 {
     for (size_t i = 0; i < choice->count; i++) {
@@ -100,9 +100,9 @@ static const char *effect_of(const struct tl_item *item, const struct tl_choice 
                                                                                      : "post";
 }
 
-static struct tl_json *row_of(const struct tl_banking *b, const struct tl_item *item)
+static struct tl_json *row_of(const struct tl_bank_session *b, const struct tl_item *item)
 {
-    struct tl_json *row = tl_banking_inbox_row(b, item);
+    struct tl_json *row = tl_bank_session_inbox_row(b, item);
 
     tl_json_set_str(row, "id", item->id);
     names_set(b, row, &item->chosen);
@@ -117,14 +117,14 @@ static struct tl_json *row_of(const struct tl_banking *b, const struct tl_item *
     return row;
 }
 
-static struct tl_json *rows_read(struct tl_banking *b, const struct ids *ids, size_t count)
+static struct tl_json *rows_read(struct tl_bank_session *b, const struct ids *ids, size_t count)
 {
     struct tl_json *rows = tl_json_array();
 
     for (size_t i = 0; i < count; i++) {
         const struct tl_cell id = tl_cell_text(ids->id[i]);
 
-        tl_banking_load_where(b, " WHERE e.id = ?", &id, 1);
+        tl_bank_session_load_where(b, " WHERE e.id = ?", &id, 1);
     }
     for (size_t i = 0; i < b->all.count; i++) {
         debts_add(b, &b->all.item[i]->chosen);
@@ -137,7 +137,7 @@ static struct tl_json *rows_read(struct tl_banking *b, const struct ids *ids, si
     return rows;
 }
 
-static struct tl_json *page_of(struct tl_banking *b, const struct ids *ids, size_t limit)
+static struct tl_json *page_of(struct tl_bank_session *b, const struct ids *ids, size_t limit)
 {
     const struct tl_register_waiting waiting = tl_register_waiting(b->records);
     struct tl_json *page = tl_json_object();
@@ -162,7 +162,7 @@ enum tl_status tl_bank_page(struct tl_workspace *ws, const struct tl_bank_page_r
     if (request->entry != NULL)
         tl_deciding_open(&d, ws, request->entry, why);
     else
-        d.status = tl_banking_connect(&d.b, ws, why);
+        d.status = tl_bank_session_connect(&d.b, ws, why);
     if (d.status == TL_OK && request->entry != NULL)
         (void)take_id(&ids,
                       &(struct tl_db_row){.cell = (struct tl_cell[]){tl_cell_text(d.key.id)}});
@@ -170,9 +170,9 @@ enum tl_status tl_bank_page(struct tl_workspace *ws, const struct tl_bank_page_r
         ids_find(&d.b, request, &ids);
     if (d.status == TL_OK) {
         page = page_of(&d.b, &ids, request->entry != NULL ? 1u : request->limit);
-        d.status = tl_banking_status(&d.b, why);
+        d.status = tl_bank_session_status(&d.b, why);
     }
-    tl_banking_free(&d.b);
+    tl_bank_session_free(&d.b);
     tl_mem_free(ids.id);
     if (d.status == TL_OK)
         *out = page;

@@ -31,7 +31,7 @@ static bool look(void *host, const struct tl_db_row *row)
 
 void tl_bank_run_payouts(struct tl_bank_run *run)
 {
-    struct tl_banking *b = &run->b;
+    struct tl_bank_session *b = &run->b;
 
     if (!tl_payouts_in_use(b->records->db))
         return;

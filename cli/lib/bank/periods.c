@@ -61,7 +61,7 @@ static bool take_account(void *host, const struct tl_db_row *row)
     return !l->found;
 }
 
-const char *tl_banking_new_account(struct tl_banking *b, const struct tl_bank_file *file)
+const char *tl_bank_session_new_account(struct tl_bank_session *b, const struct tl_bank_file *file)
 {
     if (tl_bank_is_report(tl_bank_format_name(file->format)))
         return NULL;
@@ -95,7 +95,7 @@ static struct tl_cell file_cell(struct tl_hash *out, const struct tl_bank_file *
     return tl_cell_blob(tl_bytes(out->b, TL_HASH_BYTES));
 }
 
-bool tl_banking_was_accepted(struct tl_banking *b, const struct tl_bank_input *input)
+bool tl_bank_session_was_accepted(struct tl_bank_session *b, const struct tl_bank_input *input)
 {
     struct tl_hash hash;
     const struct tl_cell cell = file_cell(&hash, &input->file);
@@ -105,18 +105,18 @@ bool tl_banking_was_accepted(struct tl_banking *b, const struct tl_bank_input *i
                         0) == 1;
 }
 
-static void keep_acceptance(struct tl_banking *b, const struct tl_bank_input *input)
+static void keep_acceptance(struct tl_bank_session *b, const struct tl_bank_input *input)
 {
     struct tl_hash hash;
     const struct tl_cell cells[] = {file_cell(&hash, &input->file), tl_cell_text(input->held),
-                                    tl_cell_text(tl_banking_who(b)),
+                                    tl_cell_text(tl_bank_session_who(b)),
                                     tl_cell_int((int64_t)(tl_clock_wall_ms() / 1000u))};
 
     tl_db_put(b->records->db,
               "INSERT INTO bank_accepted VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING", cells, 4);
 }
 
-void tl_banking_keep_periods(struct tl_banking *b, const struct tl_bank_input *input)
+void tl_bank_session_keep_periods(struct tl_bank_session *b, const struct tl_bank_input *input)
 {
     if (input->accepted)
         keep_acceptance(b, input);
@@ -144,7 +144,7 @@ void tl_banking_keep_periods(struct tl_banking *b, const struct tl_bank_input *i
 
 static bool warn_of_gap(void *host, const struct tl_db_row *row)
 {
-    const struct tl_banking *b = host;
+    const struct tl_bank_session *b = host;
     const struct tl_bytes account = row->cell[0].bytes;
     const size_t shown = account.len < 4 ? account.len : 4u;
     char from[11];
@@ -163,7 +163,7 @@ static bool warn_of_gap(void *host, const struct tl_db_row *row)
 
 /* A statement joins if an earlier one overlaps it, or closes with the balance that it opens with.
  */
-void tl_banking_warn_of_gaps(struct tl_banking *b)
+void tl_bank_session_warn_of_gaps(struct tl_bank_session *b)
 {
     const struct tl_cell days = tl_cell_int(GAP_DAYS);
 

@@ -18,7 +18,7 @@
 #define CODE_MAX 4u
 
 struct sending {
-    struct tl_banking *b;
+    struct tl_bank_session *b;
     struct tl_batch batch;
     size_t item;
     bool fits;
@@ -43,7 +43,7 @@ static void add_return(struct sending *s, const struct tl_item *item, const stru
                                    .reason = (uint8_t)tl_bank_return_reason(&item->line)});
     entry.type = TL_ENTRY_RETURN_CODE;
     /* A debit's code follows from its record. */
-    if (code.len > 0 && code.len <= CODE_MAX && !tl_banking_is_debit(s->b, share) &&
+    if (code.len > 0 && code.len <= CODE_MAX && !tl_bank_session_is_debit(s->b, share) &&
         tl_rules_have_type(tl_names(s->b->ws->client)->rules, entry.type))
         add(s, share, entry, &(struct tl_body_return_code){.payment = name, .code = code});
 }
@@ -103,7 +103,7 @@ static void to_inbox(struct tl_item *item, const char *reason)
 }
 
 /* Another program may have finished it, and a person undone it since. */
-static bool is_unchanged(const struct tl_banking *b, const struct tl_item *item)
+static bool is_unchanged(const struct tl_bank_session *b, const struct tl_item *item)
 {
     const struct tl_cell cells[] = {tl_cell_text(item->id),
                                     tl_cell_text(tl_item_state_names[item->state]),
@@ -114,7 +114,7 @@ static bool is_unchanged(const struct tl_banking *b, const struct tl_item *item)
                         cells, 3, 0) == 1;
 }
 
-static void mark(struct tl_banking *b, struct tl_item *item)
+static void mark(struct tl_bank_session *b, struct tl_item *item)
 {
     const struct tl_cell cells[] = {tl_cell_text(item->id), tl_cell_int(item->attempt)};
     bool unchanged;
@@ -139,10 +139,10 @@ static void mark(struct tl_banking *b, struct tl_item *item)
     else
         tl_item_end(item, TL_ITEM_POSTED, "the contract denied a part of it");
     if (unchanged)
-        tl_banking_write_item(b, item);
+        tl_bank_session_write_item(b, item);
 }
 
-static void take_faults(struct tl_banking *b, const struct tl_faults *faults)
+static void take_faults(struct tl_bank_session *b, const struct tl_faults *faults)
 {
     for (size_t i = 0; i < faults->count; i++) {
         const struct tl_entry_fault *fault = &faults->item[i];
@@ -157,7 +157,7 @@ static void take_faults(struct tl_banking *b, const struct tl_faults *faults)
     }
 }
 
-enum tl_status tl_banking_post(struct tl_banking *b, struct tl_why *why)
+enum tl_status tl_bank_session_post(struct tl_bank_session *b, struct tl_why *why)
 {
     const struct tl_import_plan plan = {.client = b->ws->client, .batch = BATCH};
     struct sending s = {.b = b, .fits = true};

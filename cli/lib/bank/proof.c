@@ -228,7 +228,7 @@ static enum tl_status entries_show(const struct tl_bank_run *run, struct tl_sink
             continue;
         if (shown.state == TL_ITEM_POSTING) /* a dry run */
             shown.state = TL_ITEM_POSTED;
-        status = tl_emit_row(sink, ENTRIES, tl_banking_row(&run->b, &shown), why);
+        status = tl_emit_row(sink, ENTRIES, tl_bank_session_row(&run->b, &shown), why);
     }
     return status;
 }

@@ -11,8 +11,8 @@
 
 /* ---- texts ---- */
 
-struct tl_bytes tl_banking_seal(const struct tl_banking *b, const char *row,
-                                const char *const *texts, size_t count)
+struct tl_bytes tl_bank_session_seal(const struct tl_bank_session *b, const char *row,
+                                     const char *const *texts, size_t count)
 {
     size_t len = 0;
     uint8_t *plain;
@@ -30,8 +30,8 @@ struct tl_bytes tl_banking_seal(const struct tl_banking *b, const char *row,
     return tl_buf_bytes(&sealed);
 }
 
-void tl_banking_unseal(struct tl_banking *b, const char *row, const struct tl_cell *cell,
-                       const char **const *texts, size_t count)
+void tl_bank_session_unseal(struct tl_bank_session *b, const char *row, const struct tl_cell *cell,
+                            const char **const *texts, size_t count)
 {
     char *memory;
     struct tl_buf plain;
@@ -59,7 +59,7 @@ void tl_banking_unseal(struct tl_banking *b, const char *row, const struct tl_ce
 /* ---- reading ---- */
 
 struct reading {
-    struct tl_banking *b;
+    struct tl_bank_session *b;
 };
 
 static const char *text_of(const struct reading *r, const struct tl_cell *cell)
@@ -106,7 +106,7 @@ static bool take_item(void *host, const struct tl_db_row *row)
     item->chosen.other = text_of(r, &cell[16]);
     item->decided_by = text_of(r, &cell[17]);
     item->stored = true;
-    tl_banking_unseal(r->b, item->id, &cell[18], texts, TL_SEALED_TEXTS);
+    tl_bank_session_unseal(r->b, item->id, &cell[18], texts, TL_SEALED_TEXTS);
     return true;
 }
 
@@ -134,7 +134,7 @@ static bool take_share(void *host, const struct tl_db_row *row)
 {
     const struct reading *r = host;
     const struct tl_cell *cell = row->cell;
-    struct tl_item *item = tl_banking_item(r->b, (const char *)cell[0].bytes.ptr);
+    struct tl_item *item = tl_bank_session_item(r->b, (const char *)cell[0].bytes.ptr);
     const size_t number = (size_t)cell[1].number;
     struct tl_choice *choice;
 
@@ -152,15 +152,15 @@ static bool take_share(void *host, const struct tl_db_row *row)
     return true;
 }
 
-void tl_banking_load_where(struct tl_banking *b, const char *where, const struct tl_cell *cells,
-                           size_t count)
+void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
+                                const struct tl_cell *cells, size_t count)
 {
     struct reading r = {.b = b};
     char sql[1024];
 
     (void)snprintf(sql, sizeof sql, "SELECT " ENTRY_COLUMNS " FROM bank_entry e%s", where);
     tl_db_each(b->records->db, sql, cells, count, &(struct tl_db_visitor){take_item, &r});
-    tl_banking_order_ids(b);
+    tl_bank_session_order_ids(b);
     (void)snprintf(
         sql, sizeof sql,
         "SELECT s.entry, s.choice, s.place, s.case_id, s.amount_minor, s.payment, s.reason,"
@@ -170,15 +170,17 @@ void tl_banking_load_where(struct tl_banking *b, const char *where, const struct
     tl_db_each(b->records->db, sql, cells, count, &(struct tl_db_visitor){take_share, &r});
 }
 
-void tl_banking_load_items(struct tl_banking *b, int32_t from_on, int32_t to_on, bool open_too)
+void tl_bank_session_load_items(struct tl_bank_session *b, int32_t from_on, int32_t to_on,
+                                bool open_too)
 {
     const struct tl_cell cells[] = {tl_cell_int(from_on), tl_cell_int(to_on),
                                     tl_cell_int(open_too)};
 
-    tl_banking_load_where(b,
-                          " WHERE (e.booked_on >= ? AND e.booked_on <= ?) OR (? <> 0 AND e.state IN"
-                          " ('waiting', 'posting', 'undoing'))",
-                          cells, 3);
+    tl_bank_session_load_where(
+        b,
+        " WHERE (e.booked_on >= ? AND e.booked_on <= ?) OR (? <> 0 AND e.state IN"
+        " ('waiting', 'posting', 'undoing'))",
+        cells, 3);
 }
 
 /* ---- writing ---- */
@@ -208,13 +210,13 @@ static void write_choice(struct tl_db *db, const struct tl_item *item, size_t nu
 }
 
 /* The texts of a row that is there stay, so an erasure is not undone. */
-void tl_banking_write_item(struct tl_banking *b, const struct tl_item *item)
+void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_item *item)
 {
     struct tl_db *db = b->records->db;
     const struct tl_bank_line *line = &item->line;
     const char *const texts[TL_SEALED_TEXTS] = TEXTS(, item->line);
     const struct tl_bytes sealed =
-        item->stored ? TL_BYTES_NONE : tl_banking_seal(b, item->id, texts, TL_SEALED_TEXTS);
+        item->stored ? TL_BYTES_NONE : tl_bank_session_seal(b, item->id, texts, TL_SEALED_TEXTS);
     const struct tl_cell cells[] = {tl_cell_text(item->id),
                                     tl_cell_text(item->account),
                                     tl_cell_text(item->format),
@@ -247,7 +249,7 @@ void tl_banking_write_item(struct tl_banking *b, const struct tl_item *item)
         write_choice(db, item, number);
 }
 
-void tl_banking_write_pauses(struct tl_banking *b)
+void tl_bank_session_write_pauses(struct tl_bank_session *b)
 {
     const struct tl_bank_debts *d = &b->all.debts;
     bool *paused = tl_mem_new(d->count + 1u, sizeof *paused);

@@ -79,14 +79,15 @@ static void text_set(struct tl_json *row, const char *key, struct text *take)
 
 /* ---- rows ---- */
 
-static const struct tl_bank_debt *debt_of(const struct tl_banking *b, const struct tl_share *share)
+static const struct tl_bank_debt *debt_of(const struct tl_bank_session *b,
+                                          const struct tl_share *share)
 {
     const uint32_t place = tl_bank_debt_find(&b->all.debts, &share->id);
 
     return place != TL_NO_DEBT ? &b->all.debts.debt[place] : NULL;
 }
 
-static const char *number_of(char hex[2u * TL_ID_BYTES + 1u], const struct tl_banking *b,
+static const char *number_of(char hex[2u * TL_ID_BYTES + 1u], const struct tl_bank_session *b,
                              const struct tl_share *share)
 {
     const struct tl_bank_debt *debt = debt_of(b, share);
@@ -95,7 +96,7 @@ static const char *number_of(char hex[2u * TL_ID_BYTES + 1u], const struct tl_ba
     return debt != NULL && debt->number[0] != '\0' ? debt->number : hex;
 }
 
-static const char *customer_of(const struct tl_banking *b, const struct tl_choice *choice)
+static const char *customer_of(const struct tl_bank_session *b, const struct tl_choice *choice)
 {
     const struct tl_bank_debt *debt = choice->count > 0 ? debt_of(b, &choice->share[0]) : NULL;
 
@@ -103,8 +104,8 @@ static const char *customer_of(const struct tl_banking *b, const struct tl_choic
 }
 
 /* With a currency, each has its amount. */
-static void put_invoices(struct text *t, const struct tl_banking *b, const struct tl_choice *choice,
-                         size_t most, uint32_t currency)
+static void put_invoices(struct text *t, const struct tl_bank_session *b,
+                         const struct tl_choice *choice, size_t most, uint32_t currency)
 {
     for (size_t i = 0; i < choice->count && i < most; i++) {
         char hex[2u * TL_ID_BYTES + 1u];
@@ -119,7 +120,7 @@ static void put_invoices(struct text *t, const struct tl_banking *b, const struc
         put(t, " and %zu more", choice->count - most);
 }
 
-static struct tl_json *shares_of(const struct tl_banking *b, const struct tl_choice *choice)
+static struct tl_json *shares_of(const struct tl_bank_session *b, const struct tl_choice *choice)
 {
     struct tl_json *shares = tl_json_array();
 
@@ -144,7 +145,8 @@ static void set_id(struct tl_json *row, const char *key, const char *id)
     tl_json_set(row, key, tl_json_text(tl_bytes(id, id[0] != '\0' ? TL_ITEM_SHOWN : 0)));
 }
 
-static void set_result(struct tl_json *row, const struct tl_banking *b, const struct tl_item *item)
+static void set_result(struct tl_json *row, const struct tl_bank_session *b,
+                       const struct tl_item *item)
 {
     struct text t = {.len = 0};
 
@@ -159,7 +161,7 @@ static void set_result(struct tl_json *row, const struct tl_banking *b, const st
     text_set(row, "result", &t);
 }
 
-struct tl_json *tl_banking_row(const struct tl_banking *b, const struct tl_item *item)
+struct tl_json *tl_bank_session_row(const struct tl_bank_session *b, const struct tl_item *item)
 {
     const struct tl_bank_line *line = &item->line;
     const struct tl_currency *currency = tl_currency_numbered(line->currency);
@@ -219,8 +221,8 @@ static void put_line(struct text *t, const char *label, const char *text)
         put(t, "  %s%s\n", label, text);
 }
 
-static void put_candidate(struct text *t, const struct tl_banking *b, const struct tl_item *item,
-                          size_t index)
+static void put_candidate(struct text *t, const struct tl_bank_session *b,
+                          const struct tl_item *item, size_t index)
 {
     const struct tl_choice *choice = &item->candidate[index];
     const char *customer = customer_of(b, choice);
@@ -237,11 +239,12 @@ static void put_candidate(struct text *t, const struct tl_banking *b, const stru
     put(t, ": %s\n", choice->reason);
 }
 
-struct tl_json *tl_banking_inbox_row(const struct tl_banking *b, const struct tl_item *item)
+struct tl_json *tl_bank_session_inbox_row(const struct tl_bank_session *b,
+                                          const struct tl_item *item)
 {
     const struct tl_bank_line *line = &item->line;
     const int64_t age = (int64_t)tl_today() - line->booked_on;
-    struct tl_json *row = tl_banking_row(b, item);
+    struct tl_json *row = tl_bank_session_row(b, item);
     struct tl_json *candidates = tl_json_array();
     struct text t = {.len = 0};
     char money[TL_MONEY_TEXT];
@@ -273,30 +276,30 @@ struct tl_json *tl_banking_inbox_row(const struct tl_banking *b, const struct tl
 static enum tl_status list(struct tl_workspace *ws, const struct tl_bank_list_request *days,
                            struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_banking b;
-    enum tl_status status = tl_banking_connect(&b, ws, why);
+    struct tl_bank_session b;
+    enum tl_status status = tl_bank_session_connect(&b, ws, why);
 
     if (status == TL_OK) {
-        tl_banking_load_debts(&b);
+        tl_bank_session_load_debts(&b);
         if (days == NULL)
-            tl_banking_load_items(&b, TL_DATE_MAX, TL_DATE_MIN, true);
+            tl_bank_session_load_items(&b, TL_DATE_MAX, TL_DATE_MIN, true);
         else
-            tl_banking_load_items(&b, days->since.given ? days->since.days : TL_DATE_MIN,
-                                  days->until.given ? days->until.days : TL_DATE_MAX, false);
+            tl_bank_session_load_items(&b, days->since.given ? days->since.days : TL_DATE_MIN,
+                                       days->until.given ? days->until.days : TL_DATE_MAX, false);
         tl_items_index(&b.all);
-        status = tl_banking_status(&b, why);
+        status = tl_bank_session_status(&b, why);
     }
     if (status == TL_OK)
         status =
             tl_emit_begin(sink, days == NULL ? &tl_bank_inbox_shape : &tl_bank_list_shape, why);
     for (size_t i = 0; i < b.all.count && status == TL_OK; i++)
         if (days != NULL)
-            status = tl_emit_row(sink, 0, tl_banking_row(&b, b.all.item[i]), why);
+            status = tl_emit_row(sink, 0, tl_bank_session_row(&b, b.all.item[i]), why);
         else if (b.all.item[i]->state == TL_ITEM_WAITING)
-            status = tl_emit_row(sink, 0, tl_banking_inbox_row(&b, b.all.item[i]), why);
+            status = tl_emit_row(sink, 0, tl_bank_session_inbox_row(&b, b.all.item[i]), why);
     if (status == TL_OK)
         status = tl_emit_end(sink, why);
-    tl_banking_free(&b);
+    tl_bank_session_free(&b);
     return status;
 }
 

@@ -129,28 +129,28 @@ static enum tl_status check_expected(const struct tl_bank_run *run, struct tl_wh
 
 static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
 {
-    struct tl_banking *b = &run->b;
-    enum tl_status status = tl_banking_settle_debits(b, why);
+    struct tl_bank_session *b = &run->b;
+    enum tl_status status = tl_bank_session_settle_debits(b, why);
 
     if (status == TL_OK)
-        status = tl_banking_begin(b, first_day(run), why);
+        status = tl_bank_session_begin(b, first_day(run), why);
     if (status != TL_OK)
         return status;
     for (size_t i = 0; i < run->inputs; i++)
-        tl_banking_admit(b, &run->input[i], run->request->accept);
-    tl_banking_join(b);
+        tl_bank_session_admit(b, &run->input[i], run->request->accept);
+    tl_bank_session_join(b);
     status = tl_bank_run_own_debits(run, why);
     if (status != TL_OK)
         return status;
     tl_bank_run_payouts(run);
     tl_items_match(&b->all);
-    tl_banking_warn_of_gaps(b);
+    tl_bank_session_warn_of_gaps(b);
     status = tl_bank_run_prove(run, why);
     if (status == TL_OK)
         status = check_expected(run, why);
     if (status == TL_OK)
-        status = b->dry_run ? tl_banking_status(b, why) : tl_banking_finish(b, why);
-    return status == TL_OK ? tl_banking_settle_debits(b, why) : status;
+        status = b->dry_run ? tl_bank_session_status(b, why) : tl_bank_session_finish(b, why);
+    return status == TL_OK ? tl_bank_session_settle_debits(b, why) : status;
 }
 
 /* None is set up, none answers, or this user has no part in its records. */
@@ -167,7 +167,7 @@ static bool is_without_node(enum tl_status status, const struct tl_why *why)
 static enum tl_status connect_if_needed(struct tl_bank_run *run, struct tl_workspace *ws,
                                         struct tl_why *why)
 {
-    const enum tl_status status = tl_banking_connect(&run->b, ws, why);
+    const enum tl_status status = tl_bank_session_connect(&run->b, ws, why);
 
     run->b.dry_run = run->request->dry_run;
     run->matched = status == TL_OK;
@@ -218,7 +218,7 @@ static enum tl_status verdict(const struct tl_bank_run *run)
 
 static void run_free(struct tl_bank_run *run)
 {
-    tl_banking_free(&run->b);
+    tl_bank_session_free(&run->b);
     for (size_t i = 0; i < run->inputs; i++)
         tl_bank_file_free(&run->input[i].file);
     tl_mem_free(run->input);
@@ -272,16 +272,16 @@ void tl_bank_retry(struct tl_workspace *ws)
     run_free(&run);
 }
 
-static enum tl_status recall(struct tl_banking *b, int32_t list_on, struct tl_why *why)
+static enum tl_status recall(struct tl_bank_session *b, int32_t list_on, struct tl_why *why)
 {
-    enum tl_status status = tl_banking_begin(b, list_on, why);
+    enum tl_status status = tl_bank_session_begin(b, list_on, why);
     size_t count;
 
     if (status != TL_OK)
         return status;
-    tl_banking_join(b);
+    tl_bank_session_join(b);
     count = tl_listed_recall(&b->all, list_on);
-    status = count > 0 ? tl_banking_finish(b, why) : tl_banking_status(b, why);
+    status = count > 0 ? tl_bank_session_finish(b, why) : tl_bank_session_status(b, why);
     if (status == TL_OK && count > 0)
         tl_warn(tl_workspace_listener(b->ws), "bank_inbox",
                 "receipts that the bank booked after the list's day, and that the list may already "
@@ -292,13 +292,13 @@ static enum tl_status recall(struct tl_banking *b, int32_t list_on, struct tl_wh
 
 void tl_bank_follow_list(struct tl_workspace *ws, int32_t list_on)
 {
-    struct tl_banking b = {.ws = ws};
+    struct tl_bank_session b = {.ws = ws};
     struct tl_records *records;
     struct tl_why why = {0};
     enum tl_status status = tl_workspace_records(ws, &records, &why);
 
     if (status == TL_OK && !records->apart && tl_register_posted_after(records, list_on)) {
-        status = tl_banking_connect(&b, ws, &why);
+        status = tl_bank_session_connect(&b, ws, &why);
         if (status == TL_OK)
             status = recall(&b, list_on, &why);
         if (status != TL_OK)
@@ -306,6 +306,6 @@ void tl_bank_follow_list(struct tl_workspace *ws, int32_t list_on)
                     "cannot compare the list with later bank receipts, so one may count twice: %s",
                     why.text);
     }
-    tl_banking_free(&b);
+    tl_bank_session_free(&b);
     tl_bank_retry(ws);
 }

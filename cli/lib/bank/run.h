@@ -5,7 +5,7 @@
 #include "bank_session.h"
 
 struct tl_bank_run {
-    struct tl_banking b;
+    struct tl_bank_session b;
     const struct tl_bank_request *request;
     struct tl_bank_input *input;
     size_t inputs;

@@ -61,7 +61,7 @@ static const struct tl_arranged_payment *due_of(const struct tl_mandate *m,
     return NULL;
 }
 
-static int64_t charges_of(struct tl_carding *k, const struct tl_mandate *m)
+static int64_t charges_of(struct tl_card_session *k, const struct tl_mandate *m)
 {
     char hex[TL_ACT_HEX];
 
@@ -73,7 +73,7 @@ static int64_t charges_of(struct tl_carding *k, const struct tl_mandate *m)
 }
 
 /* It has its result, and was made under another authorization or other terms. */
-static bool is_past(struct tl_carding *k, const struct charging *ch, const char *id)
+static bool is_past(struct tl_card_session *k, const struct charging *ch, const char *id)
 {
     return tl_db_number(
                k->db,
@@ -86,22 +86,23 @@ static bool is_past(struct tl_carding *k, const struct charging *ch, const char 
                0) > 0;
 }
 
-static void find_try(struct tl_carding *k, const struct charging *ch, int32_t due_on,
+static void find_try(struct tl_card_session *k, const struct charging *ch, int32_t due_on,
                      char id[TL_CARD_ID])
 {
     const struct tl_bytes debt = tl_bytes(ch->m->case_id.b, TL_ID_BYTES);
     char key[40];
 
     (void)snprintf(key, sizeof key, "charge %d", (int)due_on);
-    tl_carding_id(k, id, key, debt);
+    tl_card_session_id(k, id, key, debt);
     for (unsigned nth = 2; is_past(k, ch, id); nth++) {
         (void)snprintf(key, sizeof key, "charge %d %u", (int)due_on, nth);
-        tl_carding_id(k, id, key, debt);
+        tl_card_session_id(k, id, key, debt);
     }
 }
 
 /* A stop that was stored before this transaction wins. */
-static void intend(struct tl_carding *k, const struct charging *ch, const char *id, int64_t amount)
+static void intend(struct tl_card_session *k, const struct charging *ch, const char *id,
+                   int64_t amount)
 {
     const struct tl_mandate *m = ch->m;
     struct tl_checkout checkout = {.debtor = m->debtor, .automatic = true, .live = m->live};
@@ -118,10 +119,10 @@ static void intend(struct tl_carding *k, const struct charging *ch, const char *
         tl_checkout_insert(k, &checkout);
         tl_basis_insert(k, id, m->id, ch->debt->terms_leaf);
     }
-    tl_carding_commit(k);
+    tl_card_session_commit(k);
 }
 
-static void send_charge(struct tl_carding *k, const struct tl_mandate *m,
+static void send_charge(struct tl_card_session *k, const struct tl_mandate *m,
                         const struct tl_checkout *checkout)
 {
     struct tl_card_fact failed = {.kind = TL_FACT_FAILED, .live = m->live, .at_s = k->now_s};
@@ -145,12 +146,12 @@ static void send_charge(struct tl_carding *k, const struct tl_mandate *m,
               TL_CELLS(tl_cell_text(checkout->id)));
     if (status == TL_ERR_REFUSED)
         tl_fact_insert(k, &failed);
-    tl_carding_commit(k);
+    tl_card_session_commit(k);
     if (status == TL_ERR_REFUSED)
         tl_checkout_settle(k, checkout->id);
 }
 
-static bool is_to_send(struct tl_carding *k, const struct tl_mandate *m,
+static bool is_to_send(struct tl_card_session *k, const struct tl_mandate *m,
                        const struct tl_checkout *checkout, int64_t amount)
 {
     return checkout->course.state == TL_COURSE_OPEN &&
@@ -164,7 +165,7 @@ static bool is_to_send(struct tl_carding *k, const struct tl_mandate *m,
 
 /* Restored records lack the later charges and payments, and the processor forgets an idempotency
  * key after a day.  A machine's image leaves no mark of a restore, so there only the facts tell. */
-static bool may_be_lost(struct tl_carding *k, const struct tl_mandate *m, const char *id,
+static bool may_be_lost(struct tl_card_session *k, const struct tl_mandate *m, const char *id,
                         int32_t due_on)
 {
     int64_t restored_s = 0;
@@ -198,7 +199,7 @@ static const char in_doubt[] =
     "processor has one, record it. If not, move the installment";
 
 /* The debtor counts on the charge, and nothing excuses the installment. */
-static void tell_uncharged(struct tl_carding *k, const struct tl_mandate *m, const char *id,
+static void tell_uncharged(struct tl_card_session *k, const struct tl_mandate *m, const char *id,
                            int32_t due_on, const char *cause)
 {
     char text[TL_CARD_NOTE];
@@ -206,12 +207,12 @@ static void tell_uncharged(struct tl_carding *k, const struct tl_mandate *m, con
 
     tl_date_text(day, due_on);
     (void)snprintf(text, sizeof text, "The installment of %s %s.", day, cause);
-    if (tl_carding_ok(k))
+    if (tl_card_session_ok(k))
         tl_card_ask(k, (struct tl_card_payer){m->case_id, m->debtor, m->message}, id, text,
                     TL_URGENCY_TODAY);
 }
 
-static void charge(struct tl_carding *k, const struct charging *ch)
+static void charge(struct tl_card_session *k, const struct charging *ch)
 {
     const struct tl_mandate *m = ch->m;
     const int64_t today = day_begun(k->now_s, m->currency);
@@ -228,7 +229,8 @@ static void charge(struct tl_carding *k, const struct charging *ch)
     amount = lesser(open - ch->unposted, m->most_minor);
     in_time = part->due_on + TL_MANDATE_LATE_DAYS >= today;
     find_try(k, ch, part->due_on, id);
-    if (!tl_checkout_load(k, id, &checkout) && tl_carding_ok(k) && amount >= TL_CARD_LEAST_MINOR) {
+    if (!tl_checkout_load(k, id, &checkout) && tl_card_session_ok(k) &&
+        amount >= TL_CARD_LEAST_MINOR) {
         if (may_be_lost(k, m, id, part->due_on))
             tell_uncharged(k, m, id, part->due_on, in_doubt);
         else if (may_be_listed(&ch->debt->plan, part))
@@ -239,29 +241,30 @@ static void charge(struct tl_carding *k, const struct charging *ch)
             tell_uncharged(k, m, id, part->due_on, too_late);
         (void)tl_checkout_load(k, id, &checkout);
     }
-    if (in_time && checkout.id[0] != '\0' && tl_carding_ok(k) && is_to_send(k, m, &checkout, open))
+    if (in_time && checkout.id[0] != '\0' && tl_card_session_ok(k) &&
+        is_to_send(k, m, &checkout, open))
         send_charge(k, m, &checkout);
     tl_checkout_free(&checkout);
 }
 
 /* Only this one: the debtor may be entering a card for the next arrangement. */
-static void end(struct tl_carding *k, const struct tl_mandate *m)
+static void end(struct tl_card_session *k, const struct tl_mandate *m)
 {
     char hex[TL_ACT_HEX];
     char stop[TL_CARD_ID];
 
-    if (!tl_carding_ok(k))
+    if (!tl_card_session_ok(k))
         return;
-    tl_carding_id(k, stop, "ended", tl_bytes_str(m->id));
+    tl_card_session_id(k, stop, "ended", tl_bytes_str(m->id));
     tl_db_begin(k->db);
     tl_db_put(k->db, "INSERT INTO card_stop VALUES (?, ?, ?, 1, 0) ON CONFLICT DO NOTHING",
               TL_CELLS(tl_cell_text(stop), tl_cell_case(hex, &m->case_id), tl_cell_int(k->now_s)));
     tl_db_put(k->db, "UPDATE card_mandate SET state = 2 WHERE id = ? AND state < 2",
               TL_CELLS(tl_cell_text(m->id)));
-    tl_carding_commit(k);
+    tl_card_session_commit(k);
 }
 
-void tl_mandate_charge(struct tl_carding *k, const char *id)
+void tl_mandate_charge(struct tl_card_session *k, const char *id)
 {
     struct tl_mandate m;
     struct charging ch = {.m = &m};
@@ -274,13 +277,13 @@ void tl_mandate_charge(struct tl_carding *k, const char *id)
     ch.unposted = tl_card_unposted(k, &m.case_id);
     ch.debt = tl_autopay_debt_new(k, &m.case_id);
     if (!ch.debt->authorized || strcmp(ch.debt->mandate, id) != 0) /* revoked or replaced */
-        (void)tl_carding_write(k, "UPDATE card_mandate SET state = 2 WHERE id = ?",
-                               TL_CELLS(tl_cell_text(id)));
+        (void)tl_card_session_write(k, "UPDATE card_mandate SET state = 2 WHERE id = ?",
+                                    TL_CELLS(tl_cell_text(id)));
     else if (!ch.debt->ours || tl_mandate_is_outlived(&m, ch.debt))
         end(k, &m);
-    else if (!ch.debt->held && live == m.live && tl_carding_ok(k))
+    else if (!ch.debt->held && live == m.live && tl_card_session_ok(k))
         charge(k, &ch);
     tl_mem_free(ch.debt);
-    (void)tl_carding_write(k, "UPDATE card_mandate SET again_s = ? WHERE id = ?",
-                           TL_CELLS(tl_cell_int(k->now_s + LOOK_S), tl_cell_text(id)));
+    (void)tl_card_session_write(k, "UPDATE card_mandate SET again_s = ? WHERE id = ?",
+                                TL_CELLS(tl_cell_int(k->now_s + LOOK_S), tl_cell_text(id)));
 }

@@ -9,8 +9,8 @@
 
 /* ---- opening ---- */
 
-static void check_share(struct tl_acting *a, struct tl_course *c, const struct tl_card_share *share,
-                        bool alone)
+static void check_share(struct tl_action_session *a, struct tl_course *c,
+                        const struct tl_card_share *share, bool alone)
 {
     const size_t before = a->debts;
     const size_t at = tl_card_debt(a, &share->case_id);
@@ -41,11 +41,11 @@ static int64_t sum_of(const struct tl_course *c)
     return sum;
 }
 
-static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
+static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visit,
                      const struct tl_card_shares *shares, const char *id)
 {
     struct tl_checkout checkout = {.debtor = visit->debtor};
-    struct tl_acting a;
+    struct tl_action_session a;
 
     (void)memcpy(checkout.id, id, TL_CARD_ID);
     (void)snprintf(checkout.message, sizeof checkout.message, "%s",
@@ -54,16 +54,16 @@ static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
     for (size_t i = 0; i < shares->count && a.status == TL_OK; i++)
         check_share(&a, &checkout.course, &shares->item[i], shares->count == 1);
     tl_card_debts_close(k, &a);
-    if (tl_carding_ok(k) && (sum_of(&checkout.course) < TL_CARD_LEAST_MINOR ||
-                             sum_of(&checkout.course) > TL_CARD_MOST_MINOR))
-        tl_carding_fail(k, TL_ERR_RANGE, "amount", "a card cannot pay that amount");
-    if (tl_carding_ok(k))
+    if (tl_card_session_ok(k) && (sum_of(&checkout.course) < TL_CARD_LEAST_MINOR ||
+                                  sum_of(&checkout.course) > TL_CARD_MOST_MINOR))
+        tl_card_session_fail(k, TL_ERR_RANGE, "amount", "a card cannot pay that amount");
+    if (tl_card_session_ok(k))
         k->status = k->processor->kind->is_live(k->processor, &checkout.live, k->why);
     if (k->status != TL_OK)
         return;
     tl_db_begin(k->db);
     tl_checkout_insert(k, &checkout);
-    tl_carding_commit(k);
+    tl_card_session_commit(k);
 }
 
 enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_processor *processor,
@@ -72,16 +72,16 @@ enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_process
                                 struct tl_why *why)
 {
     struct tl_checkout checkout;
-    struct tl_carding k;
+    struct tl_card_session k;
 
     *page = (struct tl_card_page){.id = ""};
-    tl_carding_open(&k, ws, processor, why);
+    tl_card_session_open(&k, ws, processor, why);
     if (shares->count == 0 || shares->count > TL_CARD_DEBTS_MAX)
-        tl_carding_fail(&k, TL_ERR_RANGE, "debt", "a card payment is for 1 to 32 debts");
+        tl_card_session_fail(&k, TL_ERR_RANGE, "debt", "a card payment is for 1 to 32 debts");
     if (k.status != TL_OK)
         return k.status;
-    tl_carding_id(&k, page->id, visit->key,
-                  tl_bytes(shares->item, shares->count * sizeof shares->item[0]));
+    tl_card_session_id(&k, page->id, visit->key,
+                       tl_bytes(shares->item, shares->count * sizeof shares->item[0]));
     if (!tl_checkout_load(&k, page->id, &checkout)) {
         keep_new(&k, visit, shares, page->id);
         (void)tl_checkout_load(&k, page->id, &checkout);
@@ -96,7 +96,7 @@ enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_process
                                                  .visit = visit},
                          page);
     tl_checkout_free(&checkout);
-    return tl_carding_end(&k);
+    return tl_card_session_end(&k);
 }
 
 /* ---- afterward ---- */
@@ -120,9 +120,9 @@ enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id, struct t
     struct tl_checkout checkout;
     const struct tl_course *c = &checkout.course;
     struct tl_mandate m;
-    struct tl_carding k;
+    struct tl_card_session k;
 
-    tl_carding_open(&k, ws, NULL, why);
+    tl_card_session_open(&k, ws, NULL, why);
     if (tl_checkout_load(&k, id, &checkout)) {
         *out = outcome_of(tl_course_states[c->state], &c->share[0].case_id, checkout.debtor,
                           checkout.deed);
@@ -134,18 +134,18 @@ enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id, struct t
                                                          : "stopped",
                           &m.case_id, m.debtor, m.deed);
     } else {
-        tl_carding_fail(&k, TL_ERR_NOT_FOUND, "id", "there is no such card payment");
+        tl_card_session_fail(&k, TL_ERR_NOT_FOUND, "id", "there is no such card payment");
     }
     tl_checkout_free(&checkout);
     return k.status;
 }
 
 /* Facts that are not posted yet, bank payments that are pending, and charges without an answer. */
-static int64_t coming_of(struct tl_carding *k, const struct tl_id *case_id)
+static int64_t coming_of(struct tl_card_session *k, const struct tl_id *case_id)
 {
     char hex[TL_ACT_HEX];
 
-    if (!tl_carding_ok(k))
+    if (!tl_card_session_ok(k))
         return 0;
     return tl_db_number(
         k->db,
@@ -155,11 +155,11 @@ static int64_t coming_of(struct tl_carding *k, const struct tl_id *case_id)
         TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(k->now_s - TL_CARD_REPEAT_S)), 0);
 }
 
-int64_t tl_autopay_debits_coming(struct tl_carding *k, const struct tl_id *case_id)
+int64_t tl_autopay_debits_coming(struct tl_card_session *k, const struct tl_id *case_id)
 {
     char hex[TL_ACT_HEX];
 
-    if (!tl_carding_ok(k) || !tl_debits_in_use(k->db))
+    if (!tl_card_session_ok(k) || !tl_debits_in_use(k->db))
         return 0;
     return tl_db_number(k->db,
                         "SELECT CAST(coalesce(sum(amount_minor), 0) AS INTEGER) FROM debit WHERE"
@@ -170,11 +170,11 @@ int64_t tl_autopay_debits_coming(struct tl_carding *k, const struct tl_id *case_
 enum tl_status tl_card_or_debit_coming(struct tl_workspace *ws, const struct tl_id *case_id,
                                        int64_t *minor, struct tl_why *why)
 {
-    struct tl_carding k;
+    struct tl_card_session k;
 
-    tl_carding_open(&k, ws, NULL, why);
+    tl_card_session_open(&k, ws, NULL, why);
     *minor = coming_of(&k, case_id) + tl_autopay_debits_coming(&k, case_id);
-    return tl_carding_end(&k);
+    return tl_card_session_end(&k);
 }
 
 /* What no share has room for counts for the last. */
@@ -189,10 +189,10 @@ static int64_t held_in(const struct tl_course *c, const struct tl_id *case_id)
     return 0;
 }
 
-static int64_t held_of(struct tl_carding *k, const struct tl_id *case_id)
+static int64_t held_of(struct tl_card_session *k, const struct tl_id *case_id)
 {
     char hex[TL_ACT_HEX];
-    struct tl_json *ids = tl_carding_texts(
+    struct tl_json *ids = tl_card_session_texts(
         k,
         "SELECT c.id FROM card_share s JOIN card_checkout c ON c.id = s.checkout WHERE s.case_id ="
         " ? AND (c.again_s > 0 OR (c.state = ? AND c.due <> c.done))",
@@ -213,15 +213,15 @@ static int64_t held_of(struct tl_carding *k, const struct tl_id *case_id)
 enum tl_status tl_card_held(struct tl_workspace *ws, const struct tl_id *case_id, int64_t *minor,
                             struct tl_why *why)
 {
-    struct tl_carding k;
+    struct tl_card_session k;
 
-    tl_carding_open(&k, ws, NULL, why);
+    tl_card_session_open(&k, ws, NULL, why);
     *minor = held_of(&k, case_id);
-    return tl_carding_end(&k);
+    return tl_card_session_end(&k);
 }
 
 /* Money is on its way before it is held, so it is read in that order. */
-int64_t tl_card_unposted(struct tl_carding *k, const struct tl_id *case_id)
+int64_t tl_card_unposted(struct tl_card_session *k, const struct tl_id *case_id)
 {
     const int64_t coming = coming_of(k, case_id) + tl_autopay_debits_coming(k, case_id);
 

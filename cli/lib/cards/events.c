@@ -10,12 +10,12 @@
 #define OVERLAP_S 3600 /* for clocks that differ, and events that are listed late */
 #define KEPT_S    (INT64_C(30) * 86400) /* by the processor */
 
-static void keep(struct tl_carding *k, const struct tl_card_fact *fact)
+static void keep(struct tl_card_session *k, const struct tl_card_fact *fact)
 {
     const struct tl_processor *p = k->processor;
     bool live = false;
 
-    if (fact->kind == TL_FACT_NONE || !tl_carding_ok(k))
+    if (fact->kind == TL_FACT_NONE || !tl_card_session_ok(k))
         return;
     k->status = p->kind->is_live(p, &live, k->why);
     if (k->status != TL_OK)
@@ -37,11 +37,11 @@ static void keep(struct tl_carding *k, const struct tl_card_fact *fact)
     } else {
         tl_db_begin(k->db);
         tl_fact_insert(k, fact);
-        tl_carding_commit(k);
+        tl_card_session_commit(k);
     }
 }
 
-static void take_up(struct tl_carding *k, const char *id)
+static void take_up(struct tl_card_session *k, const char *id)
 {
     tl_checkout_settle(k, id);
     tl_mandate_activate(k, id);
@@ -70,14 +70,14 @@ static enum tl_status check(const struct tl_processor *p, const char *signature,
 }
 
 /* The event is safe by now, so a failure only means that tl_cards_follow will do this. */
-static void take_up_now(const struct tl_carding *stored, const struct tl_card_fact *fact)
+static void take_up_now(const struct tl_card_session *stored, const struct tl_card_fact *fact)
 {
     struct tl_why why = {0};
-    struct tl_carding k = *stored;
+    struct tl_card_session k = *stored;
     struct tl_json *ids;
 
     k.why = &why;
-    ids = tl_carding_texts(
+    ids = tl_card_session_texts(
         &k,
         "SELECT id FROM card_checkout WHERE due <> done AND (id = ? OR id IN"
         " (SELECT ours FROM card_fact WHERE payment = ? AND payment <> ''))"
@@ -86,7 +86,7 @@ static void take_up_now(const struct tl_carding *stored, const struct tl_card_fa
     for (size_t i = 0; i < tl_json_count(ids); i++)
         take_up(&k, tl_json_chars(tl_json_at(ids, i)));
     tl_json_free(ids);
-    if (!tl_carding_ok(&k))
+    if (!tl_card_session_ok(&k))
         tl_warn(tl_workspace_listener(k.ws), NULL, "a card event is stored, but not posted yet: %s",
                 why.text);
 }
@@ -97,7 +97,7 @@ enum tl_status tl_card_event(struct tl_workspace *ws, const struct tl_processor 
     const enum tl_status status = check(processor, signature, body, why);
     struct tl_card_fact fact;
     struct tl_json *event;
-    struct tl_carding k;
+    struct tl_card_session k;
     char fault[160];
     bool read;
 
@@ -110,9 +110,9 @@ enum tl_status tl_card_event(struct tl_workspace *ws, const struct tl_processor 
         return tl_why_set(why, TL_ERR_ENCODING, "the card processor's event cannot be read");
     if (fact.kind == TL_FACT_NONE)
         return TL_OK;
-    tl_carding_open(&k, ws, processor, why);
+    tl_card_session_open(&k, ws, processor, why);
     keep(&k, &fact);
-    if (tl_carding_ok(&k))
+    if (tl_card_session_ok(&k))
         take_up_now(&k, &fact);
     return k.status;
 }
@@ -123,10 +123,10 @@ static enum tl_status take(void *host, const struct tl_card_fact *fact, struct t
 {
     (void)why;
     keep(host, fact);
-    return tl_carding_end(host);
+    return tl_card_session_end(host);
 }
 
-void tl_cards_poll(struct tl_carding *k)
+void tl_cards_poll(struct tl_card_session *k)
 {
     const struct tl_cell name = tl_cell_text(k->processor->kind->name);
     const int64_t first_s =
@@ -138,7 +138,7 @@ void tl_cards_poll(struct tl_carding *k)
         tl_db_number(k->db, "SELECT at_s FROM card_poll WHERE processor = ?", &name, 1, first_s);
     enum tl_status status;
 
-    if (!tl_carding_ok(k) || last_s == 0 || (k->now_s >= last_s && k->now_s < last_s + POLL_S))
+    if (!tl_card_session_ok(k) || last_s == 0 || (k->now_s >= last_s && k->now_s < last_s + POLL_S))
         return;
     if (k->now_s > last_s + KEPT_S)
         tl_warn(tl_workspace_listener(k->ws), NULL,
@@ -148,10 +148,10 @@ void tl_cards_poll(struct tl_carding *k)
         k->processor->kind->poll(k->processor, (last_s < k->now_s ? last_s : k->now_s) - OVERLAP_S,
                                  &(struct tl_fact_taker){take, k}, k->why);
     if (status == TL_OK || status == TL_ERR_PARTIAL)
-        (void)tl_carding_write(k,
-                               "INSERT INTO card_poll VALUES (?, ?) ON CONFLICT (processor) DO"
-                               " UPDATE SET at_s = excluded.at_s",
-                               TL_CELLS(name, tl_cell_int(k->now_s)));
+        (void)tl_card_session_write(k,
+                                    "INSERT INTO card_poll VALUES (?, ?) ON CONFLICT (processor) DO"
+                                    " UPDATE SET at_s = excluded.at_s",
+                                    TL_CELLS(name, tl_cell_int(k->now_s)));
     if (k->status == TL_OK)
         k->status = status;
 }

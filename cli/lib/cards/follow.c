@@ -2,7 +2,7 @@
 #include "mandate.h"
 
 struct chore {
-    struct tl_carding k;
+    struct tl_card_session k;
     struct tl_why why;
     enum tl_status first;
     struct tl_why *first_why;
@@ -10,7 +10,7 @@ struct chore {
 
 static void go_on(struct chore *c)
 {
-    if (!tl_carding_ok(&c->k) && c->first == TL_OK) {
+    if (!tl_card_session_ok(&c->k) && c->first == TL_OK) {
         c->first = c->k.status;
         *c->first_why = c->why;
     }
@@ -22,9 +22,9 @@ static void go_on(struct chore *c)
 
 /* `sql` takes the time.  An outage ends the step, so that it costs one timeout and not many. */
 static void each(struct chore *c, const char *sql,
-                 void (*act)(struct tl_carding *k, const char *id))
+                 void (*act)(struct tl_card_session *k, const char *id))
 {
-    struct tl_json *ids = tl_carding_texts(&c->k, sql, TL_CELLS(tl_cell_int(c->k.now_s)));
+    struct tl_json *ids = tl_card_session_texts(&c->k, sql, TL_CELLS(tl_cell_int(c->k.now_s)));
     uint32_t outages = 0;
 
     for (size_t i = 0; i < tl_json_count(ids) && outages < 3u; i++) {
@@ -38,11 +38,11 @@ static void each(struct chore *c, const char *sql,
 }
 
 /* Its key has expired, so it cannot be sent again. */
-static void give_up(struct tl_carding *k, const char *id)
+static void give_up(struct tl_card_session *k, const char *id)
 {
     tl_checkout_alarm(k, id, "the processor never said whether this automatic charge was made");
-    (void)tl_carding_write(k, "UPDATE card_checkout SET answered = 2 WHERE id = ?",
-                           TL_CELLS(tl_cell_text(id)));
+    (void)tl_card_session_write(k, "UPDATE card_checkout SET answered = 2 WHERE id = ?",
+                                TL_CELLS(tl_cell_text(id)));
 }
 
 enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processor *processor,
@@ -50,7 +50,7 @@ enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processo
 {
     struct chore c = {.first_why = why};
 
-    tl_carding_open(&c.k, ws, processor, why);
+    tl_card_session_open(&c.k, ws, processor, why);
     if (c.k.status != TL_OK)
         return c.k.status;
     c.k.why = &c.why;

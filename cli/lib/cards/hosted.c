@@ -3,17 +3,18 @@
 
 #include <string.h>
 
-void tl_card_page_ask(struct tl_carding *k, const struct tl_card_order *order,
+void tl_card_page_ask(struct tl_card_session *k, const struct tl_card_order *order,
                       struct tl_card_page *page)
 {
     const size_t len = strlen(k->processor->pages);
 
-    if (!tl_carding_ok(k))
+    if (!tl_card_session_ok(k))
         return;
     k->status = k->processor->kind->page(k->processor, order, page->url, k->why);
     if (k->status == TL_ERR_REFUSED) /* callers take that for a refusal of the debt */
         k->status = TL_ERR_UNREACHABLE;
     if (strncmp(page->url, k->processor->pages, len) != 0 || page->url[len] != '/')
-        tl_carding_fail(k, TL_ERR_ENCODING, NULL,
-                        "the card processor's page is not at the address of the setting page_url");
+        tl_card_session_fail(
+            k, TL_ERR_ENCODING, NULL,
+            "the card processor's page is not at the address of the setting page_url");
 }

@@ -5,11 +5,11 @@
 
 #include <string.h>
 
-void tl_card_debts_open(struct tl_carding *k, struct tl_acting *a)
+void tl_card_debts_open(struct tl_card_session *k, struct tl_action_session *a)
 {
     static const struct tl_target target = {.name = ""};
 
-    *a = (struct tl_acting){.status = tl_carding_end(k)};
+    *a = (struct tl_action_session){.status = tl_card_session_end(k)};
     /* A node that is down must not make the processor or a debtor wait. */
     if (a->status == TL_OK)
         a->status = tl_workspace_reach(k->ws, k->why);
@@ -18,7 +18,7 @@ void tl_card_debts_open(struct tl_carding *k, struct tl_acting *a)
     a->former = true;
 }
 
-static size_t place_of(const struct tl_acting *a, const struct tl_id *id)
+static size_t place_of(const struct tl_action_session *a, const struct tl_id *id)
 {
     for (size_t i = 0; i < a->debts; i++)
         if (memcmp(a->debt[i].c.id.b, id->b, TL_ID_BYTES) == 0)
@@ -26,7 +26,7 @@ static size_t place_of(const struct tl_acting *a, const struct tl_id *id)
     return SIZE_MAX;
 }
 
-size_t tl_card_debt(struct tl_acting *a, const struct tl_id *id)
+size_t tl_card_debt(struct tl_action_session *a, const struct tl_id *id)
 {
     char hex[TL_ACT_HEX];
 
@@ -36,7 +36,7 @@ size_t tl_card_debt(struct tl_acting *a, const struct tl_id *id)
     return a->status == TL_OK ? place_of(a, id) : SIZE_MAX;
 }
 
-void tl_card_debts_close(struct tl_carding *k, struct tl_acting *a)
+void tl_card_debts_close(struct tl_card_session *k, struct tl_action_session *a)
 {
     enum tl_status status = a->status;
 
@@ -68,7 +68,7 @@ static bool take_decision(void *host, const struct tl_db_row *row)
     return *outcome == TL_OUTCOME_RECORDED || *outcome == TL_OUTCOME_FLAGGED;
 }
 
-enum tl_course_outcome tl_card_entry_find(struct tl_acting *a, const struct tl_id *id,
+enum tl_course_outcome tl_card_entry_find(struct tl_action_session *a, const struct tl_id *id,
                                           uint16_t type, const char *ref, uint64_t *leaf)
 {
     enum tl_course_outcome outcome = TL_OUTCOME_INTENDED;
@@ -96,7 +96,7 @@ enum tl_course_outcome tl_card_entry_find(struct tl_acting *a, const struct tl_i
     return outcome;
 }
 
-enum tl_course_outcome tl_card_entry_post(struct tl_acting *a, struct tl_act_step step,
+enum tl_course_outcome tl_card_entry_post(struct tl_action_session *a, struct tl_act_step step,
                                           const void *body, uint64_t *leaf)
 {
     const struct tl_id *id = &a->debt[step.debt].c.id;
@@ -118,7 +118,7 @@ enum tl_course_outcome tl_card_entry_post(struct tl_acting *a, struct tl_act_ste
 #define LAST(types)                                                                                \
     "SELECT coalesce(max(leaf), 0) FROM leaf WHERE case_id = ? AND leaf > ? AND type IN (" types ")"
 
-static int64_t about(struct tl_acting *a, const struct tl_act_debt *debt, const char *sql,
+static int64_t about(struct tl_action_session *a, const struct tl_act_debt *debt, const char *sql,
                      uint64_t leaf)
 {
     char hex[TL_ACT_HEX];
@@ -139,7 +139,7 @@ static uint64_t first_leaf(const struct tl_course *c, size_t share, uint16_t typ
 }
 
 /* Only entries with the payment's own day: a later one goes with a reversal, or undoes one. */
-static bool was_absorbed(struct tl_acting *a, const struct tl_act_debt *debt,
+static bool was_absorbed(struct tl_action_session *a, const struct tl_act_debt *debt,
                          const struct tl_course *c, size_t share)
 {
     for (size_t i = 0; i < c->entries; i++) {
@@ -155,8 +155,8 @@ static bool was_absorbed(struct tl_acting *a, const struct tl_act_debt *debt,
     return false;
 }
 
-void tl_card_effects(struct tl_acting *a, const struct tl_act_debt *debt, struct tl_course *c,
-                     size_t share)
+void tl_card_effects(struct tl_action_session *a, const struct tl_act_debt *debt,
+                     struct tl_course *c, size_t share)
 {
     struct tl_course_share *out = &c->share[share];
     const uint64_t paid = first_leaf(c, share, TL_ENTRY_PAYMENT);

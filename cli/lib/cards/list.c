@@ -67,7 +67,8 @@ static void set_unless_zero(struct tl_json *row, const char *key, int64_t minor)
         tl_json_set_int(row, key, minor);
 }
 
-static void set_debts(struct tl_json *row, struct tl_acting *a, struct tl_checkout *checkout)
+static void set_debts(struct tl_json *row, struct tl_action_session *a,
+                      struct tl_checkout *checkout)
 {
     const struct tl_course *c = &checkout->course;
     int64_t asked = 0;
@@ -89,9 +90,10 @@ static void set_debts(struct tl_json *row, struct tl_acting *a, struct tl_checko
     set_unless_zero(row, "credit_minor", credit);
 }
 
-static struct tl_json *row_of(struct tl_carding *k, const struct tl_acting *open, const char *id)
+static struct tl_json *row_of(struct tl_card_session *k, const struct tl_action_session *open,
+                              const char *id)
 {
-    struct tl_acting a = {
+    struct tl_action_session a = {
         .ws = k->ws, .book = open->book, .why = k->why, .self = open->self, .former = true};
     const struct tl_cell cell = tl_cell_text(id);
     struct tl_json *row = tl_json_object();
@@ -130,16 +132,16 @@ static struct tl_json *row_of(struct tl_carding *k, const struct tl_acting *open
     return row;
 }
 
-void tl_checkout_show(struct tl_carding *k, const char *id, struct tl_sink *sink)
+void tl_checkout_show(struct tl_card_session *k, const char *id, struct tl_sink *sink)
 {
     struct tl_json *row = NULL;
-    struct tl_acting a;
+    struct tl_action_session a;
 
     tl_card_debts_open(k, &a);
     if (a.status == TL_OK)
         row = row_of(k, &a, id);
     tl_card_debts_close(k, &a);
-    if (tl_carding_ok(k))
+    if (tl_card_session_ok(k))
         k->status = tl_emit(sink, &tl_card_shape, &row, k->why);
     else
         tl_json_free(row);
@@ -148,7 +150,7 @@ void tl_checkout_show(struct tl_carding *k, const char *id, struct tl_sink *sink
 /* ---- the tie-out ---- */
 
 struct tying {
-    struct tl_acting *a;
+    struct tl_action_session *a;
     struct tl_json *rows;
     int64_t ledger[1000]; /* by currency */
     bool differs;
@@ -196,7 +198,7 @@ static bool take_total(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static void tie_out(struct tl_carding *k, struct tying *t)
+static void tie_out(struct tl_card_session *k, struct tying *t)
 {
     tl_db_each(k->db,
                "SELECT s.case_id, c.currency, CAST(sum(CASE WHEN e.type = ? THEN e.amount_minor"
@@ -216,9 +218,9 @@ static void tie_out(struct tl_carding *k, struct tying *t)
 }
 
 /* The records may have been restored from a backup that is older than the checkout. */
-static void warn_of_strays(struct tl_carding *k)
+static void warn_of_strays(struct tl_card_session *k)
 {
-    struct tl_json *ids = tl_carding_texts(
+    struct tl_json *ids = tl_card_session_texts(
         k,
         "SELECT payment FROM card_fact f WHERE kind IN (?, ?) AND NOT EXISTS (SELECT 1 FROM"
         " card_checkout c WHERE c.id = f.ours) AND at_s > ? ORDER BY at_s",
@@ -250,14 +252,14 @@ static void add_row(struct tl_json *take[2], struct tl_json *row)
 }
 
 /* Pages that nobody used are left out. */
-static struct tl_json *chosen(struct tl_carding *k, const struct tl_card_list_request *request)
+static struct tl_json *chosen(struct tl_card_session *k, const struct tl_card_list_request *request)
 {
     const int64_t since_on = request->since.given ? request->since.days : tl_today() - SINCE_DAYS;
     const int64_t since_s = since_on * DAY_S - INT64_C(60) * tl_local_offset_min(since_on * DAY_S);
 
     if (request->waiting && request->since.given)
-        tl_carding_fail(k, TL_ERR_USAGE, "since", "what waits is listed whatever its date");
-    return tl_carding_texts(
+        tl_card_session_fail(k, TL_ERR_USAGE, "since", "what waits is listed whatever its date");
+    return tl_card_session_texts(
         k,
         "SELECT id FROM card_checkout WHERE due <> done OR note NOT IN ('',"
         " closed) OR (? = 0 AND (made_s >= ? OR paid_s >= ?) AND (automatic = 1"
@@ -269,22 +271,22 @@ enum tl_status tl_card_list(struct tl_workspace *ws, const struct tl_card_list_r
                             struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_json *take[] = {tl_json_array(), tl_json_array(), tl_json_array()};
-    struct tl_acting a;
+    struct tl_action_session a;
     struct tying t = {.a = &a, .rows = take[2]};
     struct tl_json *ids;
-    struct tl_carding k;
+    struct tl_card_session k;
 
-    tl_carding_open(&k, ws, NULL, why);
+    tl_card_session_open(&k, ws, NULL, why);
     ids = chosen(&k, request);
     warn_of_strays(&k);
     tl_card_debts_open(&k, &a);
     if (a.status == TL_OK)
         tie_out(&k, &t);
-    for (size_t i = 0; i < tl_json_count(ids) && a.status == TL_OK && tl_carding_ok(&k); i++)
+    for (size_t i = 0; i < tl_json_count(ids) && a.status == TL_OK && tl_card_session_ok(&k); i++)
         add_row(take, row_of(&k, &a, tl_json_chars(tl_json_at(ids, i))));
     tl_card_debts_close(&k, &a);
     tl_json_free(ids);
-    if (!tl_carding_ok(&k)) {
+    if (!tl_card_session_ok(&k)) {
         for (size_t i = 0; i < sizeof take / sizeof take[0]; i++)
             tl_json_free(take[i]);
         return k.status;

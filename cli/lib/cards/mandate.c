@@ -36,10 +36,10 @@ static bool take_mandate(void *host, const struct tl_db_row *row)
     return false;
 }
 
-bool tl_mandate_load(struct tl_carding *k, const char *id, struct tl_mandate *out)
+bool tl_mandate_load(struct tl_card_session *k, const char *id, struct tl_mandate *out)
 {
     *out = (struct tl_mandate){.made_s = 0};
-    if (tl_carding_ok(k))
+    if (tl_card_session_ok(k))
         tl_db_few(k->db,
                   "SELECT m.id, m.case_id, m.message, m.debtor, m.live, m.most_minor, m.currency,"
                   " m.first_on, m.broken, m.words, m.made_s, m.state, m.deed, f.payment, f.object,"
@@ -48,7 +48,7 @@ bool tl_mandate_load(struct tl_carding *k, const char *id, struct tl_mandate *ou
                   " AND f.kind = ? AND f.live = m.live WHERE m.id = ? ORDER BY f.object",
                   TL_CELLS(tl_cell_int(TL_FACT_CARD_SAVED), tl_cell_text(id)),
                   &(struct tl_db_visitor){take_mandate, out});
-    return tl_carding_ok(k) && out->id[0] != '\0';
+    return tl_card_session_ok(k) && out->id[0] != '\0';
 }
 
 static bool take_authority(void *host, const struct tl_db_row *row)
@@ -67,7 +67,8 @@ static bool take_authority(void *host, const struct tl_db_row *row)
     "SELECT coalesce(max(leaf), 0) FROM leaf WHERE case_id = ? AND void = 0 AND type IN (" more    \
     "'PLAN_ACCEPT', 'PLAN_CHOSEN', 'PLAN_END', 'SETTLEMENT_ACCEPT', 'SETTLEMENT_CHOSEN')"
 
-static void read_debt(struct tl_acting *a, const struct tl_case *c, struct tl_autopay_debt *debt)
+static void read_debt(struct tl_action_session *a, const struct tl_case *c,
+                      struct tl_autopay_debt *debt)
 {
     struct tl_list facets = c->facets;
     struct tl_facet facet;
@@ -87,10 +88,10 @@ static void read_debt(struct tl_acting *a, const struct tl_case *c, struct tl_au
                                     TL_CELLS(tl_cell_case(hex, &c->id)), 0);
 }
 
-struct tl_autopay_debt *tl_autopay_debt_new(struct tl_carding *k, const struct tl_id *case_id)
+struct tl_autopay_debt *tl_autopay_debt_new(struct tl_card_session *k, const struct tl_id *case_id)
 {
     struct tl_autopay_debt *debt = tl_mem_new(1, sizeof *debt);
-    struct tl_acting a;
+    struct tl_action_session a;
     size_t at;
 
     tl_card_debts_open(k, &a);
@@ -98,7 +99,7 @@ struct tl_autopay_debt *tl_autopay_debt_new(struct tl_carding *k, const struct t
     if (at != SIZE_MAX && !a.debt[at].former)
         read_debt(&a, &a.debt[at].c, debt);
     tl_card_debts_close(k, &a);
-    if (debt->ours && tl_carding_ok(k))
+    if (debt->ours && tl_card_session_ok(k))
         k->status = tl_arranged_of(k->ws, case_id, &debt->plan, k->why);
     debt->held = debt->held || (debt->ours && debt->plan.barrier != TL_MENU_OPEN);
     return debt;
@@ -111,7 +112,8 @@ bool tl_mandate_is_outlived(const struct tl_mandate *m, const struct tl_autopay_
            debt->deal_leaf > (m->terms_leaf != 0 ? m->terms_leaf : debt->mandate_leaf);
 }
 
-void tl_basis_insert(struct tl_carding *k, const char *id, const char *mandate, int64_t terms_leaf)
+void tl_basis_insert(struct tl_card_session *k, const char *id, const char *mandate,
+                     int64_t terms_leaf)
 {
     tl_db_put(k->db, "INSERT INTO card_basis VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
               TL_CELLS(tl_cell_text(id), tl_cell_text(mandate), tl_cell_int(terms_leaf)));
@@ -134,7 +136,7 @@ static void read_plan(struct tl_autopay *out, const struct tl_arranged *plan)
     }
 }
 
-static void show(struct tl_carding *k, const struct tl_autopay_request *request, bool again,
+static void show(struct tl_card_session *k, const struct tl_autopay_request *request, bool again,
                  const struct tl_autopay_debt *debt, struct tl_autopay *out)
 {
     struct tl_mandate m;
@@ -161,13 +163,13 @@ enum tl_status tl_autopay_show(struct tl_workspace *ws, const struct tl_autopay_
                                struct tl_autopay *out, struct tl_why *why)
 {
     struct tl_autopay_debt *debt;
-    struct tl_carding k;
+    struct tl_card_session k;
 
-    tl_carding_open(&k, ws, NULL, why);
+    tl_card_session_open(&k, ws, NULL, why);
     debt = tl_autopay_debt_new(&k, &request->case_id);
     show(&k, request, request->anew, debt, out);
     tl_mem_free(debt);
-    return tl_carding_end(&k);
+    return tl_card_session_end(&k);
 }
 
 void tl_autopay_digest(char out[TL_CARD_ID], const char *text)
@@ -178,7 +180,7 @@ void tl_autopay_digest(char out[TL_CARD_ID], const char *text)
     tl_hex(out, tl_bytes(hash.b, (TL_CARD_ID - 1u) / 2u));
 }
 
-static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
+static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visit,
                      const struct tl_autopay_request *request, const char *id)
 {
     struct tl_autopay_debt *debt = tl_autopay_debt_new(k, &request->case_id);
@@ -193,12 +195,13 @@ static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
     tl_mem_free(debt);
     tl_autopay_digest(digest, terms.text);
     if (!terms.possible)
-        tl_carding_fail(k, TL_ERR_REFUSED, "debt", "the debt has no installments for a card");
+        tl_card_session_fail(k, TL_ERR_REFUSED, "debt", "the debt has no installments for a card");
     if (request->agreed == NULL || strcmp(digest, request->agreed) != 0)
-        tl_carding_fail(k, TL_ERR_STALE, "agreed", "the terms have changed since they were shown");
-    if (tl_carding_ok(k))
+        tl_card_session_fail(k, TL_ERR_STALE, "agreed",
+                             "the terms have changed since they were shown");
+    if (tl_card_session_ok(k))
         k->status = k->processor->kind->is_live(k->processor, &live, k->why);
-    if (!tl_carding_ok(k))
+    if (!tl_card_session_ok(k))
         return;
     tl_db_begin(k->db);
     tl_basis_insert(k, id, id, terms_leaf);
@@ -212,7 +215,7 @@ static void keep_new(struct tl_carding *k, const struct tl_card_visit *visit,
                  tl_cell_int(visit->debtor), tl_cell_int(live), tl_cell_int(terms.most_minor),
                  tl_cell_int(terms.currency), tl_cell_int(tl_today()), tl_cell_int(broken),
                  tl_cell_text(terms.text), tl_cell_int(k->now_s)));
-    tl_carding_commit(k);
+    tl_card_session_commit(k);
 }
 
 enum tl_status tl_autopay_start(struct tl_workspace *ws, const struct tl_processor *processor,
@@ -221,13 +224,13 @@ enum tl_status tl_autopay_start(struct tl_workspace *ws, const struct tl_process
                                 struct tl_why *why)
 {
     struct tl_mandate m;
-    struct tl_carding k;
+    struct tl_card_session k;
 
     *page = (struct tl_card_page){.id = ""};
-    tl_carding_open(&k, ws, processor, why);
+    tl_card_session_open(&k, ws, processor, why);
     if (k.status != TL_OK)
         return k.status;
-    tl_carding_id(&k, page->id, visit->key, tl_bytes(request->case_id.b, TL_ID_BYTES));
+    tl_card_session_id(&k, page->id, visit->key, tl_bytes(request->case_id.b, TL_ID_BYTES));
     if (!tl_mandate_load(&k, page->id, &m)) {
         keep_new(&k, visit, request, page->id);
         (void)tl_mandate_load(&k, page->id, &m);
@@ -237,17 +240,17 @@ enum tl_status tl_autopay_start(struct tl_workspace *ws, const struct tl_process
                          &(struct tl_card_order){
                              .id = page->id, .until_s = m.made_s + TL_CARD_PAGE_S, .visit = visit},
                          page);
-    return tl_carding_end(&k);
+    return tl_card_session_end(&k);
 }
 
 /* ---- stopping ---- */
 
-void tl_stop_keep(struct tl_carding *k, const struct tl_id *case_id, const char *id)
+void tl_stop_keep(struct tl_card_session *k, const struct tl_id *case_id, const char *id)
 {
     char hex[TL_ACT_HEX];
     const struct tl_cell debt = tl_cell_case(hex, case_id);
 
-    if (!tl_carding_ok(k))
+    if (!tl_card_session_ok(k))
         return;
     tl_db_begin(k->db);
     /* A repeat must not stop what the debtor has started since. */
@@ -257,12 +260,12 @@ void tl_stop_keep(struct tl_carding *k, const struct tl_id *case_id, const char 
                   TL_CELLS(tl_cell_text(id), debt, tl_cell_int(k->now_s), debt)) == 1)
         tl_db_put(k->db, "UPDATE card_mandate SET state = 2 WHERE case_id = ? AND state < 2", &debt,
                   1);
-    tl_carding_commit(k);
+    tl_card_session_commit(k);
 }
 
 /* ---- once the card is saved ---- */
 
-static void keep_deed(struct tl_carding *k, struct tl_mandate *m, uint64_t leaf)
+static void keep_deed(struct tl_card_session *k, struct tl_mandate *m, uint64_t leaf)
 {
     struct tl_json *result = tl_json_object();
     struct tl_json *facts = tl_json_object();
@@ -284,12 +287,12 @@ static void keep_deed(struct tl_carding *k, struct tl_mandate *m, uint64_t leaf)
     tl_json_free(facts);
 }
 
-static bool authorize(struct tl_carding *k, const struct tl_mandate *m, uint64_t *leaf)
+static bool authorize(struct tl_card_session *k, const struct tl_mandate *m, uint64_t *leaf)
 {
     struct tl_act_step step = {.type = TL_ENTRY_AUTOPAY_AUTHORISE};
     const struct tl_body_autopay body = {.amount_minor = m->most_minor, .first_on = m->first_on};
     enum tl_course_outcome outcome = TL_OUTCOME_DENIED;
-    struct tl_acting a;
+    struct tl_action_session a;
 
     (void)snprintf(step.ref, sizeof step.ref, TL_CARD_PREFIX "%s", m->id);
     tl_card_debts_open(k, &a);
@@ -301,7 +304,7 @@ static bool authorize(struct tl_carding *k, const struct tl_mandate *m, uint64_t
     return outcome != TL_OUTCOME_DENIED;
 }
 
-void tl_mandate_activate(struct tl_carding *k, const char *id)
+void tl_mandate_activate(struct tl_card_session *k, const char *id)
 {
     struct tl_mandate m;
     char stop[TL_CARD_ID];
@@ -311,20 +314,20 @@ void tl_mandate_activate(struct tl_carding *k, const char *id)
     if (!tl_mandate_load(k, id, &m) || m.state != TL_MANDATE_ASKED || m.card[0] == '\0')
         return;
     stands = authorize(k, &m, &leaf);
-    if (stands && tl_carding_ok(k))
+    if (stands && tl_card_session_ok(k))
         keep_deed(k, &m, leaf);
-    if (tl_carding_write(k,
-                         "UPDATE card_mandate SET state = ?, deed = ? WHERE id = ? AND state < 2",
-                         TL_CELLS(tl_cell_int(stands ? TL_MANDATE_ACTIVE : TL_MANDATE_STOPPED),
-                                  tl_cell_text(m.deed), tl_cell_text(id))) == 1 ||
-        !tl_carding_ok(k))
+    if (tl_card_session_write(
+            k, "UPDATE card_mandate SET state = ?, deed = ? WHERE id = ? AND state < 2",
+            TL_CELLS(tl_cell_int(stands ? TL_MANDATE_ACTIVE : TL_MANDATE_STOPPED),
+                     tl_cell_text(m.deed), tl_cell_text(id))) == 1 ||
+        !tl_card_session_ok(k))
         return;
     /* The debtor stopped it meanwhile, and the revocation may have reached the ledger first. */
-    tl_carding_id(k, stop, "late", tl_bytes_str(id));
+    tl_card_session_id(k, stop, "late", tl_bytes_str(id));
     tl_stop_keep(k, &m.case_id, stop);
 }
 
-void tl_mandate_forget(struct tl_carding *k, const char *id)
+void tl_mandate_forget(struct tl_card_session *k, const char *id)
 {
     struct tl_mandate m;
 
@@ -334,6 +337,6 @@ void tl_mandate_forget(struct tl_carding *k, const char *id)
         k->status = k->processor->kind->forget(k->processor, m.card, k->why);
     if (k->status == TL_ERR_REFUSED) /* it is gone already */
         k->status = TL_OK;
-    (void)tl_carding_write(k, "UPDATE card_mandate SET state = ? WHERE id = ?",
-                           TL_CELLS(tl_cell_int(TL_MANDATE_FORGOTTEN), tl_cell_text(id)));
+    (void)tl_card_session_write(k, "UPDATE card_mandate SET state = ? WHERE id = ?",
+                                TL_CELLS(tl_cell_int(TL_MANDATE_FORGOTTEN), tl_cell_text(id)));
 }

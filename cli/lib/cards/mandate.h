@@ -58,23 +58,24 @@ struct tl_autopay_debt {
 
 /* ---- mandate.c ---- */
 
-bool tl_mandate_load(struct tl_carding *k, const char *id, struct tl_mandate *out);
+bool tl_mandate_load(struct tl_card_session *k, const char *id, struct tl_mandate *out);
 /* The caller frees it with tl_mem_free.  It is all zero for a debt that the member cannot read. */
-struct tl_autopay_debt *tl_autopay_debt_new(struct tl_carding *k, const struct tl_id *case_id);
+struct tl_autopay_debt *tl_autopay_debt_new(struct tl_card_session *k, const struct tl_id *case_id);
 /* The arrangement for which the debtor gave the authorization is over. */
 bool tl_mandate_is_outlived(const struct tl_mandate *m, const struct tl_autopay_debt *debt);
 /* In a transaction. */
-void tl_basis_insert(struct tl_carding *k, const char *id, const char *mandate, int64_t terms_leaf);
+void tl_basis_insert(struct tl_card_session *k, const char *id, const char *mandate,
+                     int64_t terms_leaf);
 /* Stops the debt's cards, and notes that the ledger is to be told. */
-void tl_stop_keep(struct tl_carding *k, const struct tl_id *case_id, const char *id);
+void tl_stop_keep(struct tl_card_session *k, const struct tl_id *case_id, const char *id);
 /* Records the authorization if its card is saved.  Any other id is ignored. */
-void tl_mandate_activate(struct tl_carding *k, const char *id);
-void tl_mandate_forget(struct tl_carding *k, const char *id);
+void tl_mandate_activate(struct tl_card_session *k, const char *id);
+void tl_mandate_forget(struct tl_card_session *k, const char *id);
 
 /* ---- checkout.c ---- */
 
 /* The debt's bank debits that are in a file and not posted. */
-int64_t tl_autopay_debits_coming(struct tl_carding *k, const struct tl_id *case_id);
+int64_t tl_autopay_debits_coming(struct tl_card_session *k, const struct tl_id *case_id);
 
 /* ---- terms.c ---- */
 
@@ -82,10 +83,10 @@ void tl_autopay_words(struct tl_autopay *terms, const struct tl_autopay_request 
 
 /* ---- stop.c ---- */
 
-void tl_stop_record(struct tl_carding *k, const char *id);
+void tl_stop_record(struct tl_card_session *k, const char *id);
 
 /* ---- charge.c ---- */
 
-void tl_mandate_charge(struct tl_carding *k, const char *id);
+void tl_mandate_charge(struct tl_card_session *k, const char *id);
 
 #endif

@@ -16,7 +16,7 @@ struct source {
 };
 
 /* Several shares may find the same credit. */
-static int64_t find(struct tl_acting *a, const struct tl_course *c, struct source from[],
+static int64_t find(struct tl_action_session *a, const struct tl_course *c, struct source from[],
                     size_t share)
 {
     struct source *one = &from[share];
@@ -32,7 +32,7 @@ static int64_t find(struct tl_acting *a, const struct tl_course *c, struct sourc
     return one->minor;
 }
 
-static void move(struct tl_acting *a, const struct tl_body_credit_moved *body)
+static void move(struct tl_action_session *a, const struct tl_body_credit_moved *body)
 {
     struct tl_act_step step = {.debt = tl_card_debt(a, &body->from_case),
                                .type = TL_ENTRY_CREDIT_MOVED,
@@ -51,11 +51,12 @@ static void move(struct tl_acting *a, const struct tl_body_credit_moved *body)
     tl_act_add(a, step, body);
 }
 
-int64_t tl_checkout_bring_back(struct tl_carding *k, struct tl_checkout *checkout, int64_t minor)
+int64_t tl_checkout_bring_back(struct tl_card_session *k, struct tl_checkout *checkout,
+                               int64_t minor)
 {
     const struct tl_course *c = &checkout->course;
     struct source from[TL_CARD_DEBTS_MAX] = {{.minor = 0}};
-    struct tl_acting a;
+    struct tl_action_session a;
     int64_t found = 0;
     int64_t left;
 

@@ -10,7 +10,7 @@
 
 #define BEGIN_LEAST 6u
 
-static void find(struct tl_carding *k, const char *begin, char id[TL_CARD_ID])
+static void find(struct tl_card_session *k, const char *begin, char id[TL_CARD_ID])
 {
     const char *typed = strncmp(begin, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0
                             ? begin + strlen(TL_CARD_PREFIX)
@@ -21,36 +21,37 @@ static void find(struct tl_carding *k, const char *begin, char id[TL_CARD_ID])
 
     id[0] = '\0';
     if (len < BEGIN_LEAST || len >= TL_CARD_ID || typed[len] != '\0') {
-        tl_carding_fail(k, TL_ERR_USAGE, "id", "a card payment's id has 6 to 20 hex digits");
+        tl_card_session_fail(k, TL_ERR_USAGE, "id", "a card payment's id has 6 to 20 hex digits");
         return;
     }
     (void)snprintf(pattern, sizeof pattern, "%.20s%%", typed);
-    ids = tl_carding_texts(k, "SELECT id FROM card_checkout WHERE id LIKE ? LIMIT 2",
-                           TL_CELLS(tl_cell_text(pattern)));
+    ids = tl_card_session_texts(k, "SELECT id FROM card_checkout WHERE id LIKE ? LIMIT 2",
+                                TL_CELLS(tl_cell_text(pattern)));
     if (tl_json_count(ids) == 1)
         (void)snprintf(id, TL_CARD_ID, "%s", tl_json_chars(tl_json_at(ids, 0)));
     else if (tl_json_count(ids) == 0)
-        tl_carding_fail(k, TL_ERR_NOT_FOUND, "id", "no card payment has that id");
+        tl_card_session_fail(k, TL_ERR_NOT_FOUND, "id", "no card payment has that id");
     else
-        tl_carding_fail(k, TL_ERR_USAGE, "id", "the ids of several card payments begin so");
+        tl_card_session_fail(k, TL_ERR_USAGE, "id", "the ids of several card payments begin so");
     tl_json_free(ids);
 }
 
 /* For a person, who must decide on the whole story. */
-static void load_quiet(struct tl_carding *k, const char *begin, struct tl_checkout *checkout)
+static void load_quiet(struct tl_card_session *k, const char *begin, struct tl_checkout *checkout)
 {
     char id[TL_CARD_ID];
 
     find(k, begin, id);
     if (tl_checkout_load(k, id, checkout) && checkout->due != checkout->done)
-        tl_carding_fail(k, TL_ERR_CONFLICT, "portal", "its latest event is not on the ledger yet");
+        tl_card_session_fail(k, TL_ERR_CONFLICT, "portal",
+                             "its latest event is not on the ledger yet");
 }
 
-static void check_no_refund(struct tl_carding *k, const char *id)
+static void check_no_refund(struct tl_card_session *k, const char *id)
 {
     if (tl_db_number(k->db, "SELECT count(*) FROM card_refund WHERE checkout = ? AND done = 0",
                      TL_CELLS(tl_cell_text(id)), 0) > 0)
-        tl_carding_fail(k, TL_ERR_REFUSED, "portal", "a refund of this payment is on its way");
+        tl_card_session_fail(k, TL_ERR_REFUSED, "portal", "a refund of this payment is on its way");
 }
 
 /* Counts the other payments `c` on a debt of this one that meet a condition. */
@@ -61,16 +62,16 @@ static void check_no_refund(struct tl_carding *k, const char *id)
 #define REFUNDING "SELECT 1 FROM card_refund r WHERE r.checkout = c.id AND r.done = 0"
 
 /* Each payment on a debt counts the debt's credit as its own until a refund of it is posted. */
-static void check_no_rival(struct tl_carding *k, const char *id)
+static void check_no_rival(struct tl_card_session *k, const char *id)
 {
     check_no_refund(k, id);
     if (tl_db_number(k->db, OTHERS("EXISTS (" REFUNDING ")"), TL_CELLS(tl_cell_text(id)), 0) > 0)
-        tl_carding_fail(k, TL_ERR_REFUSED, "portal",
-                        "a refund of another payment on the same debt is on its way");
+        tl_card_session_fail(k, TL_ERR_REFUSED, "portal",
+                             "a refund of another payment on the same debt is on its way");
 }
 
 /* Money of another payment may have gone back, and the ledger would not show it yet. */
-static bool is_credit_in_doubt(struct tl_carding *k, const char *id)
+static bool is_credit_in_doubt(struct tl_card_session *k, const char *id)
 {
     return tl_db_number(k->db,
                         OTHERS("(c.state = ? AND c.due <> c.done) OR EXISTS (" REFUNDING
@@ -79,12 +80,12 @@ static bool is_credit_in_doubt(struct tl_carding *k, const char *id)
 }
 
 /* What waits, and the credit that it left on its debts.  It reads `amount`, if there is one. */
-static int64_t refundable(struct tl_carding *k, struct tl_checkout *checkout,
+static int64_t refundable(struct tl_card_session *k, struct tl_checkout *checkout,
                           const struct tl_amount *amount, int64_t *minor)
 {
     const struct tl_course *c = &checkout->course;
     int64_t room = tl_course_target(c) - tl_course_posted(c, TL_COURSE_ALL);
-    struct tl_acting a;
+    struct tl_action_session a;
 
     tl_card_debts_open(k, &a);
     tl_checkout_look(&a, checkout);
@@ -98,7 +99,7 @@ static int64_t refundable(struct tl_carding *k, struct tl_checkout *checkout,
     return room > 0 ? room : 0;
 }
 
-static void keep_request(struct tl_carding *k, const char *id, int64_t minor)
+static void keep_request(struct tl_card_session *k, const char *id, int64_t minor)
 {
     const struct tl_cell checkout = tl_cell_text(id);
     char refund[TL_CARD_ID];
@@ -109,10 +110,10 @@ static void keep_request(struct tl_carding *k, const char *id, int64_t minor)
     (void)snprintf(key, sizeof key, "refund %d",
                    (int)tl_db_number(k->db, "SELECT count(*) FROM card_refund WHERE checkout = ?",
                                      &checkout, 1, 0));
-    tl_carding_id(k, refund, key, tl_bytes_str(id));
+    tl_card_session_id(k, refund, key, tl_bytes_str(id));
     tl_db_put(k->db, "INSERT INTO card_refund VALUES (?, ?, ?, ?, 0, 0)",
               TL_CELLS(tl_cell_text(refund), checkout, tl_cell_int(minor), tl_cell_int(k->now_s)));
-    tl_carding_commit(k);
+    tl_card_session_commit(k);
 }
 
 enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
@@ -121,26 +122,26 @@ enum tl_status tl_card_refund(struct tl_workspace *ws, const char *id,
 {
     struct tl_checkout checkout;
     char money[TL_MONEY_TEXT];
-    struct tl_carding k;
+    struct tl_card_session k;
     int64_t minor = 0;
     int64_t room;
 
-    tl_carding_open(&k, ws, NULL, why);
+    tl_card_session_open(&k, ws, NULL, why);
     load_quiet(&k, id, &checkout);
     room = refundable(&k, &checkout, amount, &minor);
-    if (tl_carding_ok(&k))
+    if (tl_card_session_ok(&k))
         check_no_rival(&k, checkout.id);
-    if (tl_carding_ok(&k) && (minor == 0 || minor > room))
+    if (tl_card_session_ok(&k) && (minor == 0 || minor > room))
         room += tl_checkout_bring_back(&k, &checkout, minor != 0 ? minor - room : 0);
-    if (tl_carding_ok(&k) && (room == 0 || minor > room))
+    if (tl_card_session_ok(&k) && (room == 0 || minor > room))
         k.status = tl_why_field(
             why, TL_ERR_REFUSED, "credit", "only %s of this payment is credit or waits",
             tl_money_text(money, room, checkout.course.currency, TL_MONEY_FULL));
-    if (tl_carding_ok(&k))
+    if (tl_card_session_ok(&k))
         keep_request(&k, checkout.id, minor != 0 ? minor : room);
     tl_checkout_free(&checkout);
     tl_checkout_show(&k, checkout.id, sink);
-    if (tl_carding_ok(&k))
+    if (tl_card_session_ok(&k))
         tl_inform(tl_workspace_listener(ws), NULL, "the portal sends the refund when it next runs");
     return k.status;
 }
@@ -176,7 +177,7 @@ static int64_t set_aside(struct tl_checkout *checkout)
     return kept;
 }
 
-static void keep_closed(struct tl_carding *k, struct tl_checkout *checkout)
+static void keep_closed(struct tl_card_session *k, struct tl_checkout *checkout)
 {
     const struct tl_course *c = &checkout->course;
     const int64_t kept = set_aside(checkout);
@@ -195,9 +196,9 @@ static void keep_closed(struct tl_carding *k, struct tl_checkout *checkout)
                            tl_cell_text(note), tl_cell_int(kept > 0 ? k->now_s : 0),
                            tl_cell_text(checkout->id), tl_cell_int(checkout->due),
                            tl_cell_int(tl_course_posted(c, TL_COURSE_ALL)))) != 1)
-        tl_carding_fail(k, TL_ERR_CONFLICT, "portal", "the payment is being posted");
-    tl_carding_commit(k);
-    if (kept > 0 && tl_carding_ok(k))
+        tl_card_session_fail(k, TL_ERR_CONFLICT, "portal", "the payment is being posted");
+    tl_card_session_commit(k);
+    if (kept > 0 && tl_card_session_ok(k))
         tl_warn(tl_workspace_listener(k->ws), NULL,
                 "%s still waits, and is posted when no dispute is open",
                 tl_money_text(money, kept, c->currency, TL_MONEY_FULL));
@@ -207,20 +208,20 @@ enum tl_status tl_card_close(struct tl_workspace *ws, const char *id, struct tl_
                              struct tl_why *why)
 {
     struct tl_checkout checkout;
-    struct tl_carding k;
-    struct tl_acting a;
+    struct tl_card_session k;
+    struct tl_action_session a;
 
-    tl_carding_open(&k, ws, NULL, why);
+    tl_card_session_open(&k, ws, NULL, why);
     load_quiet(&k, id, &checkout);
     /* The answer needs the node.  If that fails, it must do so before the payment is closed. */
     tl_card_debts_open(&k, &a);
     tl_checkout_look(&a, &checkout);
     tl_card_debts_close(&k, &a);
-    if (tl_carding_ok(&k))
+    if (tl_card_session_ok(&k))
         keep_closed(&k, &checkout);
     tl_checkout_show(&k, checkout.id, sink);
     tl_checkout_free(&checkout);
-    return tl_carding_end(&k);
+    return tl_card_session_end(&k);
 }
 
 /* ---- sending ---- */
@@ -243,7 +244,7 @@ static bool take_request(void *host, const struct tl_db_row *row)
 }
 
 /* Gives why it was not sent, or NULL. */
-static const char *send_refund(struct tl_carding *k, const struct request *r,
+static const char *send_refund(struct tl_card_session *k, const struct request *r,
                                struct tl_checkout *checkout, struct tl_card_fact *fact)
 {
     enum tl_status status;
@@ -252,9 +253,10 @@ static const char *send_refund(struct tl_carding *k, const struct request *r,
         return "a refund was not sent, because the credit is gone";
     if (r->tried_s != 0 && k->now_s > r->tried_s + TL_CARD_REPEAT_S)
         return "the processor never said whether a refund was made";
-    (void)tl_carding_write(k, "UPDATE card_refund SET tried_s = ? WHERE id = ? AND tried_s = 0",
-                           TL_CELLS(tl_cell_int(k->now_s), tl_cell_text(r->id)));
-    if (!tl_carding_ok(k))
+    (void)tl_card_session_write(k,
+                                "UPDATE card_refund SET tried_s = ? WHERE id = ? AND tried_s = 0",
+                                TL_CELLS(tl_cell_int(k->now_s), tl_cell_text(r->id)));
+    if (!tl_card_session_ok(k))
         return NULL;
     status = k->processor->kind->refund(
         k->processor,
@@ -267,7 +269,7 @@ static const char *send_refund(struct tl_carding *k, const struct request *r,
     return NULL;
 }
 
-void tl_refund_send(struct tl_carding *k, const char *refund)
+void tl_refund_send(struct tl_card_session *k, const char *refund)
 {
     struct tl_card_fact fact = {.at_s = k->now_s};
     struct request r = {.id = refund};
@@ -288,7 +290,7 @@ void tl_refund_send(struct tl_carding *k, const char *refund)
             tl_fact_insert(k, &fact);
         tl_db_put(k->db, "UPDATE card_refund SET done = 1 WHERE id = ?",
                   TL_CELLS(tl_cell_text(refund)));
-        tl_carding_commit(k);
+        tl_card_session_commit(k);
         tl_checkout_settle(k, r.checkout);
     }
     tl_checkout_free(&checkout);

@@ -29,7 +29,7 @@ static const char *held_by(const struct tl_act_debt *debt, size_t shares)
 }
 
 /* Of a debt whose balance the member cannot read. */
-static int64_t reowed_of(struct tl_acting *a, const struct tl_course *c, size_t share)
+static int64_t reowed_of(struct tl_action_session *a, const struct tl_course *c, size_t share)
 {
     int64_t applied = 0;
 
@@ -39,7 +39,7 @@ static int64_t reowed_of(struct tl_acting *a, const struct tl_course *c, size_t 
     return applied < 0 ? -applied : 0;
 }
 
-void tl_checkout_look(struct tl_acting *a, struct tl_checkout *checkout)
+void tl_checkout_look(struct tl_action_session *a, struct tl_checkout *checkout)
 {
     struct tl_course *c = &checkout->course;
 
@@ -70,7 +70,7 @@ int64_t tl_checkout_credit(const struct tl_course *c, size_t share)
     return posted < credit ? posted : credit;
 }
 
-int64_t tl_checkout_moved(struct tl_acting *a, const struct tl_course *c, size_t share,
+int64_t tl_checkout_moved(struct tl_action_session *a, const struct tl_course *c, size_t share,
                           struct tl_id *holder)
 {
     const size_t at = tl_card_debt(a, &c->share[share].case_id);
@@ -101,7 +101,7 @@ void tl_checkout_ref(char out[TL_ACT_REF], const struct tl_checkout *checkout, s
         (void)snprintf(out, TL_ACT_REF, TL_CARD_PREFIX "%s.%zu", checkout->id, entry);
 }
 
-static void intend(struct tl_carding *k, const struct tl_checkout *checkout, size_t from)
+static void intend(struct tl_card_session *k, const struct tl_checkout *checkout, size_t from)
 {
     const struct tl_course *c = &checkout->course;
 
@@ -112,10 +112,10 @@ static void intend(struct tl_carding *k, const struct tl_checkout *checkout, siz
                            tl_cell_int((int64_t)e->share), tl_cell_int(e->type),
                            tl_cell_int((int64_t)e->undoes), tl_cell_int(e->amount_minor),
                            tl_cell_int(e->at_s), tl_cell_int(e->cause)));
-    tl_carding_commit(k);
+    tl_card_session_commit(k);
 }
 
-static void add_step(struct tl_acting *a, const struct tl_course *c,
+static void add_step(struct tl_action_session *a, const struct tl_course *c,
                      const struct tl_course_entry *entry, struct tl_act_step step)
 {
     union tl_body body = {.refund = {entry->amount_minor}};
@@ -133,7 +133,7 @@ static void add_step(struct tl_acting *a, const struct tl_course *c,
 }
 
 /* Gives how many intended entries the ledger lacks; with `add`, it plans them. */
-static size_t look_up(struct tl_acting *a, struct tl_checkout *checkout, bool add)
+static size_t look_up(struct tl_action_session *a, struct tl_checkout *checkout, bool add)
 {
     struct tl_course *c = &checkout->course;
     size_t lacking = 0;
@@ -156,7 +156,7 @@ static size_t look_up(struct tl_acting *a, struct tl_checkout *checkout, bool ad
     return lacking;
 }
 
-static void mark(struct tl_carding *k, const struct tl_checkout *checkout)
+static void mark(struct tl_card_session *k, const struct tl_checkout *checkout)
 {
     const struct tl_course *c = &checkout->course;
 
@@ -167,7 +167,7 @@ static void mark(struct tl_carding *k, const struct tl_checkout *checkout)
                   " AND outcome = 0",
                   TL_CELLS(tl_cell_int(c->entry[i].outcome), tl_cell_int((int64_t)c->entry[i].leaf),
                            tl_cell_text(checkout->id), tl_cell_int((int64_t)i)));
-    tl_carding_commit(k);
+    tl_card_session_commit(k);
 }
 
 static bool has_outcome(const struct tl_course *c, enum tl_course_outcome outcome)
@@ -179,11 +179,11 @@ static bool has_outcome(const struct tl_course *c, enum tl_course_outcome outcom
 }
 
 /* One envelope, so that a reversal and the payment of its rest come together.  False: none. */
-static bool turn(struct tl_carding *k, struct tl_checkout *checkout)
+static bool turn(struct tl_card_session *k, struct tl_checkout *checkout)
 {
     struct tl_course *c = &checkout->course;
     const size_t before = c->entries;
-    struct tl_acting a;
+    struct tl_action_session a;
     bool sends;
 
     tl_card_debts_open(k, &a);
@@ -300,7 +300,7 @@ void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkou
         say(note, "", checkout->alarm, "");
 }
 
-void tl_card_ask(struct tl_carding *k, struct tl_card_payer payer, const char *key,
+void tl_card_ask(struct tl_card_session *k, struct tl_card_payer payer, const char *key,
                  const char *text, enum tl_urgency urgency)
 {
     const enum tl_status status =
@@ -318,12 +318,13 @@ void tl_card_ask(struct tl_carding *k, struct tl_card_payer payer, const char *k
     k->status = status == TL_ERR_NOT_FOUND ? TL_OK : status;
 }
 
-static void ask_person(struct tl_carding *k, const struct tl_checkout *checkout, const char *note)
+static void ask_person(struct tl_card_session *k, const struct tl_checkout *checkout,
+                       const char *note)
 {
     char key[TL_CARD_ID];
     char text[TL_CARD_NOTE + 48u];
 
-    tl_carding_id(k, key, checkout->id, tl_bytes_str(note));
+    tl_card_session_id(k, key, checkout->id, tl_bytes_str(note));
     (void)snprintf(text, sizeof text, "Card payment %.8s: %s.", checkout->id, note);
     tl_card_ask(k,
                 (struct tl_card_payer){checkout->course.share[0].case_id, checkout->debtor,
@@ -331,7 +332,7 @@ static void ask_person(struct tl_carding *k, const struct tl_checkout *checkout,
                 key, text, TL_URGENCY_NEXT_DAY);
 }
 
-static void keep_deed(struct tl_carding *k, struct tl_checkout *checkout)
+static void keep_deed(struct tl_card_session *k, struct tl_checkout *checkout)
 {
     const struct tl_course *c = &checkout->course;
     struct tl_json *entries = tl_json_array();
@@ -368,18 +369,18 @@ static void keep_deed(struct tl_carding *k, struct tl_checkout *checkout)
     tl_json_free(facts);
 }
 
-static void finish(struct tl_carding *k, struct tl_checkout *checkout)
+static void finish(struct tl_card_session *k, struct tl_checkout *checkout)
 {
     const struct tl_course *c = &checkout->course;
     const int64_t posted = tl_course_posted(c, TL_COURSE_ALL);
     char note[TL_CARD_NOTE];
 
     tl_checkout_note(note, checkout);
-    if (tl_carding_ok(k) && checkout->deed[0] == '\0')
+    if (tl_card_session_ok(k) && checkout->deed[0] == '\0')
         keep_deed(k, checkout);
-    if (tl_carding_ok(k) && note[0] != '\0' && strcmp(note, checkout->note) != 0)
+    if (tl_card_session_ok(k) && note[0] != '\0' && strcmp(note, checkout->note) != 0)
         ask_person(k, checkout, note);
-    (void)tl_carding_write(
+    (void)tl_card_session_write(
         k,
         "UPDATE card_checkout SET done = ?, again_s = ?, state = ?, paid_s = ?, paid_minor = ?,"
         " refunded_minor = ?, charged_back_minor = ?, posted_minor = ?, closed_minor = ?, note = "
@@ -394,38 +395,40 @@ static void finish(struct tl_carding *k, struct tl_checkout *checkout)
                  tl_cell_text(checkout->id)));
 }
 
-static void settle_once(struct tl_carding *k, const char *id)
+static void settle_once(struct tl_card_session *k, const char *id)
 {
     struct tl_checkout checkout;
 
     if (tl_checkout_load(k, id, &checkout)) {
         for (uint32_t i = 0; checkout.course.state == TL_COURSE_PAID && turn(k, &checkout); i++)
             if (i == TURNS_MAX)
-                tl_carding_fail(k, TL_ERR_LIMIT, NULL, "a card payment's entries do not end");
+                tl_card_session_fail(k, TL_ERR_LIMIT, NULL, "a card payment's entries do not end");
         finish(k, &checkout);
     }
     tl_checkout_free(&checkout);
 }
 
 /* `busy_s` only saves work.  Two programs cannot intend different entries under one number. */
-void tl_checkout_settle(struct tl_carding *k, const char *id)
+void tl_checkout_settle(struct tl_card_session *k, const char *id)
 {
     const struct tl_cell cell = tl_cell_text(id);
     struct tl_why ignored = {0};
-    struct tl_carding after = *k;
+    struct tl_card_session after = *k;
 
-    if (tl_carding_write(k,
-                         "UPDATE card_checkout SET busy_s = ? WHERE id = ? AND busy_s NOT BETWEEN ?"
-                         " AND ?",
-                         TL_CELLS(tl_cell_int(k->now_s), cell, tl_cell_int(k->now_s - BUSY_S),
-                                  tl_cell_int(k->now_s + BUSY_S))) != 1)
+    if (tl_card_session_write(
+            k,
+            "UPDATE card_checkout SET busy_s = ? WHERE id = ? AND busy_s NOT BETWEEN ?"
+            " AND ?",
+            TL_CELLS(tl_cell_int(k->now_s), cell, tl_cell_int(k->now_s - BUSY_S),
+                     tl_cell_int(k->now_s + BUSY_S))) != 1)
         return;
     do
         settle_once(k, id);
-    while (tl_carding_ok(k) &&
+    while (tl_card_session_ok(k) &&
            tl_db_number(k->db, "SELECT due - done FROM card_checkout WHERE id = ?", &cell, 1, 0) >
                0);
     after.why = &ignored;
     tl_db_reset(k->db);
-    (void)tl_carding_write(&after, "UPDATE card_checkout SET busy_s = 0 WHERE id = ?", &cell, 1);
+    (void)tl_card_session_write(&after, "UPDATE card_checkout SET busy_s = 0 WHERE id = ?", &cell,
+                                1);
 }

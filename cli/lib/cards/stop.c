@@ -26,18 +26,18 @@ static bool take_stop(void *host, const struct tl_db_row *row)
     return false;
 }
 
-static struct stop stop_load(struct tl_carding *k, const char *id)
+static struct stop stop_load(struct tl_card_session *k, const char *id)
 {
     struct stop s = {.found = false};
 
-    if (tl_carding_ok(k))
+    if (tl_card_session_ok(k))
         tl_db_few(k->db, "SELECT case_id, made_s, was_on, done FROM card_stop WHERE id = ?",
                   TL_CELLS(tl_cell_text(id)), &(struct tl_db_visitor){take_stop, &s});
     return s;
 }
 
 /* It stands on the ledger, and is not a card that the debtor has authorized since. */
-static bool is_to_revoke(struct tl_carding *k, const struct stop *s)
+static bool is_to_revoke(struct tl_card_session *k, const struct stop *s)
 {
     struct tl_autopay_debt *debt = tl_autopay_debt_new(k, &s->case_id);
     struct tl_mandate m;
@@ -49,11 +49,11 @@ static bool is_to_revoke(struct tl_carding *k, const struct stop *s)
 }
 
 /* Gives the revocation's record, or 0. */
-static uint64_t record(struct tl_carding *k, const char *id, const struct stop *s)
+static uint64_t record(struct tl_card_session *k, const char *id, const struct stop *s)
 {
     const bool revoke = !s->done && is_to_revoke(k, s);
     struct tl_act_step step = {.type = TL_ENTRY_AUTOPAY_REVOKE};
-    struct tl_acting a;
+    struct tl_action_session a;
     uint64_t leaf = 0;
 
     (void)snprintf(step.ref, sizeof step.ref, "stop-%s", id);
@@ -65,12 +65,12 @@ static uint64_t record(struct tl_carding *k, const char *id, const struct stop *
     else
         (void)tl_card_entry_find(&a, &s->case_id, step.type, step.ref, &leaf);
     tl_card_debts_close(k, &a);
-    (void)tl_carding_write(k, "UPDATE card_stop SET done = 1 WHERE id = ? AND done = 0",
-                           TL_CELLS(tl_cell_text(id)));
+    (void)tl_card_session_write(k, "UPDATE card_stop SET done = 1 WHERE id = ? AND done = 0",
+                                TL_CELLS(tl_cell_text(id)));
     return leaf;
 }
 
-void tl_stop_record(struct tl_carding *k, const char *id)
+void tl_stop_record(struct tl_card_session *k, const char *id)
 {
     const struct stop s = stop_load(k, id);
 
@@ -82,16 +82,16 @@ enum tl_status tl_autopay_stop(struct tl_workspace *ws, const struct tl_id *case
                                const char *key, struct tl_autopay_stopped *out, struct tl_why *why)
 {
     struct tl_why cause = {0};
-    struct tl_carding k;
+    struct tl_card_session k;
     char id[TL_CARD_ID];
     char hex[TL_ACT_HEX];
     struct stop s;
 
     *out = (struct tl_autopay_stopped){.was_on = false};
-    tl_carding_open(&k, ws, NULL, why);
+    tl_card_session_open(&k, ws, NULL, why);
     if (k.status != TL_OK)
         return k.status;
-    tl_carding_id(&k, id, key, tl_bytes(case_id->b, TL_ID_BYTES));
+    tl_card_session_id(&k, id, key, tl_bytes(case_id->b, TL_ID_BYTES));
     tl_stop_keep(&k, case_id, id);
     s = stop_load(&k, id);
     out->in_flight =
@@ -100,11 +100,11 @@ enum tl_status tl_autopay_stop(struct tl_workspace *ws, const struct tl_id *case
                      "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
                      " WHERE s.case_id = ? AND c.automatic = 1 AND c.state = 0 AND c.answered < 2",
                      TL_CELLS(tl_cell_case(hex, case_id)), 0) > 0;
-    if (!tl_carding_ok(&k))
+    if (!tl_card_session_ok(&k))
         return k.status;
     k.why = &cause;
     out->leaf = record(&k, id, &s);
-    out->recorded = tl_carding_ok(&k);
+    out->recorded = tl_card_session_ok(&k);
     out->was_on = s.was_on || out->leaf != 0;
     if (!out->recorded)
         tl_warn(tl_workspace_listener(ws), NULL,

@@ -59,43 +59,43 @@ int64_t tl_card_now_s(void)
     return (int64_t)(tl_clock_wall_ms() / 1000u);
 }
 
-void tl_carding_open(struct tl_carding *k, struct tl_workspace *ws,
-                     const struct tl_processor *processor, struct tl_why *why)
+void tl_card_session_open(struct tl_card_session *k, struct tl_workspace *ws,
+                          const struct tl_processor *processor, struct tl_why *why)
 {
     struct tl_records *records;
 
-    *k =
-        (struct tl_carding){.ws = ws, .processor = processor, .why = why, .now_s = tl_card_now_s()};
+    *k = (struct tl_card_session){
+        .ws = ws, .processor = processor, .why = why, .now_s = tl_card_now_s()};
     k->status = tl_workspace_records(ws, &records, why);
     if (k->status == TL_OK && records->apart)
-        tl_carding_fail(k, TL_ERR_UNREACHABLE, "records",
-                        "card payments are in the member's records, which are out of reach");
+        tl_card_session_fail(k, TL_ERR_UNREACHABLE, "records",
+                             "card payments are in the member's records, which are out of reach");
     if (k->status == TL_OK)
         k->status = tl_records_need(records, &part, why);
     k->db = records->db;
 }
 
-bool tl_carding_ok(struct tl_carding *k)
+bool tl_card_session_ok(struct tl_card_session *k)
 {
     if (k->status == TL_OK)
         k->status = tl_db_status(k->db, k->why);
     return k->status == TL_OK;
 }
 
-enum tl_status tl_carding_end(struct tl_carding *k)
+enum tl_status tl_card_session_end(struct tl_card_session *k)
 {
-    (void)tl_carding_ok(k);
+    (void)tl_card_session_ok(k);
     return k->status;
 }
 
-void tl_carding_fail(struct tl_carding *k, enum tl_status status, const char *field,
-                     const char *text)
+void tl_card_session_fail(struct tl_card_session *k, enum tl_status status, const char *field,
+                          const char *text)
 {
-    if (tl_carding_ok(k))
+    if (tl_card_session_ok(k))
         k->status = tl_why_field(k->why, status, field, "%s", text);
 }
 
-void tl_carding_commit(struct tl_carding *k)
+void tl_card_session_commit(struct tl_card_session *k)
 {
     if (k->status == TL_OK)
         k->status = tl_records_commit(k->db, k->why);
@@ -103,16 +103,16 @@ void tl_carding_commit(struct tl_carding *k)
         tl_db_rollback(k->db);
 }
 
-int64_t tl_carding_write(struct tl_carding *k, const char *sql, const struct tl_cell *cells,
-                         size_t count)
+int64_t tl_card_session_write(struct tl_card_session *k, const char *sql,
+                              const struct tl_cell *cells, size_t count)
 {
     int64_t changed;
 
-    if (!tl_carding_ok(k))
+    if (!tl_card_session_ok(k))
         return 0;
     tl_db_begin(k->db);
     changed = tl_db_run(k->db, sql, cells, count);
-    tl_carding_commit(k);
+    tl_card_session_commit(k);
     return k->status == TL_OK ? changed : 0;
 }
 
@@ -122,18 +122,18 @@ static bool take_text(void *host, const struct tl_db_row *row)
     return true;
 }
 
-struct tl_json *tl_carding_texts(struct tl_carding *k, const char *sql, const struct tl_cell *cells,
-                                 size_t count)
+struct tl_json *tl_card_session_texts(struct tl_card_session *k, const char *sql,
+                                      const struct tl_cell *cells, size_t count)
 {
     struct tl_json *texts = tl_json_array();
 
-    if (tl_carding_ok(k))
+    if (tl_card_session_ok(k))
         tl_db_each(k->db, sql, cells, count, &(struct tl_db_visitor){take_text, texts});
     return texts;
 }
 
-void tl_carding_id(const struct tl_carding *k, char out[TL_CARD_ID], const char *key,
-                   struct tl_bytes more)
+void tl_card_session_id(const struct tl_card_session *k, char out[TL_CARD_ID], const char *key,
+                        struct tl_bytes more)
 {
     const struct tl_records *records = &k->ws->records;
     struct tl_hash hash;
@@ -151,7 +151,7 @@ int32_t tl_card_day(int64_t time_s)
 
 /* ---- writing ---- */
 
-void tl_checkout_insert(struct tl_carding *k, const struct tl_checkout *checkout)
+void tl_checkout_insert(struct tl_card_session *k, const struct tl_checkout *checkout)
 {
     const struct tl_course *c = &checkout->course;
     const struct tl_cell id = tl_cell_text(checkout->id);
@@ -170,7 +170,7 @@ void tl_checkout_insert(struct tl_carding *k, const struct tl_checkout *checkout
                            tl_cell_int(c->share[i].amount_minor)));
 }
 
-void tl_fact_insert(struct tl_carding *k, const struct tl_card_fact *fact)
+void tl_fact_insert(struct tl_card_session *k, const struct tl_card_fact *fact)
 {
     const struct tl_cell kind = tl_cell_int(fact->kind);
     const struct tl_cell object = tl_cell_text(fact->object);
@@ -197,10 +197,10 @@ void tl_fact_insert(struct tl_carding *k, const struct tl_card_fact *fact)
                   TL_CELLS(ours, payment));
 }
 
-void tl_checkout_alarm(struct tl_carding *k, const char *id, const char *text)
+void tl_checkout_alarm(struct tl_card_session *k, const char *id, const char *text)
 {
-    (void)tl_carding_write(k, "UPDATE card_checkout SET alarm = ?, due = due + 1 WHERE id = ?",
-                           TL_CELLS(tl_cell_text(text), tl_cell_text(id)));
+    (void)tl_card_session_write(k, "UPDATE card_checkout SET alarm = ?, due = due + 1 WHERE id = ?",
+                                TL_CELLS(tl_cell_text(text), tl_cell_text(id)));
 }
 
 /* ---- reading ---- */
@@ -273,13 +273,13 @@ static bool take_fact(void *host, const struct tl_db_row *row)
 }
 
 /* `due` is read first, so a fact that comes meanwhile leaves the checkout due. */
-bool tl_checkout_load(struct tl_carding *k, const char *id, struct tl_checkout *out)
+bool tl_checkout_load(struct tl_card_session *k, const char *id, struct tl_checkout *out)
 {
     const struct tl_cell cell = tl_cell_text(id);
     struct facts facts = {.item = NULL};
 
     *out = (struct tl_checkout){.made_s = 0};
-    if (!tl_carding_ok(k))
+    if (!tl_card_session_ok(k))
         return false;
     tl_db_few(k->db,
               "SELECT id, message, debtor, automatic, live, currency, made_s, due, done,"
@@ -301,7 +301,7 @@ bool tl_checkout_load(struct tl_carding *k, const char *id, struct tl_checkout *
               &(struct tl_db_visitor){take_fact, &facts});
     tl_course_add_up(&out->course, facts.item, facts.count);
     tl_mem_free(facts.item);
-    return tl_carding_ok(k) && out->id[0] != '\0';
+    return tl_card_session_ok(k) && out->id[0] != '\0';
 }
 
 void tl_checkout_free(struct tl_checkout *checkout)

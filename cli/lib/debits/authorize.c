@@ -18,7 +18,7 @@
 #define SEPARATORS " \t\r\n,;/"
 
 struct authorizing {
-    struct tl_acting a;
+    struct tl_action_session a;
     struct tl_debiting d;
     const struct tl_debit_authorize_request *request;
     enum tl_scheme scheme;
@@ -37,7 +37,8 @@ static struct tl_facet facet_of(const struct tl_case *c)
 
 /* Warns of the debits that settle from a day on.  Returns the first of their days, or TL_DATE_MAX.
  */
-static int32_t warn_sent(struct tl_acting *a, const struct tl_act_debt *debt, int32_t from_on)
+static int32_t warn_sent(struct tl_action_session *a, const struct tl_act_debt *debt,
+                         int32_t from_on)
 {
     struct tl_debiting d;
     char hex[TL_ACT_HEX];
@@ -129,7 +130,7 @@ static void note_former(struct authorizing *z, const struct tl_act_debt *debt)
  * authorization is ever for the old account. */
 static bool store_account(struct authorizing *z, const struct tl_act_debt *debt)
 {
-    struct tl_acting *a = &z->a;
+    struct tl_action_session *a = &z->a;
     struct tl_debit_account account[2];
     const char *fault;
     bool changed;
@@ -270,7 +271,7 @@ static void authorize(struct authorizing *z, size_t at)
 
 static void check_scheme(struct authorizing *z)
 {
-    struct tl_acting *a = &z->a;
+    struct tl_action_session *a = &z->a;
 
     if (!tl_scheme_of(&z->scheme, a->currency))
         tl_act_fail(a, TL_ERR_USAGE, NULL, "only debts in US dollars or euros can be debited");
@@ -288,7 +289,7 @@ static void check_scheme(struct authorizing *z)
 /* Leaves each debt's next installment in its share. */
 static void choose_debts(struct authorizing *z)
 {
-    struct tl_acting *a = &z->a;
+    struct tl_action_session *a = &z->a;
     size_t count = 0;
 
     for (struct tl_act_debt *debt = a->debt; debt < a->debt + a->debts; debt++) {
@@ -309,7 +310,7 @@ enum tl_status tl_debit_authorize(struct tl_workspace *ws,
                                   struct tl_sink *sink, struct tl_why *why)
 {
     struct authorizing z = {.request = request};
-    struct tl_acting *a = &z.a;
+    struct tl_action_session *a = &z.a;
     struct tl_settled settled = {0};
 
     /* What has settled belongs under the authorization that it was made with. */
@@ -344,7 +345,7 @@ enum tl_status tl_debit_authorize(struct tl_workspace *ws,
 enum tl_status tl_debit_revoke(struct tl_workspace *ws, const struct tl_target *target,
                                struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_acting a;
+    struct tl_action_session a;
 
     tl_act_begin(&a, ws, target, TL_TARGET_EITHER, why);
     tl_act_name(&a, "revoke", 0);

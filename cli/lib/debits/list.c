@@ -161,7 +161,7 @@ static void add_rates(struct tl_json *rows, struct tl_debiting *d)
 static void add_named(struct tl_json *rows, struct tl_debiting *d, const char *name, int32_t since)
 {
     const struct tl_target target = {.name = name};
-    struct tl_acting a;
+    struct tl_action_session a;
 
     tl_act_begin(&a, d->ws, &target, TL_TARGET_EITHER, d->why);
     d->status = a.status;

@@ -199,7 +199,7 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
     return TL_OK;
 }
 
-enum tl_status tl_rehearsal(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+enum tl_status tl_dry_run(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
 {
     struct rehearsal r = {.sink = {.row = take_row},
                           .result = tl_json_object(),
@@ -249,9 +249,8 @@ static struct tl_json *message_of(const struct rehearsal *r, const struct tl_jso
     return message;
 }
 
-enum tl_status tl_rehearsal_message(struct tl_workspace *ws,
-                                    const struct tl_rehearsal_request *request,
-                                    struct tl_json **out, struct tl_why *why)
+enum tl_status tl_dry_run_message(struct tl_workspace *ws, const struct tl_dry_run_request *request,
+                                  struct tl_json **out, struct tl_why *why)
 {
     struct rehearsal r = {.copy = NULL};
     struct tl_preview_request preview = {.case_name = {.name = request->case_id},

@@ -4,7 +4,7 @@
 bool tl_offering_begin(struct tl_offering *o, struct tl_workspace *ws,
                        const struct tl_target *target, struct tl_why *why)
 {
-    struct tl_acting *a = &o->a;
+    struct tl_action_session *a = &o->a;
 
     o->outlook = NULL;
     tl_act_begin(a, ws, target, TL_TARGET_INVOICE, why);
@@ -48,7 +48,7 @@ enum tl_status tl_offers_of(struct tl_workspace *ws, const struct tl_id *case_id
 bool tl_offers_amount(const char *text, uint16_t currency, int64_t *minor)
 {
     struct tl_why why = {0};
-    struct tl_acting a = {.target = &(struct tl_target){.name = NULL}, .why = &why};
+    struct tl_action_session a = {.target = &(struct tl_target){.name = NULL}, .why = &why};
 
     *minor = tl_act_new_amount(&a, &(struct tl_amount){.text = text}, currency);
     return a.status == TL_OK && a.currency == currency && *minor > 0;

@@ -18,7 +18,7 @@ uint16_t tl_offer_entry(const struct tl_offer *offer, bool change, union tl_body
 
 /* One debt with its policy.  Failures stay in a.status, as in actions/act.h. */
 struct tl_offering {
-    struct tl_acting a;
+    struct tl_action_session a;
     struct tl_outlook *outlook;
     struct tl_outlook_case law;
     const struct tl_case *c;

@@ -48,7 +48,7 @@ static bool compare(void *host, const struct tl_db_row *row)
     return false;
 }
 
-static void check_repeat(struct tl_acting *a, uint16_t type, const struct terms *terms)
+static void check_repeat(struct tl_action_session *a, uint16_t type, const struct terms *terms)
 {
     char hex[TL_ACT_HEX];
     const struct tl_cell cells[] = {
@@ -81,7 +81,7 @@ static bool is_repeat(struct tl_offering *o, struct tl_act_step step, struct ter
 
 /* ---- choosing ---- */
 
-static void list_installments(struct tl_acting *a, const struct tl_offer *offer)
+static void list_installments(struct tl_action_session *a, const struct tl_offer *offer)
 {
     a->installments = tl_json_array();
     for (uint32_t i = 0; i < offer->parts; i++) {
@@ -98,7 +98,7 @@ static void list_installments(struct tl_acting *a, const struct tl_offer *offer)
     }
 }
 
-static void check_request(struct tl_acting *a, const struct tl_offer_request *request)
+static void check_request(struct tl_action_session *a, const struct tl_offer_request *request)
 {
     if (!request->first_on.given)
         tl_act_fail(a, TL_ERR_USAGE, "first_on", "the first payment needs a date");

@@ -10,7 +10,7 @@ static enum tl_status read_amount(const char *text, uint16_t currency, struct tl
                                   struct tl_why *why)
 {
     const struct tl_target target = {.name = NULL};
-    struct tl_acting a = {.target = &target, .why = why};
+    struct tl_action_session a = {.target = &target, .why = why};
     const int64_t minor = tl_act_new_amount(&a, &(struct tl_amount){.text = text}, currency);
 
     if (a.currency != currency)

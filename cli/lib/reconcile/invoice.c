@@ -23,7 +23,7 @@ struct invoicing {
     const struct tl_invoice_request *request;
     struct tl_reconcile_request terms;
     struct tl_target target;
-    struct tl_acting a; /* has the status */
+    struct tl_action_session a; /* has the status */
     struct tl_texts *texts;
     struct tl_open_item item;
     struct tl_open_customer customer;
@@ -132,7 +132,7 @@ static void plan_free(struct invoicing *v)
 /* Two invoices of one customer at once would each miss the other's address. */
 static void lock(struct invoicing *v)
 {
-    struct tl_acting *a = &v->a;
+    struct tl_action_session *a = &v->a;
     const char *customer = tl_list_customer_key(&v->customer);
     char *linked;
     bool stale; /* nothing was read yet */
@@ -148,7 +148,7 @@ static void lock(struct invoicing *v)
 
 static void plan(struct invoicing *v)
 {
-    struct tl_acting *a = &v->a;
+    struct tl_action_session *a = &v->a;
     struct tl_reconcile *r;
 
     plan_free(v);
@@ -209,7 +209,7 @@ static void warn_of_address(const struct invoicing *v)
 /* True: this call opened the case. */
 static bool record(struct invoicing *v)
 {
-    struct tl_acting *a = &v->a;
+    struct tl_action_session *a = &v->a;
     bool opened = false;
 
     /* Another program may have opened the case between the plan's reads of labels and of cases. */
@@ -231,7 +231,7 @@ static bool record(struct invoicing *v)
 
 static void report(struct invoicing *v, bool opened, struct tl_sink *sink)
 {
-    struct tl_acting *a = &v->a;
+    struct tl_action_session *a = &v->a;
     const struct tl_list_debt *debt = v->debt;
     const struct tl_id id = debt->id;
     char hex[TL_ACT_HEX];
@@ -273,7 +273,7 @@ enum tl_status tl_invoice(struct tl_workspace *ws, const struct tl_invoice_reque
                           .target = {.currency = request->currency}};
     bool opened;
 
-    v.a = (struct tl_acting){.ws = ws, .target = &v.target, .why = why, .on = tl_today()};
+    v.a = (struct tl_action_session){.ws = ws, .target = &v.target, .why = why, .on = tl_today()};
     item_read(&v);
     customer_read(&v);
     if (v.a.status == TL_OK)

@@ -75,7 +75,7 @@ static void set_name(struct tl_request_run *r, const struct tl_records *records)
 static void complain(struct tl_request_run *r)
 {
     struct tl_sink *unseen = tl_sink_tree();
-    struct tl_acting *a = &r->a;
+    struct tl_action_session *a = &r->a;
 
     a->status =
         tl_complaint(a->ws, &(struct tl_complaint_request){.target = r->target}, unseen, a->why);

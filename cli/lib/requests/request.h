@@ -15,8 +15,8 @@ struct tl_request_run {
     char name[TL_REQUEST_NAME]; /* its reference on the ledger and in the records */
     char hex[TL_ACT_HEX];
     struct tl_target target;
-    struct tl_acting a; /* the person's debts; a.status is the run's */
-    size_t own;         /* the debt that the request names */
+    struct tl_action_session a; /* the person's debts; a.status is the run's */
+    size_t own;                 /* the debt that the request names */
     struct tl_facets *facets;
     uint32_t documents; /* that it added to the case */
     bool referred;

@@ -73,7 +73,7 @@ static bool take_deed(void *host, const struct tl_db_row *row)
 #define DEED   "SELECT d.kind, d.time_s, d.amount_minor, d.currency, d.debtor, "
 #define NEWEST " WHERE d.case_id = ? ORDER BY d.time_s DESC, d.id LIMIT " DEEDS_MAX
 
-void tl_story_deeds(struct tl_telling *t, const struct tl_json *cases, struct tl_json *events)
+void tl_story_deeds(struct tl_timeline *t, const struct tl_json *cases, struct tl_json *events)
 {
     struct adding a = {.events = events};
     const char *sql;

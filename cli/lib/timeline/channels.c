@@ -18,7 +18,7 @@
 #define WEEK 7
 
 struct asking {
-    struct tl_telling *t;
+    struct tl_timeline *t;
     const struct tl_due *due;
     const struct tl_work_person *person;
     struct tl_case_law *law; /* NULL: the node does not tell */
@@ -179,7 +179,7 @@ static void count_calls(const struct asking *a, struct tl_json *row)
                     tl_law_number(&law->policy, &law->c, TL_LAW_RF_01, 0, a->now.date));
 }
 
-static bool is_unprotected(const struct tl_telling *t)
+static bool is_unprotected(const struct tl_timeline *t)
 {
     struct tl_hold_gaps gaps = {0};
     bool lacks;
@@ -190,7 +190,7 @@ static bool is_unprotected(const struct tl_telling *t)
     return lacks;
 }
 
-enum tl_status tl_standing_channels(struct tl_telling *t, const struct tl_work_person *person,
+enum tl_status tl_standing_channels(struct tl_timeline *t, const struct tl_work_person *person,
                                     struct tl_json *row, struct tl_json *channels,
                                     struct tl_why *why)
 {

@@ -11,7 +11,7 @@
     "= ?"
 
 struct doubting {
-    struct tl_telling t;
+    struct tl_timeline t;
     const struct tl_doubts_request *request;
     struct tl_line line;
 };
@@ -90,7 +90,7 @@ enum tl_status tl_payment_doubts(struct tl_workspace *ws, const struct tl_doubts
                                  struct tl_why *why)
 {
     struct doubting d = {.request = request};
-    enum tl_status status = tl_telling_open(&d.t, ws, &request->name, why);
+    enum tl_status status = tl_timeline_open(&d.t, ws, &request->name, why);
     bool is_new = false;
 
     if (status == TL_OK) {
@@ -98,7 +98,7 @@ enum tl_status tl_payment_doubts(struct tl_workspace *ws, const struct tl_doubts
         doubt_by_debts(&d);
         is_new = doubt_by_payments(&d);
     }
-    status = tl_telling_close(&d.t, status, why);
+    status = tl_timeline_close(&d.t, status, why);
     if (status != TL_OK || !is_new || d.line.text[0] == '\0')
         return status;
     return tl_why_field(why, TL_ERR_USAGE, "sure", "%sCorrect this payment, or confirm it below",

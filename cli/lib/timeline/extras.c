@@ -23,7 +23,7 @@ static struct tl_json *event_new(const char *case_id, const char *topic)
 /* ---- notes ---- */
 
 struct noting {
-    struct tl_telling *t;
+    struct tl_timeline *t;
     const struct tl_id *id;
     struct tl_json *events;
 };
@@ -69,7 +69,7 @@ static void take_notes(void *host, size_t index, const struct tl_answer *answer)
     }
 }
 
-enum tl_status tl_story_notes(struct tl_telling *t, const struct tl_json *cases,
+enum tl_status tl_story_notes(struct tl_timeline *t, const struct tl_json *cases,
                               const char *purpose, struct tl_json *events, struct tl_why *why)
 {
     struct tl_id *id = tl_mem_new(tl_json_count(cases) + 1u, sizeof *id);
@@ -91,7 +91,7 @@ enum tl_status tl_story_notes(struct tl_telling *t, const struct tl_json *cases,
 /* ---- messages ---- */
 
 struct listing {
-    struct tl_telling *t;
+    struct tl_timeline *t;
     const char *case_id;
     struct tl_json *events;
     struct tl_json *by_ref;
@@ -188,7 +188,7 @@ static bool take_message(void *host, const struct tl_db_row *row)
     return true;
 }
 
-void tl_story_messages(struct tl_telling *t, const struct tl_json *cases, struct tl_json *events,
+void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struct tl_json *events,
                        struct tl_json *by_ref)
 {
     struct listing l = {.t = t, .events = events, .by_ref = by_ref};
@@ -205,7 +205,7 @@ void tl_story_messages(struct tl_telling *t, const struct tl_json *cases, struct
 }
 
 struct opening {
-    struct tl_telling *t;
+    struct tl_timeline *t;
     struct tl_json *event;
 };
 
@@ -224,7 +224,7 @@ static bool take_words(void *host, const struct tl_db_row *row)
     return false;
 }
 
-void tl_story_words(struct tl_telling *t, struct tl_json *event)
+void tl_story_words(struct tl_timeline *t, struct tl_json *event)
 {
     const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_get(event, "message")));
 

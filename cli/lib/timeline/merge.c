@@ -44,7 +44,7 @@ const struct tl_shape tl_story_shape = {
      {.in = TL_IN_JSON, .columns = end_columns}}};
 
 struct story {
-    struct tl_telling t;
+    struct tl_timeline t;
     const struct tl_story_request *request;
     struct tl_json *by_ref;
     struct tl_json *told; /* the messages that have an event */
@@ -217,7 +217,7 @@ enum tl_status tl_case_story(struct tl_workspace *ws, const struct tl_story_requ
 {
     struct story s = {.request = request, .by_ref = tl_json_object(), .told = tl_json_object()};
     struct tl_json *take[] = {tl_json_array(), tl_json_object()};
-    enum tl_status status = tl_telling_open(&s.t, ws, &request->name, why);
+    enum tl_status status = tl_timeline_open(&s.t, ws, &request->name, why);
     size_t at = request->offset;
 
     if (status == TL_OK)
@@ -236,7 +236,7 @@ enum tl_status tl_case_story(struct tl_workspace *ws, const struct tl_story_requ
     tl_mem_free((void *)s.event);
     tl_json_free(s.by_ref);
     tl_json_free(s.told);
-    status = tl_telling_close(&s.t, status, why);
+    status = tl_timeline_close(&s.t, status, why);
     if (status == TL_OK)
         return tl_emit(sink, &tl_story_shape, take, why);
     tl_json_free(take[0]);

@@ -70,7 +70,7 @@ static const char next_sql[] =
                       " x.case_id = ?";
 
 /* What is on today's work list comes before the policy's forecast. */
-static struct tl_json *due_today(struct tl_telling *t)
+static struct tl_json *due_today(struct tl_timeline *t)
 {
     const struct tl_cell id = tl_cell_text(t->hex);
 
@@ -79,7 +79,7 @@ static struct tl_json *due_today(struct tl_telling *t)
 }
 
 /* A step that a wait has overtaken has no date anymore, and may never come. */
-static const char *coming_step(const struct tl_telling *t, const struct tl_json *next)
+static const char *coming_step(const struct tl_timeline *t, const struct tl_json *next)
 {
     const char *wait = tl_text_of(next, "waits_for");
     int32_t on;
@@ -92,7 +92,7 @@ static const char *coming_step(const struct tl_telling *t, const struct tl_json 
 }
 
 /* The policy's forecast, such as a charge-off, supposes that nobody answers the dispute. */
-static bool dispute_comes_first(const struct tl_telling *t, const struct tl_json *next)
+static bool dispute_comes_first(const struct tl_timeline *t, const struct tl_json *next)
 {
     struct tl_list disputes = t->c.disputes;
     struct tl_open_dispute dispute;
@@ -102,7 +102,7 @@ static bool dispute_comes_first(const struct tl_telling *t, const struct tl_json
             tl_list_next(&disputes, &tl_open_dispute_record, &dispute));
 }
 
-static void say_step(struct tl_telling *t, struct tl_line *line, const struct tl_json *next)
+static void say_step(struct tl_timeline *t, struct tl_line *line, const struct tl_json *next)
 {
     const char *member = tl_text_of(next, "member");
 
@@ -110,7 +110,7 @@ static void say_step(struct tl_telling *t, struct tl_line *line, const struct tl
         tl_line_fill(line, " The next step happens by itself[ on {due_on}].", next);
     } else if (member[0] != '\0' && strcmp(member, t->ws->key.member) != 0) {
         tl_line_add(line, " This is up to ");
-        tl_line_add(line, tl_telling_member(t, member));
+        tl_line_add(line, tl_timeline_member(t, member));
         tl_line_fill(line, "[, from {due_on}].", next);
     } else {
         tl_line_fill(line, "[ This step falls due on {due_on}.]", next);
@@ -119,7 +119,7 @@ static void say_step(struct tl_telling *t, struct tl_line *line, const struct tl
 
 /* A returned payment extends the rest after a demand, but not the deadline that the letter named.
  */
-static void say_wait(const struct tl_telling *t, struct tl_line *line, const struct tl_json *next)
+static void say_wait(const struct tl_timeline *t, struct tl_line *line, const struct tl_json *next)
 {
     const char *wait = tl_text_of(next, "waits_for");
 
@@ -136,7 +136,7 @@ static void say_wait(const struct tl_telling *t, struct tl_line *line, const str
                  next);
 }
 
-void tl_standing_next(struct tl_telling *t, struct tl_json *row)
+void tl_standing_next(struct tl_timeline *t, struct tl_json *row)
 {
     struct tl_json *rows =
         tl_db_json_rows(t->book->db, next_sql, (const struct tl_cell[]){tl_cell_text(t->hex)}, 1);
@@ -236,7 +236,7 @@ static void flag_deals(struct flagging *f, const struct tl_case *c)
 }
 
 /* The next step names one thing to do, and the law may want several. */
-static void flag_deadlines(struct flagging *f, const struct tl_telling *t)
+static void flag_deadlines(struct flagging *f, const struct tl_timeline *t)
 {
     static const char *const duties[][2] = {
         {"dispute_answer", "Answer the dispute by {deadline_on}"},
@@ -266,7 +266,7 @@ static void flag_deadlines(struct flagging *f, const struct tl_telling *t)
 }
 
 /* An erasure takes the account number with it. */
-static void flag_erasure(struct flagging *f, const struct tl_telling *t)
+static void flag_erasure(struct flagging *f, const struct tl_timeline *t)
 {
     if ((t->number != NULL && t->number[0] != '\0') ||
         tl_db_number(t->book->db,
@@ -278,7 +278,7 @@ static void flag_erasure(struct flagging *f, const struct tl_telling *t)
     flag(f, "erased", NULL);
 }
 
-struct tl_json *tl_standing_flags(struct tl_telling *t)
+struct tl_json *tl_standing_flags(struct tl_timeline *t)
 {
     struct flagging f = {.rows = tl_json_array(), .line.currency = t->c.currency};
     struct tl_complaints complaints = tl_complaints_read(t->records, &t->c.id);

@@ -83,7 +83,7 @@ static void set_text(struct tl_json *row, const char *key, const char *text)
         tl_json_set_str(row, key, text);
 }
 
-static struct tl_json *rows_of(const struct tl_telling *t, const char *sql)
+static struct tl_json *rows_of(const struct tl_timeline *t, const char *sql)
 {
     return tl_db_json_rows(t->book->db, sql, (const struct tl_cell[]){tl_cell_text(t->hex)}, 1);
 }
@@ -96,12 +96,12 @@ static bool take_creditor(void *host, const struct tl_label *label)
 }
 
 /* The record's balance lacks the interest since it was last booked. */
-static int64_t accrued(const struct tl_telling *t)
+static int64_t accrued(const struct tl_timeline *t)
 {
     return tl_case_owed(&t->c, t->book->closed_on) - tl_case_balance(&t->c);
 }
 
-static void set_parties(const struct tl_telling *t, struct tl_json *row)
+static void set_parties(const struct tl_timeline *t, struct tl_json *row)
 {
     const struct tl_genesis *names = t->book->names;
     struct tl_json *agencies = tl_json_array();
@@ -123,7 +123,7 @@ static void set_parties(const struct tl_telling *t, struct tl_json *row)
 }
 
 /* The name of an undone payment is free for one with another date. */
-static void set_money(const struct tl_telling *t, struct tl_json *row)
+static void set_money(const struct tl_timeline *t, struct tl_json *row)
 {
     struct tl_json *payments = rows_of(
         t, "SELECT payment, paid_on AS date, CAST(sum(amount_minor) AS BIGINT) AS amount_minor"
@@ -145,7 +145,7 @@ static void set_money(const struct tl_telling *t, struct tl_json *row)
 }
 
 struct found {
-    const struct tl_telling *t;
+    const struct tl_timeline *t;
     struct tl_json *event;
 };
 
@@ -158,7 +158,7 @@ static bool take_event(void *host, const struct tl_db_row *row)
     return false;
 }
 
-static struct tl_json *last_event(struct tl_telling *t, const char *type)
+static struct tl_json *last_event(struct tl_timeline *t, const char *type)
 {
     struct found found = {.t = t};
 
@@ -172,7 +172,7 @@ static struct tl_json *last_event(struct tl_telling *t, const char *type)
 }
 
 /* The offer has the reason: a rule of the policy, or the entry of a person right before it. */
-static void set_placed(struct tl_telling *t, struct tl_json *row)
+static void set_placed(struct tl_timeline *t, struct tl_json *row)
 {
     struct tl_json *offered = last_event(t, "PLACEMENT_OFFERED");
     struct tl_json *chosen = last_event(t, "PLACEMENT_OFFER");
@@ -193,7 +193,7 @@ static void set_placed(struct tl_telling *t, struct tl_json *row)
     "SELECT count(*) FROM name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND c.party <>" \
     " 0 AND c.undone = 0 AND n.customer = ?"
 
-static int64_t cases_of_customer(const struct tl_telling *t)
+static int64_t cases_of_customer(const struct tl_timeline *t)
 {
     const struct tl_cell cells[] = {tl_cell_text(t->customer), tl_cell_text(t->hex)};
 
@@ -207,7 +207,7 @@ static int64_t cases_of_customer(const struct tl_telling *t)
                         cells, 2, 1);
 }
 
-static struct tl_json *case_row(struct tl_telling *t, bool personal)
+static struct tl_json *case_row(struct tl_timeline *t, bool personal)
 {
     struct tl_json *row = tl_json_object();
     struct tl_json *contact = rows_of(t, "SELECT max(date) AS date FROM contact WHERE case_id = ?");
@@ -236,7 +236,7 @@ static struct tl_json *case_row(struct tl_telling *t, bool personal)
     return row;
 }
 
-static void add_sum(const struct tl_telling *t, struct tl_json *rows, const char *what,
+static void add_sum(const struct tl_timeline *t, struct tl_json *rows, const char *what,
                     int64_t minor)
 {
     struct tl_json *row = tl_json_object();
@@ -247,7 +247,7 @@ static void add_sum(const struct tl_telling *t, struct tl_json *rows, const char
     tl_json_add(rows, row);
 }
 
-static void add_sums(const struct tl_telling *t, struct tl_json *rows)
+static void add_sums(const struct tl_timeline *t, struct tl_json *rows)
 {
     struct tl_json *kinds = rows_of(
         t, "SELECT CASE WHEN kind = 'accrual' THEN 'interest' ELSE kind END AS kind,"
@@ -268,7 +268,7 @@ static void add_sums(const struct tl_telling *t, struct tl_json *rows)
     tl_json_free(kinds);
 }
 
-static enum tl_status add_person(struct tl_telling *t, const struct tl_standing_request *request,
+static enum tl_status add_person(struct tl_timeline *t, const struct tl_standing_request *request,
                                  struct tl_json *take[SECTIONS], struct tl_why *why)
 {
     struct tl_work_person p;
@@ -297,8 +297,8 @@ enum tl_status tl_case_standing(struct tl_workspace *ws, const struct tl_standin
                                 struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_json *take[SECTIONS] = {[SUMS] = tl_json_array(), [CHANNELS] = tl_json_array()};
-    struct tl_telling t;
-    enum tl_status status = tl_telling_open(&t, ws, &request->name, why);
+    struct tl_timeline t;
+    enum tl_status status = tl_timeline_open(&t, ws, &request->name, why);
 
     if (status == TL_OK) {
         take[CASE] = case_row(&t, request->purpose != NULL);
@@ -308,7 +308,7 @@ enum tl_status tl_case_standing(struct tl_workspace *ws, const struct tl_standin
         if (request->purpose != NULL)
             status = add_person(&t, request, take, why);
     }
-    status = tl_telling_close(&t, status, why);
+    status = tl_timeline_close(&t, status, why);
     if (status == TL_OK)
         return tl_emit(sink, &tl_standing_shape, take, why);
     for (size_t i = 0; i < SECTIONS; i++)

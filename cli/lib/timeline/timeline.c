@@ -40,7 +40,7 @@ static char *copy(const struct tl_cell *cell)
 
 static bool take_case(void *host, const struct tl_db_row *row)
 {
-    struct tl_telling *t = host;
+    struct tl_timeline *t = host;
 
     t->record = copy(&row->cell[0]);
     t->number = copy(&row->cell[1]);
@@ -51,7 +51,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
 }
 
 /* A sold case goes on as the buyer's, and is the same person's. */
-static bool is_shared(const struct tl_telling *t)
+static bool is_shared(const struct tl_timeline *t)
 {
     return t->customer != NULL &&
            tl_db_number(t->book->db,
@@ -61,14 +61,14 @@ static bool is_shared(const struct tl_telling *t)
                         (const struct tl_cell[]){tl_cell_text(t->customer)}, 1, 0) > 1;
 }
 
-enum tl_status tl_telling_open(struct tl_telling *t, struct tl_workspace *ws,
-                               const struct tl_case_name *name, struct tl_why *why)
+enum tl_status tl_timeline_open(struct tl_timeline *t, struct tl_workspace *ws,
+                                const struct tl_case_name *name, struct tl_why *why)
 {
     struct tl_cell cell;
     struct tl_id id;
     enum tl_status status = tl_workspace_case(ws, name, &id, why);
 
-    *t = (struct tl_telling){.ws = ws};
+    *t = (struct tl_timeline){.ws = ws};
     if (status == TL_OK)
         status = tl_workspace_book(ws, &t->book, why);
     if (status == TL_OK)
@@ -92,7 +92,7 @@ enum tl_status tl_telling_open(struct tl_telling *t, struct tl_workspace *ws,
     return status;
 }
 
-enum tl_status tl_telling_close(struct tl_telling *t, enum tl_status status, struct tl_why *why)
+enum tl_status tl_timeline_close(struct tl_timeline *t, enum tl_status status, struct tl_why *why)
 {
     if (status == TL_OK)
         status = tl_casebook_status(t->book, why);
@@ -112,7 +112,7 @@ enum tl_status tl_telling_close(struct tl_telling *t, enum tl_status status, str
 
 #define RIVAL "another agency"
 
-bool tl_telling_rival(const struct tl_telling *t, const char *id)
+bool tl_timeline_rival(const struct tl_timeline *t, const char *id)
 {
     struct tl_member member;
 
@@ -125,23 +125,23 @@ bool tl_telling_rival(const struct tl_telling *t, const char *id)
     return false;
 }
 
-const char *tl_telling_member(const struct tl_telling *t, const char *id)
+const char *tl_timeline_member(const struct tl_timeline *t, const char *id)
 {
-    return tl_telling_rival(t, id) ? RIVAL : tl_member_called(t->members, id);
+    return tl_timeline_rival(t, id) ? RIVAL : tl_member_called(t->members, id);
 }
 
-static void name_members(const struct tl_telling *t, struct tl_json *body)
+static void name_members(const struct tl_timeline *t, struct tl_json *body)
 {
     static const char *const keys[] = {"agency", "buyer", "member"};
 
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
         if (tl_text_of(body, keys[i])[0] != '\0')
-            tl_json_set_str(body, keys[i], tl_telling_member(t, tl_text_of(body, keys[i])));
+            tl_json_set_str(body, keys[i], tl_timeline_member(t, tl_text_of(body, keys[i])));
 }
 
-static void hide_author(const struct tl_telling *t, struct tl_json *event)
+static void hide_author(const struct tl_timeline *t, struct tl_json *event)
 {
-    if (!tl_telling_rival(t, tl_text_of(event, "member")))
+    if (!tl_timeline_rival(t, tl_text_of(event, "member")))
         return;
     tl_json_set_str(event, "person", RIVAL);
     tl_json_set(event, "member", tl_json_null());
@@ -192,7 +192,7 @@ static void name_joint_debtor(struct tl_line *title, int64_t debtor)
     tl_line_add(title, at != NULL ? at - 1 + strlen(first) : ")");
 }
 
-struct tl_json *tl_event_of(const struct tl_telling *t, const struct tl_db_row *row,
+struct tl_json *tl_event_of(const struct tl_timeline *t, const struct tl_db_row *row,
                             enum tl_topic *topic)
 {
     static const char *const topics[] = {"message",  "call",   "money",      "deal",
@@ -205,7 +205,7 @@ struct tl_json *tl_event_of(const struct tl_telling *t, const struct tl_db_row *
     const struct tl_sentence *sentence;
 
     if (strcmp(tl_text_of(event, "type"), "COMMISSION_DUE") == 0 &&
-        tl_telling_rival(t, tl_text_of(body, "agency"))) {
+        tl_timeline_rival(t, tl_text_of(body, "agency"))) {
         tl_json_free(body);
         tl_json_free(event);
         return NULL;
@@ -233,7 +233,7 @@ struct tl_json *tl_event_of(const struct tl_telling *t, const struct tl_db_row *
 /* ---- its reason ---- */
 
 struct explaining {
-    struct tl_telling *t;
+    struct tl_timeline *t;
     struct tl_json *event;
 };
 
@@ -292,7 +292,7 @@ static void set_citation(struct tl_json *event, const char *citation)
     tl_line_set(&line, event, "citation");
 }
 
-static void explain_decision(struct tl_telling *t, struct tl_json *event)
+static void explain_decision(struct tl_timeline *t, struct tl_json *event)
 {
     const struct tl_cell cells[] = {tl_cell_text(tl_text_of(event, "case")),
                                     tl_cell_int(tl_number_of(event, "leaf"))};
@@ -315,7 +315,7 @@ static void explain_decision(struct tl_telling *t, struct tl_json *event)
 
 /* ---- its author ---- */
 
-static void name_key(struct tl_telling *t, struct tl_json *event, const struct tl_pubkey *key)
+static void name_key(struct tl_timeline *t, struct tl_json *event, const struct tl_pubkey *key)
 {
     char name[TL_STAFF_NAME_TEXT];
     struct tl_why ignored = {0};
@@ -335,7 +335,7 @@ static void name_key(struct tl_telling *t, struct tl_json *event, const struct t
 
 /* The reporting database lacks the citation, the time and the key.  A node that has pruned the
  * record leaves the event without them. */
-void tl_event_explain(struct tl_telling *t, struct tl_json *event)
+void tl_event_explain(struct tl_timeline *t, struct tl_json *event)
 {
     const struct tl_leaf_query query = {(uint64_t)tl_number_of(event, "leaf")};
     struct tl_authorship authorship;

@@ -12,7 +12,7 @@
 
 #include "tl/case_timeline.h"
 
-struct tl_telling {
+struct tl_timeline {
     struct tl_workspace *ws;
     struct tl_casebook *book;
     struct tl_records *records;
@@ -30,11 +30,11 @@ struct tl_telling {
 /* ---- telling.c ---- */
 
 /* Close it also after a failure. */
-TL_MUST_USE enum tl_status tl_telling_open(struct tl_telling *t, struct tl_workspace *ws,
-                                           const struct tl_case_name *name, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_timeline_open(struct tl_timeline *t, struct tl_workspace *ws,
+                                            const struct tl_case_name *name, struct tl_why *why);
 /* Returns `status`, or else the first failure of the handles. */
-TL_MUST_USE enum tl_status tl_telling_close(struct tl_telling *t, enum tl_status status,
-                                            struct tl_why *why);
+TL_MUST_USE enum tl_status tl_timeline_close(struct tl_timeline *t, enum tl_status status,
+                                             struct tl_why *why);
 const char *tl_text_of(const struct tl_json *row, const char *key); /* "": none */
 int64_t tl_number_of(const struct tl_json *row, const char *key);   /* 0: none */
 
@@ -42,44 +42,44 @@ int64_t tl_number_of(const struct tl_json *row, const char *key);   /* 0: none *
 #define TL_EVENT_SELECT                                                                            \
     "SELECT l.leaf, l.case_id AS \"case\", l.date, l.type, l.kind, l.rule, l.void, l.author AS"    \
     " member, l.recorded, l.ref, l.body, c.currency FROM "
-/* tl_telling_rival: the id is another agency's, and our member does not own the case. */
-bool tl_telling_rival(const struct tl_telling *t, const char *id);
-/* tl_telling_member lends the words for a member; they do not name a rival. */
-const char *tl_telling_member(const struct tl_telling *t, const char *id);
+/* tl_timeline_rival: the id is another agency's, and our member does not own the case. */
+bool tl_timeline_rival(const struct tl_timeline *t, const char *id);
+/* tl_timeline_member lends the words for a member; they do not name a rival. */
+const char *tl_timeline_member(const struct tl_timeline *t, const char *id);
 /* tl_event_of gives the caller a row of tl_story_shape without its reason and author.
  * NULL: it is a rival's commission. */
-struct tl_json *tl_event_of(const struct tl_telling *t, const struct tl_db_row *row,
+struct tl_json *tl_event_of(const struct tl_timeline *t, const struct tl_db_row *row,
                             enum tl_topic *topic);
 /* tl_event_explain adds the rule behind a decision, or who wrote an entry and when. */
-void tl_event_explain(struct tl_telling *t, struct tl_json *event);
+void tl_event_explain(struct tl_timeline *t, struct tl_json *event);
 
 /* ---- extras.c: what the ledger lacks.  `cases` are rows with "case" and "stored" ---- */
 
 /* Adds the notes to `events`. */
-TL_MUST_USE enum tl_status tl_story_notes(struct tl_telling *t, const struct tl_json *cases,
+TL_MUST_USE enum tl_status tl_story_notes(struct tl_timeline *t, const struct tl_json *cases,
                                           const char *purpose, struct tl_json *events,
                                           struct tl_why *why);
 /* Adds each message and reply, and gives `by_ref` its id under the references of its entries. */
-void tl_story_messages(struct tl_telling *t, const struct tl_json *cases, struct tl_json *events,
+void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struct tl_json *events,
                        struct tl_json *by_ref);
 /* Adds the words of the event's "message". */
-void tl_story_words(struct tl_telling *t, struct tl_json *event);
+void tl_story_words(struct tl_timeline *t, struct tl_json *event);
 
 /* ---- deeds.c: adds what the debtors of those cases did on the portal ---- */
 
-void tl_story_deeds(struct tl_telling *t, const struct tl_json *cases, struct tl_json *events);
+void tl_story_deeds(struct tl_timeline *t, const struct tl_json *cases, struct tl_json *events);
 
 /* ---- next.c ---- */
 
-void tl_standing_next(struct tl_telling *t, struct tl_json *row);
-struct tl_json *tl_standing_flags(struct tl_telling *t);
+void tl_standing_next(struct tl_timeline *t, struct tl_json *row);
+struct tl_json *tl_standing_flags(struct tl_timeline *t);
 
 /* ---- channels.c ---- */
 
 struct tl_work_person;
 /* Adds the person's local time and the calls of the last 7 days to `row`, and gives a row for each
  * channel. */
-TL_MUST_USE enum tl_status tl_standing_channels(struct tl_telling *t,
+TL_MUST_USE enum tl_status tl_standing_channels(struct tl_timeline *t,
                                                 const struct tl_work_person *person,
                                                 struct tl_json *row, struct tl_json *channels,
                                                 struct tl_why *why);

@@ -58,7 +58,7 @@ static enum tl_status check(const struct tl_call_request *request, struct tl_why
 }
 
 /* The law judges a call by the debtor's day and hour. */
-static void set_time(struct tl_acting *a, const struct tl_call_request *request)
+static void set_time(struct tl_action_session *a, const struct tl_call_request *request)
 {
     const int64_t now_s = (int64_t)(tl_clock_wall_ms() / 1000u);
     struct tl_due_list list = {.outlook = NULL};
@@ -92,7 +92,7 @@ static void set_time(struct tl_acting *a, const struct tl_call_request *request)
     tl_due_free(&list);
 }
 
-static bool call_is_due(struct tl_acting *a, const struct tl_id *id)
+static bool call_is_due(struct tl_action_session *a, const struct tl_id *id)
 {
     struct tl_due_list list = {.outlook = NULL};
     bool due;
@@ -104,10 +104,10 @@ static bool call_is_due(struct tl_acting *a, const struct tl_id *id)
 }
 
 /* The debt that the call was about stays first. */
-static void add_others(struct tl_acting *a)
+static void add_others(struct tl_action_session *a)
 {
     const struct tl_act_debt first = a->debt[0];
-    struct tl_acting all = {.book = a->book, .why = a->why, .self = a->self};
+    struct tl_action_session all = {.book = a->book, .why = a->why, .self = a->self};
 
     tl_act_load(&all, "n.customer = ?", a->customer);
     for (size_t i = 0; i < all.debts; i++) {
@@ -124,7 +124,8 @@ static void add_others(struct tl_acting *a)
 }
 
 /* Who was reached heard of all the debts; who was not was called for one. */
-static void add_contact(struct tl_acting *a, const struct tl_call_request *request, size_t debt)
+static void add_contact(struct tl_action_session *a, const struct tl_call_request *request,
+                        size_t debt)
 {
     static const uint8_t outcomes[] = {TL_CONTACT_NO_ANSWER,      TL_CONTACT_BUSY,
                                        TL_CONTACT_NOT_IN_SERVICE, TL_CONTACT_VOICEMAIL,
@@ -147,7 +148,8 @@ static void add_contact(struct tl_acting *a, const struct tl_call_request *reque
 }
 
 /* The first debt takes what is left of a promise when each has taken what is late. */
-static void add_promise(struct tl_acting *a, const struct tl_call_request *request, int64_t left)
+static void add_promise(struct tl_action_session *a, const struct tl_call_request *request,
+                        int64_t left)
 {
     for (size_t i = 0; i < a->debts; i++) {
         const struct tl_case *c = &a->debt[i].c;
@@ -173,7 +175,7 @@ static void add_promise(struct tl_acting *a, const struct tl_call_request *reque
                        &(struct tl_body_promise){a->debt[i].share, request->pay_by.days});
 }
 
-static void add_replies(struct tl_acting *a, const struct tl_call_request *request)
+static void add_replies(struct tl_action_session *a, const struct tl_call_request *request)
 {
     struct tl_work_reply reply = reply_of(request);
 
@@ -190,7 +192,7 @@ static void add_replies(struct tl_acting *a, const struct tl_call_request *reque
     }
 }
 
-static void plan(struct tl_acting *a, const struct tl_call_request *request)
+static void plan(struct tl_action_session *a, const struct tl_call_request *request)
 {
     const uint16_t type = request->inbound ? TL_ENTRY_CONTACT_INBOUND : TL_ENTRY_CONTACT_ATTEMPT;
     int64_t amount = 0;
@@ -223,7 +225,7 @@ enum tl_status tl_call_record(struct tl_workspace *ws, const struct tl_call_requ
                               struct tl_sink *sink, struct tl_why *why)
 {
     const enum tl_status status = check(request, why);
-    struct tl_acting a;
+    struct tl_action_session a;
 
     if (status != TL_OK)
         return status;

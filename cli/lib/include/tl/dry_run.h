@@ -23,26 +23,26 @@ TL_MUST_USE enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_jso
 
 #define TL_REHEARSAL_ROWS    1000u
 #define TL_REHEARSAL_REASONS 20u
-/* tl_rehearsal makes the day's messages as the sender would, whatever the day of the week and the
+/* tl_dry_run makes the day's messages as the sender would, whatever the day of the week and the
  * hour, and so reads every step that is due.  It has no personal data but account numbers:
  *   messages   the first TL_REHEARSAL_ROWS: {case, number, channel, step, debts, total_minor,
  * currency} skipped    the steps that would not go out, by reason: {reason, steps, case (the
  * first)} emails, texts, calls, letters, steps_skipped   counts of all held       why nothing would
  * go out for now, if so TL_ERR_REFUSED: the routine has not read the settings yet, or they name no
  * sender. */
-TL_MUST_USE enum tl_status tl_rehearsal(struct tl_workspace *ws, struct tl_json **out,
-                                        struct tl_why *why);
+TL_MUST_USE enum tl_status tl_dry_run(struct tl_workspace *ws, struct tl_json **out,
+                                      struct tl_why *why);
 
 /* As a row of `messages` has them. */
-struct tl_rehearsal_request {
+struct tl_dry_run_request {
     const char *case_id;
     const char *channel;
     const char *step;
 };
-/* tl_rehearsal_message gives {name, to, subject, text}; a letter has `address` for the middle two.
+/* tl_dry_run_message gives {name, to, subject, text}; a letter has `address` for the middle two.
  */
-TL_MUST_USE enum tl_status tl_rehearsal_message(struct tl_workspace *ws,
-                                                const struct tl_rehearsal_request *request,
-                                                struct tl_json **out, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_dry_run_message(struct tl_workspace *ws,
+                                              const struct tl_dry_run_request *request,
+                                              struct tl_json **out, struct tl_why *why);
 
 #endif

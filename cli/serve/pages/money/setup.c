@@ -114,7 +114,7 @@ static enum tl_status rehearse(struct tl_workspace *ws, const struct tl_json *ar
                                struct tl_json **out, struct tl_why *why)
 {
     (void)args;
-    return tl_rehearsal(ws, out, why);
+    return tl_dry_run(ws, out, why);
 }
 
 static void message_add(struct tl_page *page, const struct tl_json *row)
@@ -205,15 +205,15 @@ void tl_setup_messages(struct tl_page *page)
 
 void tl_setup_message(struct tl_page *page)
 {
-    const struct tl_rehearsal_request request = {.case_id = tl_page_exact(page, "case"),
-                                                 .channel = tl_page_exact(page, "by"),
-                                                 .step = tl_page_value(page, "step")};
+    const struct tl_dry_run_request request = {.case_id = tl_page_exact(page, "case"),
+                                               .channel = tl_page_exact(page, "by"),
+                                               .step = tl_page_value(page, "step")};
     struct tl_json *message = NULL;
     struct tl_why why = {0};
     const bool is_id =
         strlen(request.case_id) == 32 && strspn(request.case_id, "0123456789abcdef") == 32;
     const enum tl_status status =
-        is_id ? tl_rehearsal_message(page->ws, &request, &message, &why) : TL_ERR_NOT_FOUND;
+        is_id ? tl_dry_run_message(page->ws, &request, &message, &why) : TL_ERR_NOT_FOUND;
 
     if (status != TL_OK) {
         (void)tl_page_fail(page, status, &why);
