@@ -31,6 +31,15 @@ add_subdirectory(contracts)
 add_subdirectory(node)
 add_subdirectory(cli)
 add_subdirectory(docs/dist)
+
+# What `make build` compiles: all that is installed, and the demo's clock.
+add_custom_target(programs)
+add_dependencies(programs tallyd tally tally-send tally-serve tally-portal tally-verify tally-verify-tiles tally_demo_clock
+    completions)
+if(TARGET man)
+    add_dependencies(programs man)
+endif()
+
 if(BUILD_TESTING)
     add_subdirectory(tests)
 endif()

@@ -17,9 +17,6 @@ RELEASES = 7a17442 bba9788
 # CI passed when lint grows slow.
 TIDY_PASSED = f86cf484
 
-# What people use, without the tests.
-PROGRAMS = tally tally-send tally-serve tally-portal tallyd tally-verify tally-verify-tiles
-
 .DEFAULT_GOAL := help
 .PHONY: help build check more long test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres api stripe browser demo demo-stop deb clean
 
@@ -39,7 +36,7 @@ endef
 released = JOBS=$(JOBS) tests/tools/build_release.sh $(1) || [ $$? -eq 77 ]
 
 build: ## build the programs (release): build/release/cli/tally, build/release/node/tallyd
-	$(call built,release)
+	$(call built,release,,,programs)
 
 check: ## build with every check on and test every feature at a small size
 	$(call built,dev)
@@ -97,7 +94,7 @@ fuzz-keep: ## keep in tests/fuzz/corpus what the fuzzers have found since
 	tests/tools/fuzz_corpus.py keep build/fuzz
 
 sim: ## the simulators; SEEDS=1000 runs five times as many seeds
-	$(call built,release,,,$(PROGRAMS) tallysim test_cluster_sim test_cluster_flaws)
+	$(call built,release,,,programs tallysim test_cluster_sim test_cluster_flaws)
 	tests/tools/run_sim.sh build/release $(SEEDS)
 
 sim-coverage: ## line and branch coverage of the core by SEEDS=500 simulated histories alone
@@ -144,11 +141,11 @@ coverage: ## line and branch coverage of the unit tests, room by room; fails bel
 	  build/coverage --csv | python3 tests/tools/coverage_by_room.py
 
 postgres: ## the book in a real PostgreSQL server, which the test starts for itself
-	$(call built,dev,postgres,,$(PROGRAMS) tally_faults)
+	$(call built,dev,postgres,,programs tally_faults)
 	cd build/dev && $(CTEST) --tests-regex '^e2e_(bank_|send_|staff_)?postgres$$'
 
 api: ## the HTTP API against other people's tools: validators, a generated client, nginx, promtool
-	$(call built,dev,api,,$(PROGRAMS) tally_faults)
+	$(call built,dev,api,,programs tally_faults)
 	cd build/dev && TALLY_NEED_TOOLS=1 $(CTEST) --label-regex '^tools$$'
 
 stripe: ## our card requests against stripe-mock, which it installs with Go
@@ -157,20 +154,20 @@ stripe: ## our card requests against stripe-mock, which it installs with Go
 	PATH="$(CURDIR)/build/go:$$PATH" python3 tests/foreign/stripe_mock.py build/dev/tests/foreign/stripe_requests
 
 browser: ## the staff's and the debtors' pages, in Chromium with axe
-	$(call built,dev,browser,,$(PROGRAMS) tally_demo_clock tally_faults)
+	$(call built,dev,browser,,programs tally_faults)
 	cd build/dev && TALLY_NEED_TOOLS=1 $(CTEST) --label-regex '^browser$$'
 
 demo: ## nine weeks of collections on made-up customers; SERVE=1 leaves the pages running; DATA=FILE.csv[.gz] runs a fines log instead
-	$(call built,release,,,$(PROGRAMS) tally_demo_clock)
-	$(if $(DATA),build/release/cli/tally demo --data "$(DATA)",python3 -B cli/send/demo/demo.py $(if $(filter-out 0,$(SERVE)),--serve))
+	$(call built,release,,,programs)
+	$(if $(DATA),build/release/cli/tally demo --data "$(DATA)",python3 -B cli/apps/send/demo/demo.py $(if $(filter-out 0,$(SERVE)),--serve))
 
 demo-stop: ## stop a demo that SERVE=1 left running
-	python3 -B cli/send/demo/demo.py --stop
+	python3 -B cli/apps/send/demo/demo.py --stop
 
 deb: ## Debian packages of the programs, for the Debian this runs on: build/deb/*.deb
 	@.ci/setup build deb
 	docs/dist/build_deb.sh
 
 clean: ## remove everything built
-	@[ ! -d demo ] || python3 -B cli/send/demo/demo.py --stop
+	@[ ! -d demo ] || python3 -B cli/apps/send/demo/demo.py --stop
 	rm -rf build demo

@@ -1,12 +1,14 @@
-add_subdirectory(lib)
-add_subdirectory(cmd)
-add_subdirectory(send)
-add_subdirectory(serve)
-add_subdirectory(portal)
+include(tl_module)
 
-# Independent verifiers: each is one file that shares nothing with the rest but libsodium.
-add_executable(tally-verify verify/tally-verify.c)
-target_link_libraries(tally-verify PRIVATE tl_flags PkgConfig::SODIUM)
-add_executable(tally-verify-tiles verify/tally-verify-tiles.c)
-target_link_libraries(tally-verify-tiles PRIVATE tl_flags PkgConfig::SODIUM)
-install(TARGETS tally-verify tally-verify-tiles RUNTIME)
+# Lowest first.  docs/internals/architecture.md says what each module is for.
+foreach(module IN ITEMS common formats member reports accounts outreach payments desk)
+    add_subdirectory(${module})
+endforeach()
+
+# The whole library as other programs see it: the public headers alone.
+add_library(tl_library INTERFACE)
+target_include_directories(tl_library INTERFACE include)
+target_link_libraries(tl_library INTERFACE $<LINK_ONLY:tl_desk> tl_ledger tl_contracts tl_host)
+
+add_subdirectory(apps)
+add_subdirectory(verify)

@@ -179,7 +179,7 @@ def pages_of(admin):
 
 def get_routes():
     routes = set()
-    for path in pathlib.Path(HERE, "../../cli/serve/pages").glob("*/*.c"):
+    for path in pathlib.Path(HERE, "../../cli/apps/serve/pages").glob("*/*.c"):
         source = path.read_text()
         macros = dict(re.findall(r'#define (\w+) +"(/[^"]*)"', source))
         for words in re.findall(r'\{"GET",\s+([^,]+),', source):

@@ -10,7 +10,7 @@ from consortium import expect
 from debiting import STEPS_LEFT
 from machine import HEAD
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "cli/send/demo"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "cli/apps/send/demo"))
 from processor import Processor, signature
 
 __all__ = ["Processor", "hosted", "page_for", "shop", "signature"]

@@ -28,7 +28,7 @@ from machine import Machine
 SECONDS = float(os.environ.get("TALLY_CHAOS_SECONDS") or sized(0, 60))
 WRITERS = 4 if SECONDS else 2
 MORE = (("agency-c", "agency"), ("agency-d", "agency"), ("law-firm", "law_firm"))
-# What a node whose disk is full may end with by itself: cli/cmd/exit_codes.h.
+# What a node whose disk is full may end with by itself: cli/apps/cmd/exit_codes.h.
 ENDED_BY_DISK = (11, 13, 14)
 POLICY = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "docs", "examples", "policies",
                       "fines-conservative.yaml")

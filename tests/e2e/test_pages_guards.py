@@ -11,7 +11,7 @@ from serving import Server
 from test_agency_day import debt
 from test_api_rivals import OTHERS, SECRETS, Rivals, shows
 
-PAGES = pathlib.Path(__file__).parents[2] / "cli/serve/pages"
+PAGES = pathlib.Path(__file__).parents[2] / "cli/apps/serve/pages"
 MARKUP = "<script>alert(1)</script>\"'&amp;"
 NUMBER = "OWN-<b>1\""
 OWN = debt(NUMBER, "Ann", "TX", "2025-08-01", surname=MARKUP + "Quux", street="7 <i>Quux Street", creditor_name="<script>Bank")

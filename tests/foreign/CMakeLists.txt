@@ -12,7 +12,7 @@ set_tests_properties(foreign_debit_files PROPERTIES LABELS "foreign;long" SKIP_R
     ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 
 add_executable(stripe_requests stripe_requests.c)
-target_link_libraries(stripe_requests PRIVATE tl_flags tl_library tl_library_inside tl_panic)
+target_link_libraries(stripe_requests PRIVATE tl_flags tl_payments tl_panic)
 add_test(NAME foreign_stripe COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/stripe_mock.py
          $<TARGET_FILE:stripe_requests>)
 set_tests_properties(foreign_stripe PROPERTIES LABELS "foreign;long" SKIP_RETURN_CODE 77 TIMEOUT 120)

@@ -19,5 +19,5 @@ target_link_libraries(train_recognizer PRIVATE tl_flags tl_commands)
 target_include_directories(train_recognizer PRIVATE ${CMAKE_SOURCE_DIR}/tests/support)
 target_compile_options(train_recognizer PRIVATE -O3 -ffp-contract=off)
 add_test(NAME weights_are_as_trained WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
-    COMMAND sh -c "\"$0\" tests/cli/replies/*.txt | cmp - cli/lib/intents/weights/weights.txt" $<TARGET_FILE:train_recognizer>)
+    COMMAND sh -c "\"$0\" tests/cli/replies/*.txt | cmp - cli/outreach/intents/weights/weights.txt" $<TARGET_FILE:train_recognizer>)
 set_tests_properties(weights_are_as_trained PROPERTIES LABELS "cli;long")

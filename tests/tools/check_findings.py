@@ -3,7 +3,7 @@
 
 Usage: check_findings.py
 
-Each sentence that a call of tl_finding gives for a VIOLATION or an ALERT must be in cli/lib/client/findings.c, or in
+Each sentence that a call of tl_finding gives for a VIOLATION or an ALERT must be in cli/member/client/findings.c, or in
 findings_with_effect.txt beside this script.  Each sentence there must be in the contract.  A sentence that reaches
 tl_finding through a variable is checked only in the second way.
 """
@@ -12,7 +12,7 @@ import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-LIBRARY = "cli/lib/client/findings.c"
+LIBRARY = "cli/member/client/findings.c"
 WITH_EFFECT = "tests/tools/findings_with_effect.txt"
 LITERAL = re.compile(r'"([^"\n]*)"')
 CALL = re.compile(r'\btl_finding\(((?:"[^"\n]*"|[^";])*);')

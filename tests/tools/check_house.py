@@ -21,19 +21,19 @@ MEDIAN_MAX, P90_MAX = 12, 40
 TEXT_MAX = 72
 
 # Deepest folder first: node/host is a room of its own inside node.
-ROOMS = ("cli/lib/policy/yaml", "node/consensus", "node/host", "node/signer", "ledger", "contracts", "node",
-         "cli/lib", "cli", "tests")
+ROOMS = ("cli/formats/policy/yaml", "node/consensus", "node/host", "node/signer", "ledger", "contracts", "node",
+         "cli", "tests")
 PURE = ("ledger", "contracts", "node/consensus")
 MAY_INCLUDE = {
     "ledger": {"ledger"},
     "contracts": {"ledger", "contracts"},
     "node/consensus": {"ledger", "node/consensus"},
     "node/host": {"ledger", "contracts", "node/host"},
-    "cli/lib/policy/yaml": {"ledger", "contracts", "node/host", "cli/lib/policy/yaml"},
+    "cli/formats/policy/yaml": {"ledger", "contracts", "node/host", "cli/formats/policy/yaml"},
     "node/signer": {"ledger", "node/consensus", "node/host", "node/signer"},
     "node": {"ledger", "contracts", "node/consensus", "node/host", "node/signer", "node"},
-    "cli/lib": {"ledger", "contracts", "node/host", "cli/lib/policy/yaml", "cli/lib"},
-    "cli": {"ledger", "contracts", "node/host", "cli/lib/policy/yaml", "cli/lib", "cli"},
+    # The build keeps the modules of cli apart: .cmake/tl_module.cmake.
+    "cli": {"ledger", "contracts", "node/host", "cli/formats/policy/yaml", "cli"},
 }
 
 # A foreign library is entered through one door, so replacing it is one file's
@@ -41,38 +41,38 @@ MAY_INCLUDE = {
 DOORS = {
     "rocksdb/": {"node/host/store/rocksdb_library.h"},
     "sodium": {"ledger/bytes/sign.c", "node/host/vault_box.c", "node/host/backup/backup_box.c", "cli/verify/tally-verify.c",
-               "cli/verify/tally-verify-tiles.c", "cli/lib/events/signature.c", "cli/lib/cards/stripe_events.c",
-               "cli/lib/staff/password.c", "cli/lib/base/stash.c"},
-    "openssl/": {"ledger/bytes/hash.c", "node/host/tlscert.c", "cli/lib/staff/totp.c"},
+               "cli/verify/tally-verify-tiles.c", "cli/desk/events/signature.c", "cli/payments/cards/stripe_events.c",
+               "cli/member/staff/password.c", "cli/common/base/stash.c"},
+    "openssl/": {"ledger/bytes/hash.c", "node/host/tlscert.c", "cli/member/staff/totp.c"},
     "msgpack": {"ledger/bytes/codec_write.c"},
     # Peers, API server, API client, and the TLS pin they share.
     "nng/": {"node/net/stream.c", "node/net/hangup.h", "node/net/hangup.c", "node/net/earshot.h", "node/net/earshot.c",
-             "node/net/api_socket.c", "cli/lib/client/client.c", "cli/lib/client/nng_start.c",
-             "cli/cmd/audit/http_nng.c", "node/host/tls_pin.c"},
+             "node/net/api_socket.c", "cli/member/client/client.c", "cli/member/client/nng_start.c",
+             "cli/apps/cmd/audit/http_nng.c", "node/host/tls_pin.c"},
     "lz4.h": {"node/host/packing.c"},
-    "jansson": {"cli/lib/base/json.c"},
-    "sqlite3.h": {"cli/lib/db/db_sqlite.c", "cli/lib/db/sqlite_start.c", "cli/lib/db/checkpointer.c"},
-    "libpq": {"cli/lib/db/db_postgres.c", "cli/lib/db/libpq.c"},
-    "curl/": {"cli/lib/http/curl_library.h"},
-    "microhttpd.h": {"cli/serve/http/listener.c"},
-    "gmime/": {"cli/send/mail/mime.c"},
-    "csv.h": {"cli/lib/base/csv_rows.c"},
+    "jansson": {"cli/common/base/json.c"},
+    "sqlite3.h": {"cli/common/db/db_sqlite.c", "cli/common/db/sqlite_start.c", "cli/common/db/checkpointer.c"},
+    "libpq": {"cli/common/db/db_postgres.c", "cli/common/db/libpq.c"},
+    "curl/": {"cli/common/http/curl_library.h"},
+    "microhttpd.h": {"cli/apps/serve/http/listener.c"},
+    "gmime/": {"cli/apps/send/mail/mime.c"},
+    "csv.h": {"cli/common/base/csv_rows.c"},
     "yaml.h": {"node/host/yaml.c"},
-    "utf8proc.h": {"cli/lib/base/words.c"},
-    "qrencode.h": {"cli/lib/base/qr.c"},
-    "zlib.h": {"cli/lib/base/gz.c"},
-    "zip.h": {"cli/lib/intake/zip_file.c"},
-    "expat.h": {"cli/lib/intake/xml_part.c"},
-    "cairo": {"cli/send/paper/canvas.c"},
-    "pango/": {"cli/send/paper/canvas.c"},
-    "hb-": {"cli/send/paper/canvas.c"},
+    "utf8proc.h": {"cli/common/base/words.c"},
+    "qrencode.h": {"cli/common/base/qr.c"},
+    "zlib.h": {"cli/common/base/gz.c"},
+    "zip.h": {"cli/common/intake/zip_file.c"},
+    "expat.h": {"cli/common/intake/xml_part.c"},
+    "cairo": {"cli/apps/send/paper/canvas.c"},
+    "pango/": {"cli/apps/send/paper/canvas.c"},
+    "hb-": {"cli/apps/send/paper/canvas.c"},
 }
 # Versions of the contract's rules are compared in one place, where each correction has a name.
 VERSIONS = {"contracts/run/versions.c",
             "ledger/bytes/record.c",  # since which rules a field is written
             "ledger/block/epoch.c",  # a plan never goes back
             "ledger/block/genesis.c",  # since which rules a key can have a right
-            "cli/cmd/members/programs.c",  # what other members' programs say they know
+            "cli/apps/cmd/members/programs.c",  # what other members' programs say they know
             "cli/verify/tally-verify.c"}  # as epoch.c, alone
 ORDER = r"(?<![-<>])[<>]=?(?![<>])"
 A_VERSION = (r"(?:(?:\w+(?:\[\w+\])?(?:->|\.))*rules\b(?!\s*(?:->|\.|\[|\())"

@@ -17,24 +17,29 @@ import subprocess
 import sys
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../.."))
-ROOMS = ("ledger", "contracts", "node", "cli/lib", "cli/cmd", "cli/send", "cli/serve", "cli/portal")
 
-# Each room's folders, low to high; what stands together in one row are subjects side by side.  "" is the room itself.
+# The rooms, and each room's folders, low to high; what stands together in one row are subjects side by side.  "" is the room itself.
 LAYERS = {
     "ledger": ("bytes", "state", "block", "log", "chain", "evidence"),
     "contracts": ("money", "case", "policy", "law", "run", "person", "balance", "lifecycle", "entries", "members", "engine",
                   "proof", "metro2"),
     "node": ("host", "consensus", "signer", "work", "net", "state", "agree", "sync", "vault", "api", ""),
-    "cli/lib": ("base", "result", "db", "http", "intake", "intents", "fields", "inbox", "template", "wording",
-                "client", "replay", "mapping", "lists", "statements", "records", "show", "book",
-                "workspace", "policy", "settings", "import", "post", "receipt", "cases", "vault", "autopay", "work", "tokens", "staff", "report", "remittance", "search",
-                "customer", "debtor", "metro2", "actions", "offers", "debits", "messages", "requests", "cards", "assistant", "bank", "reconcile", "today", "uploads", "rehearsal", "compliance", "story", "operations", "events", "health"),
-    "cli/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
+    "cli/common": ("base", "result", "db", "http", "intake", "fields", "template"),
+    "cli/formats": ("mapping", "lists", "bank_files", "policy"),
+    "cli/member": ("drop_folder", "client", "replay", "records", "show", "book", "workspace", "import", "post", "receipt",
+                   "vault", "tokens", "staff"),
+    "cli/reports": ("report", "remittance", "metro2", "compliance"),
+    "cli/accounts": ("cases", "people", "autopay", "search", "customer", "actions", "offers"),
+    "cli/outreach": ("intents", "wording", "settings", "work", "debtor", "messages", "requests", "dry_run"),
+    "cli/payments": ("debits", "cards", "bank", "reconcile", "uploads"),
+    "cli/desk": ("assistant", "today", "timeline", "operations", "events", "health"),
+    "cli/apps/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
                 "policy", "vault", "work", "send", "serve", "setup", "actions", "bank", "demo", ""),
-    "cli/send": ("paper", "mail", "provider", "settings", "deliver", "run", ""),
-    "cli/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", "web", "pages", ""),
-    "cli/portal": ("settings", "site", "pages", ""),
+    "cli/apps/send": ("paper", "mail", "provider", "settings", "deliver", "run", ""),
+    "cli/apps/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", "web", "pages", ""),
+    "cli/apps/portal": ("settings", "site", "pages", ""),
 }
+ROOMS = tuple(LAYERS)
 
 # Circles that stay: the files, and why.
 KNOWN_CIRCLES = {
@@ -45,16 +50,15 @@ KNOWN_CIRCLES = {
 # What only tests call and stays all the same: the name, and why.
 KNOWN_DOORS = {
     "tl_section_lacks": "public: a sink can check rows against their shape",
-    "tl_policy_yaml_load": "the published policies, for tests and benchmarks of the contract; tally reads files by cli/lib/intake",
     "tl_type_at": "what goes through all types of entries: the tables of docs/internals/format.md, tests, fuzzers",
-    "tl_policy_yaml_load": "tests take the shipped policies from their files; programs read what people saved (cli/lib/intake)",
+    "tl_policy_yaml_load": "tests take the shipped policies from their files; programs read what people saved (cli/common/intake)",
 }
 # Defaults of the library that a program replaces with its own.
 REPLACED = {"tl_mem_out"}
 # Defines libpq's own names, as calls into the library that it loads.
 FORWARDER = "/db/libpq.c"
 # Linked into no program: `make demo` preloads it, and it defines the C library's own names.
-PRELOADED = "cli/send/demo/clock/shift.c"
+PRELOADED = "cli/apps/send/demo/clock/shift.c"
 
 TOKEN = re.compile(r'/\*.*?\*/|//[^\n]*|"(?:\\.|[^"\\\n])*"', re.S)
 
@@ -90,7 +94,7 @@ class Program:
             kind, name = rest.split()[-2:]
             if kind == "U":
                 self.needs[found[path]].add(name)
-            elif name not in REPLACED or found[path].startswith("cli/lib/"):
+            elif name not in REPLACED or found[path].startswith("cli/common/"):
                 self.home[name] = found[path]
 
     def code(self, path):
@@ -125,7 +129,7 @@ def place(path):
 def upward(program):
     for caller, home, name in program.calls():
         (room, at), (other, to) = place(caller), place(home)
-        if room == other and to > at:
+        if (ROOMS.index(other), to) > (ROOMS.index(room), at):
             yield f"{caller}:{program.line(caller, name)}: {name} is in {home}, above it"
 
 

@@ -3,7 +3,7 @@
 
 Usage: check_library.py BUILD_DIR     (built; what the linker sees is what is checked)
 
-An object file of cli/lib may not use a standard stream, the environment or anything of cli/cmd, and
+An object file of a library module may not use a standard stream, the environment or anything of cli/apps/cmd, and
 may not have a writable global.  Its string literals may not name an option or a command.
 Prints each breach with its file, and exits with status 1 if there is one.
 """
@@ -14,17 +14,18 @@ import sys
 from collections.abc import Iterator
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
+MODULES = [f"cli/{name}" for name in ("common", "formats", "member", "reports", "accounts", "outreach", "payments", "desk")]
 FORBIDDEN = re.compile(r"(__)?(stdin|stdout|stderr|v?printf|puts|putchar|perror|getchar|isatty|(secure_)?getenv|environ"
                        r"|setenv|exit|chdir|umask|signal|setlocale|strtok|localtime|gmtime)(_chk)?")
 # What sanitizers and coverage add.
 INSTRUMENTED = re.compile(r"__(asan|odr_asan|gcov|sancov|unnamed|tsan)|\.L|_*sancov")
 # libpq, libcurl and libzip are loaded, and nng and SQLite are set up, once for the process.
-MAY_KEEP_STATE = {"cli/lib/db/libpq.c", "cli/lib/http/curl_library.c", "cli/lib/intake/zip_file.c",
-                  "cli/lib/client/nng_start.c", "cli/lib/db/sqlite_start.c", "cli/lib/db/page_pool.c"}
+MAY_KEEP_STATE = {"cli/common/db/libpq.c", "cli/common/http/curl_library.c", "cli/common/intake/zip_file.c",
+                  "cli/member/client/nng_start.c", "cli/common/db/sqlite_start.c", "cli/common/db/page_pool.c"}
 LITERAL = re.compile(r'/\*.*?\*/|\'(?:\\.|[^\'\\\n])*\'|"((?:\\.|[^"\\\n])*)"', re.DOTALL)
 COMMAND_LINE = re.compile(r"(?<![\w-])--[a-z]{2}|\btally [a-z]+|TALLY_[A-Z]")
 # Text that is not a message: frozen in dossiers, a comment in a file that a person edits, a released JSON value.
-MAY_NAME_COMMANDS = re.compile(r"cli/lib/(cases/dossier_\w+|mapping/suggest_write|work/approvals)\.c")
+MAY_NAME_COMMANDS = re.compile(r"cli/\w+/(cases/dossier_\w+|mapping/suggest_write|work/approvals)\.c")
 
 
 def objects(build: pathlib.Path, folder: str) -> dict[str, str]:
@@ -60,7 +61,7 @@ def symbol_breaches(library: dict[str, str], commands: dict[str, str]) -> Iterat
 
 
 def text_breaches() -> Iterator[str]:
-    for path in sorted((ROOT / "cli/lib").rglob("*.c")):
+    for path in sorted(path for module in MODULES for path in (ROOT / module).rglob("*.c")):
         source, text = str(path.relative_to(ROOT)), path.read_text(encoding="utf-8")
         if MAY_NAME_COMMANDS.fullmatch(source):
             continue
@@ -75,7 +76,8 @@ def main() -> int:
     if len(sys.argv) != 2:
         sys.exit(__doc__)
     build = pathlib.Path(sys.argv[1]).resolve()
-    library, commands = objects(build, "cli/lib"), objects(build, "cli/cmd")
+    library = {path: source for module in MODULES for path, source in objects(build, module).items()}
+    commands = objects(build, "cli/apps/cmd")
     if not library or not commands:
         sys.exit(f"check_library: {build} has no built library")
     breaches = sorted([*symbol_breaches(library, commands), *text_breaches()])

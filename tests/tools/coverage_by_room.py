@@ -7,7 +7,7 @@ first, and no floor.
 import csv
 import sys
 
-ROOMS = ("ledger", "contracts", "node/consensus", "node/host", "node/signer", "node", "cli/lib/policy/yaml", "cli")
+ROOMS = ("ledger", "contracts", "node/consensus", "node/host", "node/signer", "node", "cli/formats/policy/yaml", "cli")
 FLOORS = {"contracts": (95, 90)}  # per cent of lines, of branches
 
 

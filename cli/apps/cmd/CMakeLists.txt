@@ -3,7 +3,7 @@ file(GLOB sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.c */*
 list(REMOVE_ITEM sources main.c)
 add_library(tl_commands STATIC ${sources})
 target_include_directories(tl_commands PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-target_link_libraries(tl_commands PUBLIC tl_library tl_library_inside PRIVATE tl_flags nng::nng)
+target_link_libraries(tl_commands PUBLIC tl_desk PRIVATE tl_flags nng::nng)
 target_compile_definitions(tl_commands PRIVATE TL_VERSION="${PROJECT_VERSION}"
     TL_EXAMPLES_SOURCE="${CMAKE_SOURCE_DIR}/docs/examples"
     TL_EXAMPLES_INSTALLED="${CMAKE_INSTALL_PREFIX}/share/tallystick/examples")

@@ -45,8 +45,9 @@ struct tl_composed {
     char *text;
     char *html;     /* of an email */
     char *stop_url; /* of an email; optional */
-    /* Of a letter, and of the statement that is attached to an email: see cli/send/paper/page.h.
-     * An email lists at most 20 debts, and refers to the statement for the rest. */
+    /* Of a letter, and of the statement that is attached to an email: see
+     * cli/apps/send/paper/page.h. An email lists at most 20 debts, and refers to the statement for
+     * the rest. */
     struct tl_json *page;
 };
 /* TL_ERR_NOT_FOUND: no template serves that step on that channel.  TL_ERR_USAGE: the sender lacks

@@ -1,0 +1,5 @@
+# The four programs.
+add_subdirectory(cmd)
+add_subdirectory(send)
+add_subdirectory(serve)
+add_subdirectory(portal)

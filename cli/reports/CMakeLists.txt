@@ -1,0 +1,2 @@
+# Figures and filings.
+tl_module(reports USES member HEADERS bureaus compliance portfolio remittance reports)

@@ -1,0 +1,7 @@
+# Independent verifiers: each is one file that shares nothing with the rest but libsodium.
+foreach(verifier IN ITEMS tally-verify tally-verify-tiles)
+    add_executable(${verifier} ${verifier}.c)
+    target_link_libraries(${verifier} PRIVATE tl_flags PkgConfig::SODIUM)
+    set_target_properties(${verifier} PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/cli)
+    install(TARGETS ${verifier} RUNTIME)
+endforeach()
