@@ -567,14 +567,14 @@ static void every_rule_is_documented(void **state)
     (void)state;
     if (source == NULL)
         skip();
-    (void)snprintf(path, sizeof path, "%s/docs/guides/credit-reporting.md", source);
+    (void)snprintf(path, sizeof path, "%s/docs/reference/metro2.md", source);
     text = test_read_file(path, &len);
     assert_non_null(text);
     for (uint32_t r = 0; r < TL_METRO2_RULE_COUNT; r++) {
         (void)snprintf(row, sizeof row, "| `%s` | %s |", tl_metro2_rule_id((enum tl_metro2_rule)r),
                        tl_metro2_rule_text((enum tl_metro2_rule)r));
         if (strstr(text, row) == NULL)
-            fail_msg("docs/guides/credit-reporting.md lacks %s", row);
+            fail_msg("docs/reference/metro2.md lacks %s", row);
     }
     free(text);
 }
