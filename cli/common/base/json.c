@@ -158,6 +158,40 @@ const struct tl_json *tl_json_at(const struct tl_json *array, size_t index)
     return (const struct tl_json *)(const void *)json_array_get(peek(array), index);
 }
 
+const char *tl_json_get_chars(const struct tl_json *object, const char *key)
+{
+    return tl_json_chars(tl_json_get(object, key));
+}
+
+const char *tl_json_get_str(const struct tl_json *object, const char *key)
+{
+    const char *text = tl_json_get_chars(object, key);
+
+    return text != NULL ? text : "";
+}
+
+int64_t tl_json_get_int(const struct tl_json *object, const char *key)
+{
+    return tl_json_get_int_or(object, key, 0);
+}
+
+bool tl_json_get_bool(const struct tl_json *object, const char *key)
+{
+    return json_is_true(peek(tl_json_get(object, key)));
+}
+
+int64_t tl_json_get_int_or(const struct tl_json *object, const char *key, int64_t fallback)
+{
+    int64_t number;
+
+    return tl_json_number(tl_json_get(object, key), &number) ? number : fallback;
+}
+
+bool tl_json_has_str(const struct tl_json *object, const char *key, const char *text)
+{
+    return strcmp(tl_json_get_str(object, key), text) == 0;
+}
+
 void tl_json_each(const struct tl_json *object, tl_json_visit *visit, void *context)
 {
     json_t *all = theirs((struct tl_json *)(uintptr_t)object);

@@ -42,6 +42,15 @@ bool tl_json_is_object(const struct tl_json *value);
 bool tl_json_is_array(const struct tl_json *value);
 size_t tl_json_count(const struct tl_json *array);
 const struct tl_json *tl_json_at(const struct tl_json *array, size_t index);
+/* An object's member by its key.  One that is missing or of another kind gives what stands beside
+ * the function.  Texts live as long as the object. */
+const char *tl_json_get_chars(const struct tl_json *object, const char *key); /* NULL */
+const char *tl_json_get_str(const struct tl_json *object, const char *key);   /* "" */
+int64_t tl_json_get_int(const struct tl_json *object, const char *key);       /* 0 */
+bool tl_json_get_bool(const struct tl_json *object, const char *key);         /* false */
+int64_t tl_json_get_int_or(const struct tl_json *object, const char *key, int64_t fallback);
+/* tl_json_has_str: tl_json_get_str gives this text. */
+bool tl_json_has_str(const struct tl_json *object, const char *key, const char *text);
 /* tl_json_each visits an object's members in the order they were set. */
 typedef void tl_json_visit(void *context, const char *key, const struct tl_json *value);
 void tl_json_each(const struct tl_json *object, tl_json_visit *visit, void *context);
