@@ -121,7 +121,7 @@ static void exit_codes_are_those_of_the_statuses(void **state)
     }
 }
 
-/* docs/operate/keys.md lists these codes, so meant, in this order, and no others. */
+/* docs/reference/command-line.md lists these codes, so meant, in this order, and no others. */
 static void the_manual_lists_the_exit_codes(void **state)
 {
     const char *source = getenv("TALLY_SOURCE");
@@ -133,7 +133,7 @@ static void the_manual_lists_the_exit_codes(void **state)
     (void)state;
     if (source == NULL)
         skip();
-    (void)snprintf(path, sizeof path, "%s/docs/operate/keys.md", source);
+    (void)snprintf(path, sizeof path, "%s/docs/reference/command-line.md", source);
     text = test_read_file(path, &len);
     assert_non_null(text);
     at = strstr(text, "| code | meaning | who acts |\n|---|---|---|\n");
@@ -145,7 +145,7 @@ static void the_manual_lists_the_exit_codes(void **state)
         (void)snprintf(row, sizeof row, "| %d | %s |", tl_exit_codes[i].code,
                        tl_exit_codes[i].meaning);
         if (strncmp(at, row, strlen(row)) != 0)
-            fail_msg("docs/operate/keys.md should say: %s", row);
+            fail_msg("docs/reference/command-line.md should say: %s", row);
         at = strchr(at, '\n') + 1;
     }
     assert_true(*at != '|');

@@ -42,7 +42,7 @@ static void check_option(const char *option)
 
 static void the_manual_lists_each_variable(void **state)
 {
-    static const char *const pages[] = {"docs/operate/keys.md", "docs/man/tally.1.scd"};
+    static const char *const pages[] = {"docs/reference/command-line.md", "docs/man/tally.1.scd"};
     const char *source = getenv("TALLY_SOURCE");
 
     (void)state;

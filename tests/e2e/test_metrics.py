@@ -89,7 +89,7 @@ def examples(server):
     for name in ("alerts.yaml", "dashboard.json"):
         named = set(re.findall(r"\btally_\w+", read(MONITORING, name)))
         expect(len(named) > 10 and named <= served, f"{name} names metrics that are not served: {named - served}")
-    manual = read(EXAMPLES, "..", "operate", "monitor.md").split("| of | metrics |")[1].split("\n\n")[0]
+    manual = read(EXAMPLES, "..", "reference", "node.md").split("| of | metrics |")[1].split("\n\n")[0]
     same(set(re.findall(r"`(\w+)`", manual)), set(re.findall(r"^# TYPE tally_(\w+)", text, re.MULTILINE)), "the manual's metrics")
     try:
         promtool = program("promtool")
