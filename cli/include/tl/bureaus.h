@@ -2,7 +2,7 @@
  *
  * Both operations read the member's reporting database, so they work with any key that may read the
  * member's own cases.  With a `source` they replay the whole ledger instead, which needs the audit
- * right or an export.  docs/guides/credit-reporting.md describes the files.
+ * right or an export.  docs/reference/metro2.md describes the files.
  * tl/workspace.h has the rules for errors, ownership and threads. */
 #ifndef TL_BUREAUS_H
 #define TL_BUREAUS_H

@@ -23,8 +23,8 @@ struct tl_yaml_node;
 /* Any number of threads may share one. */
 struct tl_processor;
 
-/* tl_processor_read reads the map `cards` under `root` (docs/guides/cards.md), and checks that its
- * secrets can be read.  NULL: there is no such map, or `fields` has the failure. */
+/* tl_processor_read reads the map `cards` under `root` (docs/reference/settings.md), and checks
+ * that its secrets can be read.  NULL: there is no such map, or `fields` has the failure. */
 struct tl_processor *tl_processor_read(struct tl_fields *fields, const struct tl_yaml_node *root);
 /* The origin of its hosted pages, such as https://checkout.example.com. */
 const char *tl_processor_pages(const struct tl_processor *processor);

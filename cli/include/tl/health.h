@@ -30,7 +30,7 @@ struct tl_health {
 struct tl_health tl_health_check(struct tl_workspace *ws);
 
 /* Of the node, the key's reporting database, the routine, the sender, the bank inbox and the
- * webhooks.  docs/operate/monitor.md lists them. */
+ * webhooks.  docs/reference/node.md lists them. */
 void tl_health_metrics(struct tl_workspace *ws, FILE *to);
 
 /* The node's state, its members, its last backup, and the failures that the ledger tolerates.  If

@@ -7,7 +7,7 @@
 #include "tl/bytes.h"
 
 /* tl_product_is_medical: one of its words names health care, such as Medical, HOSPITAL, dental or
- * Rx.  docs/guides/credit-reporting.md lists the words. */
+ * Rx.  docs/reference/metro2.md lists the words. */
 bool tl_product_is_medical(struct tl_bytes product);
 /* tl_product_is: "Credit Card" is of the kind "credit-card", and "Dental" of the kind "medical". */
 bool tl_product_is(struct tl_bytes product, const char *kind);
