@@ -13,7 +13,7 @@ def allowance(build, rng):
                 f.write("member-mib-a-day: 1\n")
         consortium.start()
         small.prepare(consortium)
-        done = small.try_import(consortium, small.log(consortium, "too-seen_cases.csv", 8000, rng))
+        done = small.try_import(consortium, small.log(consortium, "too-much.csv", 8000, rng))
         expect(done.returncode != 0 and "member-mib-a-day" in done.stderr, f"8,000 cases fit into a day of 1 MiB: {done}")
         consortium["creditor"].run("day", "close", until="2000-01-05")
         consortium["agency-a"].run("submit", "PLACEMENT_STANDING", "--set", "accepts=false", "--set",

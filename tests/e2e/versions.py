@@ -49,7 +49,7 @@ def daily_limit(consortium, rng):
     refused(creditor, "members", "propose", because="raise the rules first", member_day_mib=1)
     governance.change(consortium, creditor, others, rules=14)
     governance.change(consortium, creditor, others, member_day_mib=1)
-    done = small.try_import(consortium, small.log(consortium, "seen_cases.csv", 4000, rng))
+    done = small.try_import(consortium, small.log(consortium, "much.csv", 4000, rng))
     expect(done.returncode != 0 and "consortium's daily limit of 1 MiB" in done.stderr,
            f"a member added more than its day's bytes: {done.returncode} {done.stdout[-300:]} {done.stderr[-300:]}")
     consortium["agency-a"].run("submit", "AUDIT_ACCESS", "--set", "who=x", date="2000-01-01")

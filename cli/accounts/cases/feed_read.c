@@ -126,7 +126,7 @@ static bool set_stood(const struct following *f, struct tl_json *row, struct tl_
     if (tl_record_decode(&tl_case_stood_record, &stood, bytes) != TL_OK)
         return false;
     shown = tl_show_record(&tl_case_stood_record, &stood);
-    tl_json_set(shown, "holder", tl_show_member(f->names, as_of.holder));
+    tl_json_set(shown, "holder", tl_show_member(f->names, stood.holder));
     tl_json_set(row, "stood", shown);
     return true;
 }

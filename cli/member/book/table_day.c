@@ -27,7 +27,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
     cells[3] = leaf->leaf;
     cells[4] = tl_cell_text(tl_name_of(&tl_stage_names, stood.stage));
     cells[5] = tl_cell_text(tl_name_of(&tl_placement_names, stood.placement));
-    cells[6] = tl_book_member(book, as_of.holder);
+    cells[6] = tl_book_member(book, stood.holder);
     cells[7] = tl_cell_int(stood.charged_off);
     cells[8] = tl_cell_text(stood.due_on == TL_DATE_NONE ? NULL : due);
     cells[9] = stood.due_on == TL_DATE_NONE ? tl_cell_text(NULL) : tl_cell_int(stood.due_on);
