@@ -8,20 +8,15 @@
 #define TL_EVENTS_H
 
 #include "tl/result.h"
+#include "tl/stored_values.h"
 #include "tl/workspace.h"
 
 #define TL_EVENTS_DEFAULT    100u
 #define TL_EVENTS_MAX        1000u
 #define TL_EVENT_TYPE_PREFIX "tallystick."
-#define TL_EVENT_CURSOR_TEXT 112u
 #define TL_EVENTS_NOW        "now"
 
-/* Where a reader is.  Empty: at the beginning.  TL_EVENTS_NOW: at the end.  An event's id: after
- * that event.  Or what tl_events_read left here, which can also lie between events. */
-struct tl_event_cursor {
-    char text[TL_EVENT_CURSOR_TEXT];
-};
-/* TL_ERR_USAGE: the text is none of those.  NULL, "null" and "beginning" are the beginning. */
+/* TL_ERR_USAGE: the text is no cursor.  NULL, "null" and "beginning" are the beginning. */
 TL_MUST_USE enum tl_status tl_event_cursor_read(struct tl_event_cursor *cursor, const char *text,
                                                 struct tl_why *why);
 

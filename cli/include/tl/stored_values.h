@@ -1,4 +1,5 @@
-/* tl/stored_values.h -- values that a member's databases and entries hold, and that several modules read.
+/* tl/stored_values.h -- values that a member's databases and entries hold, and that several modules
+ * read.
  *
  * Releases have stored them, so none may change. */
 #ifndef TL_STORED_VALUES_H
@@ -11,6 +12,14 @@
 #define TL_CARD_PREFIX "card-"
 
 #define TL_WEBHOOK_NAME_MAX 40u
+
+#define TL_EVENT_CURSOR_TEXT 112u
+/* Where a reader of tl/events.h is.  Empty: at the beginning.  TL_EVENTS_NOW: at the end.  An
+ * event's id: after that event.  Or what tl_events_read left here, which can also lie between
+ * events. */
+struct tl_event_cursor {
+    char text[TL_EVENT_CURSOR_TEXT];
+};
 
 /* What became of a debtor's request (tl/requests.h). */
 enum tl_request_result {
