@@ -78,7 +78,7 @@ asan: ## build all with the second compiler, clang; unit tests under AddressSani
 
 THREADED = $(addprefix test_,mailbox mempool net guests resolve cluster signer api_request host_files host_store store_behind host_tls host_yaml db)
 tsan: ## the threaded tests under ThreadSanitizer
-	$(call built,tsan,,,$(THREADED) library_user queue_user tally tallyd)
+	$(call built,tsan,,,node_tests test_resolve cli_tests library_user queue_user tally tallyd)
 	cd build/tsan && TSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/tsan.supp atexit_sleep_ms=0" \
 	  $(CTEST) --tests-regex '^($(subst $() ,|,$(THREADED))|e2e_library|e2e_shared_envelopes)$$'
 
@@ -94,7 +94,7 @@ fuzz-keep: ## keep in tests/fuzz/corpus what the fuzzers have found since
 	tests/tools/fuzz_corpus.py keep build/fuzz
 
 sim: ## the simulators; SEEDS=1000 runs five times as many seeds
-	$(call built,release,,,programs tallysim test_cluster_sim test_cluster_flaws)
+	$(call built,release,,,programs tallysim consensus_tests test_cluster_flaws)
 	tests/tools/run_sim.sh build/release $(SEEDS)
 
 sim-coverage: ## line and branch coverage of the core by SEEDS=500 simulated histories alone

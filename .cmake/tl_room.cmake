@@ -15,18 +15,3 @@ function(tl_room name)
         set_property(GLOBAL APPEND PROPERTY TL_PURE_ROOMS ${name})
     endif()
 endfunction()
-
-# tl_test(NAME SOURCES ... LINK ...): a cmocka program run by CTest.
-function(tl_test name)
-    cmake_parse_arguments(TEST "" "" "SOURCES;LINK;LABELS" ${ARGN})
-    add_executable(${name} ${TEST_SOURCES})
-    target_link_libraries(${name} PRIVATE tl_flags tl_test_support ${TEST_LINK} PkgConfig::CMOCKA)
-    if(TL_SANITIZE MATCHES "address")
-        # Optimizing instrumented assertions takes longer than running them.  Helpers stay optimized.
-        list(FILTER TEST_SOURCES INCLUDE REGEX "^test_")
-        set_property(SOURCE ${TEST_SOURCES} APPEND PROPERTY COMPILE_OPTIONS -O0)
-    endif()
-    add_test(NAME ${name} COMMAND ${name})
-    set_tests_properties(${name} PROPERTIES TIMEOUT 300 LABELS "${TEST_LABELS}"
-        ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_BUILD=${CMAKE_BINARY_DIR};TALLY_CONTEXT=")
-endfunction()

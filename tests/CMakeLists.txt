@@ -1,4 +1,5 @@
 # Tests live by room: tests/ledger, tests/contracts, tests/consensus, tests/node, tests/cli.
+include(tl_suites)
 add_library(tl_test_support STATIC support/panic.c support/shared.c support/gen.c support/consortium.c support/room.c support/turns.c)
 target_include_directories(tl_test_support PUBLIC support)
 target_link_libraries(tl_test_support PUBLIC tl_ledger PRIVATE tl_flags)

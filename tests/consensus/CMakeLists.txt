@@ -1,14 +1,10 @@
 # tests of consensus
-set(CLUSTER cluster.c cluster_host.c cluster_check.c)
-tl_test(test_cluster_sim SOURCES test_cluster.c ${CLUSTER} LINK tl_bft)
-tl_test(test_cluster_flaws SOURCES test_cluster_flaws.c ${CLUSTER} LINK tl_bft)
+set(cluster cluster.c cluster_host.c cluster_check.c)
+tl_suites(consensus_tests EXCEPT test_cluster_flaws test_stories HELPERS ${cluster} story.c LINK tl_bft)
+tl_test(test_cluster_flaws SOURCES ${cluster} LINK tl_bft) # replaces the guard of signatures
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME protocol_quotes COMMAND Python3::Interpreter
          ${CMAKE_SOURCE_DIR}/tests/tools/check_quotes.py ${CMAKE_SOURCE_DIR})
-tl_test(test_rules SOURCES test_rules.c story.c LINK tl_bft)
-tl_test(test_away SOURCES test_away.c story.c LINK tl_bft)
-tl_test(test_signguard SOURCES test_signguard.c LINK tl_bft)
-tl_test(test_blame SOURCES test_blame.c LINK tl_bft)
 # Stories as text: stories/NAME.story is the test story_NAME.
 add_executable(test_stories test_stories.c story.c)
 target_link_libraries(test_stories PRIVATE tl_flags tl_test_support tl_bft PkgConfig::CMOCKA)

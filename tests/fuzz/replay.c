@@ -6,6 +6,7 @@
 #include "fuzz.h"
 
 #include "shared.h"
+#include "suite.h"
 #include "turns.h"
 
 #include <stdio.h>

@@ -1,9 +1,5 @@
-# Each test_NAME.c is a program on tl_send.  Tests with servers are in tests/e2e.
-file(GLOB tests CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.c)
-foreach(source IN LISTS tests)
-    cmake_path(GET source STEM name)
-    tl_test(${name} SOURCES ${source} LINK tl_send LABELS send)
-endforeach()
+# Tests with servers are in tests/e2e.
+tl_suites(send_tests LABELS send LINK tl_send)
 
 # tests/e2e/test_smtp.py and test_mailbox.py drive the email code through it.
 add_executable(mail_driver $<TARGET_OBJECTS:tl_panic> mail_driver.c)

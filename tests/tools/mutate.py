@@ -16,6 +16,7 @@ are caught.  Mutants named in mutate.known are equivalent to the original, each 
 import argparse
 import concurrent.futures
 import itertools
+import glob
 import os
 import random
 import re
@@ -31,7 +32,8 @@ CONTRACTS = os.path.join(ROOT, "contracts")
 LEFT_OUT = ("metro2/", "proof/case_receipt.c", "proof/inclusion.c", "case/words.c", "case/keys.c", "case/index.c",
             "policy/policy_wire.c", "policy/explain.c", "policy/scorecard.c", "run/work.c", "run/decide.c",
             "members/governance.c", "members/motions.c", "members/authors.c", "lifecycle/personal_data.c")
-TESTS = re.compile(r"^(tests/(?:contracts/test_\w+|cli/test_policy_yaml)): C_EXECUTABLE", re.M)
+# The test programs, and the suites in each that test the contract or the documents that are its policies.
+PROGRAMS = {"tests/contracts/contracts_tests": "tests/contracts/test_*.c", "tests/cli/cli_tests": "tests/cli/test_policy_yaml.c"}
 ARGS = {"test_properties": ["400", "7"], "test_oracle": ["60", "3"]}
 OPPOSITE = {"==": "!=", "!=": "==", "<": ">=", ">=": "<", ">": "<=", "<=": ">"}
 NEXT = {"<": "<=", "<=": "<", ">": ">=", ">=": ">"}
@@ -273,13 +275,13 @@ class Bench:
         archive = os.path.join(self.work, "libcontracts.a")
         self.run("ar", "rcs", archive, *objects)
         with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
-            list(pool.map(lambda test: self.link(test, archive), self.tests()))
+            list(pool.map(lambda test: self.link(test, archive), PROGRAMS))
             list(pool.map(self.baseline, self.tests()))
 
     def tests(self):
-        """Those of the contract, and of documents that are its policies."""
-        listed = self.run("ninja", "-C", self.tree, "-t", "targets", "all")
-        return sorted(TESTS.findall(listed))
+        """Pairs of program and suite."""
+        return [(os.path.basename(program), os.path.basename(path).removesuffix(".c"))
+                for program, pattern in PROGRAMS.items() for path in sorted(glob.glob(os.path.join(ROOT, pattern)))]
 
     def link(self, test, archive):
         """As the build tree links it, but for the contract."""
@@ -290,20 +292,20 @@ class Bench:
         self.run(*words, cwd=self.tree)
 
     def passes(self, test, number, seconds, **more):
-        name = os.path.basename(test)
+        program, name = test
         env = dict(os.environ, TALLY_SOURCE=ROOT, TALLY_BUILD=self.tree, MUTANT_ON=str(number), CMOCKA_TEST_ABORT="1", **more)
         try:
-            done = subprocess.run([os.path.join(self.work, name), *ARGS.get(name, [])], env=env, check=False,
+            done = subprocess.run([os.path.join(self.work, program), name, *ARGS.get(name, [])], env=env, check=False,
                                   stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, timeout=seconds)
         except subprocess.TimeoutExpired:
             return False
         return done.returncode == 0
 
     def baseline(self, test):
-        notes = os.path.join(self.work, os.path.basename(test) + ".notes")
+        notes = os.path.join(self.work, test[1] + ".notes")
         began = time.monotonic()
         if not self.passes(test, -2, 300, MUTANT_NOTES=notes):
-            raise SystemExit(f"mutate: {test} fails without any change")
+            raise SystemExit(f"mutate: {test[1]} fails without any change")
         took = time.monotonic() - began
         if os.path.exists(notes):  # else it links no contract
             with open(notes, "rb") as f:
