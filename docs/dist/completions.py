@@ -83,7 +83,8 @@ complete -c tally -a '(__tally_next)'
 def following(table):
     """What may follow the words of each command: the next words of longer ones, and its own options."""
     common = [option["name"] for option in table["options"]]
-    words = {"": ["help"], "help": ["options", "exit-codes"]}
+    topics = dict.fromkeys(subject["topic"] for subject in table["subjects"])
+    words = {"": ["help"], "help": ["all", *topics, "options", "exit-codes"]}
     for command in (c for subject in table["subjects"] for c in subject["commands"]):
         parts = command["name"].split()
         for depth, part in enumerate(parts):

@@ -10,6 +10,8 @@ tally - write to, read and audit a Tallystick ledger
 
 *tally* _COMMAND_ --help
 
+*tally help* [all | _TOPIC_]
+
 # DESCRIPTION
 
 *tally* is what a person types to a Tallystick ledger. It makes keys and genesis files, turns CSV files

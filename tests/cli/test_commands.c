@@ -48,7 +48,7 @@ static void every_command_has_help(void **state)
     static struct said one;
 
     (void)state;
-    tally(&all, "--help");
+    tally(&all, "help all");
     assert_int_equal(all.code, 0);
     for (size_t i = 0; tl_command_at(i) != NULL; i++) {
         const struct tl_cmd *cmd = tl_command_at(i);
@@ -66,6 +66,42 @@ static void every_command_has_help(void **state)
     }
 }
 
+static void the_overview_fits_one_screen(void **state)
+{
+    static struct said said;
+    size_t lines = 0;
+
+    (void)state;
+    tally(&said, "--help");
+    assert_int_equal(said.code, 0);
+    for (const char *line = said.text; *line != '\0'; line = strchr(line, '\n') + 1, lines++)
+        assert_in_range(strcspn(line, "\n"), 1, 80);
+    assert_in_range(lines, 21, 23); /* the prompt takes the 24th */
+}
+
+/* A topic hides no command, and leads from the overview to each of its own. */
+static void every_command_is_under_a_topic(void **state)
+{
+    static struct said overview;
+    static struct said page;
+
+    (void)state;
+    tally(&overview, "--help");
+    for (size_t s = 0; s < tl_subject_count; s++) {
+        const char *topic = tl_subjects[s].topic;
+        char words[64];
+
+        assert_non_null(strstr(strstr(overview.text, "TOPIC:"), topic));
+        tally(&page, topic);
+        assert_non_null(strstr(page.text, "there is no command"));
+        (void)snprintf(words, sizeof words, "help %s", topic);
+        tally(&page, words);
+        assert_int_equal(page.code, 0);
+        for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
+            assert_non_null(strstr(page.text, tl_subject_command(s, i)->summary));
+    }
+}
+
 static void there_are_many_ways_to_ask(void **state)
 {
     static const struct {
@@ -73,8 +109,9 @@ static void there_are_many_ways_to_ask(void **state)
         int code;
         const char *text;
     } rows[] = {
-        {"", 2, "\nlook up cases\n  case show "},
-        {"help", 0, "\nlook up cases\n  case show "},
+        {"", 2, "\n  case show "},
+        {"help", 0, "\n  case show "},
+        {"help all", 0, "\nlook up cases\n  case show "},
         {"case", 2, "\n  case show "},
         {"case --help", 0, "\n  case show "},
         {"help case", 0, "\n  case show "},
@@ -298,6 +335,8 @@ int main(void)
 {
     static const struct CMUnitTest tests[] = {
         cmocka_unit_test(every_command_has_help),
+        cmocka_unit_test(the_overview_fits_one_screen),
+        cmocka_unit_test(every_command_is_under_a_topic),
         cmocka_unit_test(there_are_many_ways_to_ask),
         cmocka_unit_test(exit_codes_are_those_of_the_statuses),
         cmocka_unit_test(the_manual_lists_the_exit_codes),

@@ -4,10 +4,12 @@
 /* clang-format off: one a line, so that a new one is one line. */
 const struct tl_subject tl_subjects[] = {
     {"try it on this machine",
+     "setup",
      {
          &tl_cmd_demo,
      }},
     {"set up and choose a node",
+     "setup",
      {
          &tl_cmd_init,
          &tl_cmd_context_add,
@@ -17,6 +19,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_context_remove,
      }},
     {"members, keys and nodes",
+     "setup",
      {
          &tl_cmd_keygen,
          &tl_cmd_genesis_create,
@@ -34,6 +37,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_version,
      }},
     {"policies and compliance rules",
+     "rules",
      {
          &tl_cmd_policy_check,
          &tl_cmd_policy_show,
@@ -51,6 +55,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_scorecard_publish,
      }},
     {"record entries",
+     "invoices",
      {
          &tl_cmd_reconcile,
          &tl_cmd_reconcile_undo,
@@ -63,6 +68,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_day_close,
      }},
     {"money from the bank",
+     "money",
      {
          &tl_cmd_bank,
          &tl_cmd_bank_inbox,
@@ -73,6 +79,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_bank_list,
      }},
     {"everyday entries",
+     "invoices",
      {
          &tl_cmd_invoice,
          &tl_cmd_pay,
@@ -86,6 +93,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_note_list,
      }},
     {"promises, plans and settlements",
+     "debtors",
      {
          &tl_cmd_promise,
          &tl_cmd_plan,
@@ -97,6 +105,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_settle,
      }},
     {"the consumer",
+     "debtors",
      {
          &tl_cmd_person_report,
          &tl_cmd_person_undo,
@@ -108,6 +117,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_person_key,
      }},
     {"disputes and complaints",
+     "debtors",
      {
          &tl_cmd_dispute,
          &tl_cmd_dispute_resolve,
@@ -117,6 +127,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_complaint_answer,
      }},
     {"placements with agencies",
+     "agencies",
      {
          &tl_cmd_placement_offer,
          &tl_cmd_placement_recall,
@@ -126,6 +137,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_placement_return,
      }},
     {"debits from bank accounts",
+     "money",
      {
          &tl_cmd_debit_setup,
          &tl_cmd_debit_authorize,
@@ -135,12 +147,14 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_debit_cancel,
      }},
     {"card payments",
+     "money",
      {
          &tl_cmd_card_list,
          &tl_cmd_card_refund,
          &tl_cmd_card_close,
      }},
     {"credit and links of customers",
+     "invoices",
      {
          &tl_cmd_customer_apply,
          &tl_cmd_customer_refund,
@@ -149,6 +163,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_customer_similar,
      }},
     {"look up cases",
+     "cases",
      {
          &tl_cmd_case_show,
          &tl_cmd_case_history,
@@ -166,6 +181,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_totals,
      }},
     {"daily work",
+     "cases",
      {
          &tl_cmd_work,
          &tl_cmd_work_done,
@@ -175,11 +191,13 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_book_names,
      }},
     {"the daily routine",
+     "messages",
      {
          &tl_cmd_run,
          &tl_cmd_run_setup,
      }},
     {"messages to debtors",
+     "messages",
      {
          &tl_cmd_send,
          &tl_cmd_send_preview,
@@ -194,6 +212,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_send_start,
      }},
     {"what messages leave for staff",
+     "messages",
      {
          &tl_cmd_send_replies,
          &tl_cmd_send_done,
@@ -206,12 +225,14 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_assistant_try,
      }},
     {"the debtor's page",
+     "web",
      {
          &tl_cmd_portal,
          &tl_cmd_portal_setup,
          &tl_cmd_portal_link,
      }},
     {"the HTTP API",
+     "web",
      {
          &tl_cmd_serve,
          &tl_cmd_token_add,
@@ -223,6 +244,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_webhook_replay,
      }},
     {"staff accounts for the pages",
+     "web",
      {
          &tl_cmd_staff_add,
          &tl_cmd_staff_list,
@@ -233,12 +255,14 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_staff_log,
      }},
     {"customers",
+     "cases",
      {
          &tl_cmd_customer_list,
          &tl_cmd_customer_show,
          &tl_cmd_customer_statement,
      }},
     {"portfolio reports",
+     "reports",
      {
          &tl_cmd_report,
          &tl_cmd_remittance,
@@ -246,6 +270,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_book_check,
      }},
     {"personal data",
+     "privacy",
      {
          &tl_cmd_vault_put,
          &tl_cmd_vault_get,
@@ -261,6 +286,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_erasure_receipt,
      }},
     {"credit bureaus",
+     "reports",
      {
          &tl_cmd_metro2_check,
          &tl_cmd_metro2_show,
@@ -269,6 +295,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_metro2_answers,
      }},
     {"receipts and proofs",
+     "proofs",
      {
          &tl_cmd_receipt_get,
          &tl_cmd_receipt_verify,
@@ -276,6 +303,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_promise_breach,
      }},
     {"audit and monitor a ledger",
+     "proofs",
      {
          &tl_cmd_audit,
          &tl_cmd_audit_replay,
@@ -287,6 +315,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_witness_ask,
      }},
     {"exports, backups and recovery",
+     "recovery",
      {
          &tl_cmd_export,
          &tl_cmd_tiles,
@@ -300,6 +329,16 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_clock_accept,
          &tl_cmd_prune,
      }},
+};
+
+const struct tl_cmd *const tl_everyday_commands[] = {
+    &tl_cmd_init,          &tl_cmd_status,      &tl_cmd_reconcile,
+    &tl_cmd_bank,          &tl_cmd_bank_inbox,  &tl_cmd_pay,
+    &tl_cmd_pay_reverse,   &tl_cmd_credit,      &tl_cmd_promise,
+    &tl_cmd_plan,          &tl_cmd_dispute,     &tl_cmd_hold,
+    &tl_cmd_customer_show, &tl_cmd_case_show,   &tl_cmd_work,
+    &tl_cmd_run,           &tl_cmd_send,        &tl_cmd_send_replies,
+    &tl_cmd_report,        &tl_cmd_backup_make, NULL,
 };
 /* clang-format on */
 const size_t tl_subject_count = sizeof tl_subjects / sizeof tl_subjects[0];

@@ -44,13 +44,13 @@ static int no_command(int argc, char *const *argv)
     bool group = tl_help_is_group(argv[0]);
 
     if (group && (argc == 1 || strcmp(argv[1], "--help") == 0)) {
-        tl_help_list(argv[0]);
+        tl_help_group(argv[0]);
         return argc == 1 ? tl_status_exit(TL_ERR_USAGE) : 0;
     }
     if (group)
-        return tl_fail(TL_ERR_USAGE, "see: tally --help", "there is no command '%s %s'", argv[0],
+        return tl_fail(TL_ERR_USAGE, "see: tally help all", "there is no command '%s %s'", argv[0],
                        argv[1]);
-    return tl_fail(TL_ERR_USAGE, "see: tally --help", "there is no command '%s'", argv[0]);
+    return tl_fail(TL_ERR_USAGE, "see: tally help all", "there is no command '%s'", argv[0]);
 }
 
 static int call_command(const struct tl_cmd *cmd, struct tl_call *call)
@@ -106,7 +106,7 @@ static int help(int argc, char *const *argv)
     const struct tl_cmd *cmd;
 
     if (argc == 0) {
-        tl_help_list(NULL);
+        tl_help_overview();
     } else if (strcmp(argv[0], "--json") == 0) {
         tl_help_json();
     } else if (!tl_help_topic(argv[0])) {
@@ -114,9 +114,10 @@ static int help(int argc, char *const *argv)
         if (cmd != NULL)
             tl_help_command(cmd);
         else if (tl_help_is_group(argv[0]))
-            tl_help_list(argv[0]);
+            tl_help_group(argv[0]);
         else
-            return tl_fail(TL_ERR_USAGE, "see: tally --help", "there is no command '%s'", argv[0]);
+            return tl_fail(TL_ERR_USAGE, "see: tally help all", "there is no command '%s'",
+                           argv[0]);
     }
     return 0;
 }
@@ -156,7 +157,7 @@ static int dispatch(int argc, char **argv, const struct tl_program_act *acts)
     int used = 0;
 
     if (argc < 2) {
-        tl_help_list(NULL);
+        tl_help_overview();
         return tl_status_exit(TL_ERR_USAGE);
     }
     if (strcmp(argv[1], "--help") == 0 || strcmp(argv[1], "help") == 0)

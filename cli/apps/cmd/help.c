@@ -133,24 +133,64 @@ static void put_summary(const struct tl_cmd *cmd)
     (void)printf("  %-17s  %s\n", cmd->name, cmd->summary);
 }
 
-void tl_help_list(const char *group)
+static bool begins_topic(size_t subject)
 {
-    if (group != NULL) {
-        (void)printf("usage: tally %s COMMAND [options]\n\n", group);
-        for (size_t i = 0; tl_command_at(i) != NULL; i++)
-            if (has_prefix(tl_command_at(i)->name, group))
-                put_summary(tl_command_at(i));
-    } else {
-        (void)puts("usage: tally COMMAND [options]\n\nWork with a Tallystick ledger from the "
-                   "command line.");
-        for (size_t s = 0; s < tl_subject_count; s++) {
-            (void)printf("\n%s\n", tl_subjects[s].title);
-            for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
-                put_summary(tl_subject_command(s, i));
-        }
-    }
+    for (size_t s = 0; s < subject; s++)
+        if (strcmp(tl_subjects[s].topic, tl_subjects[subject].topic) == 0)
+            return false;
+    return true;
+}
+
+void tl_help_overview(void)
+{
+    static const char lead[] = "More with tally help TOPIC: all";
+    static const char shared[] = "options exit-codes";
+    struct flow flow = {0, 0};
+
+    (void)puts("usage: tally COMMAND [options]        Help for one: tally COMMAND --help");
+    for (size_t i = 0; tl_everyday_commands[i] != NULL; i++)
+        put_summary(tl_everyday_commands[i]);
+    put_words(&flow, lead, strlen(lead));
+    for (size_t s = 0; s < tl_subject_count; s++)
+        if (begins_topic(s))
+            put(&flow, tl_subjects[s].topic, strlen(tl_subjects[s].topic));
+    put_words(&flow, shared, strlen(shared));
+    (void)putchar('\n');
+}
+
+static void put_list_footer(void)
+{
     (void)puts("\nHelp for one command: tally COMMAND --help\nCommon options and exit codes: tally "
                "help options, tally help exit-codes");
+}
+
+void tl_help_group(const char *group)
+{
+    (void)printf("usage: tally %s COMMAND [options]\n\n", group);
+    for (size_t i = 0; tl_command_at(i) != NULL; i++)
+        if (has_prefix(tl_command_at(i)->name, group))
+            put_summary(tl_command_at(i));
+    put_list_footer();
+}
+
+/* False: no subject has this topic. */
+static bool put_subjects(const char *topic)
+{
+    bool found = false;
+
+    for (size_t s = 0; s < tl_subject_count; s++) {
+        if (strcmp(topic, "all") != 0 && strcmp(topic, tl_subjects[s].topic) != 0)
+            continue;
+        if (!found)
+            (void)puts("usage: tally COMMAND [options]");
+        found = true;
+        (void)printf("\n%s\n", tl_subjects[s].title);
+        for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
+            put_summary(tl_subject_command(s, i));
+    }
+    if (found)
+        put_list_footer();
+    return found;
 }
 
 void tl_help_command(const struct tl_cmd *cmd)
@@ -179,7 +219,7 @@ bool tl_help_topic(const char *word)
     bool options = strcmp(word, "options") == 0;
 
     if (!options && strcmp(word, "exit-codes") != 0)
-        return false;
+        return put_subjects(word);
     (void)puts("usage: tally COMMAND [options]");
     if (options)
         put_options("options of every command", tl_opt_common);
@@ -232,6 +272,7 @@ static struct tl_json *subjects_json(void)
         for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
             tl_json_add(commands, command_json(tl_subject_command(s, i)));
         tl_json_set_str(subject, "title", tl_subjects[s].title);
+        tl_json_set_str(subject, "topic", tl_subjects[s].topic);
         tl_json_set(subject, "commands", commands);
         tl_json_add(all, subject);
     }

@@ -47,12 +47,15 @@ struct tl_cmd {
 #define TL_SUBJECT_COMMANDS 16u
 struct tl_subject {
     const char *title;
+    const char *topic; /* the word after `tally help` that lists it; no command begins with it */
     const struct tl_cmd *command[TL_SUBJECT_COMMANDS]; /* read it with tl_subject_command */
 };
 /* NULL after the last. */
 const struct tl_cmd *tl_subject_command(size_t subject, size_t index);
 extern const struct tl_subject tl_subjects[];
 extern const size_t tl_subject_count;
+/* What `tally --help` lists, on one screen.  NULL ends it. */
+extern const struct tl_cmd *const tl_everyday_commands[];
 /* tl_command_at counts the commands through all subjects; NULL after the last. */
 const struct tl_cmd *tl_command_at(size_t index);
 
