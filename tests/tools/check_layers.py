@@ -55,6 +55,8 @@ KNOWN_DOORS = {
 }
 # Defaults of the library that a program replaces with its own.
 REPLACED = {"tl_mem_out"}
+# The pure rooms call it, and each program defines it.
+PANIC = "tl_panic"
 # Defines libpq's own names, as calls into the library that it loads.
 FORWARDER = "/db/libpq.c"
 # Linked into no program: `make demo` preloads it, and it defines the C library's own names.
@@ -129,7 +131,7 @@ def place(path):
 def upward(program):
     for caller, home, name in program.calls():
         (room, at), (other, to) = place(caller), place(home)
-        if (ROOMS.index(other), to) > (ROOMS.index(room), at):
+        if (ROOMS.index(other), to) > (ROOMS.index(room), at) and name != PANIC:
             yield f"{caller}:{program.line(caller, name)}: {name} is in {home}, above it"
 
 
