@@ -4,6 +4,9 @@ install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs/examples/ DESTINATION share/tallystic
 install(FILES ${CMAKE_SOURCE_DIR}/README.md DESTINATION share/doc/tallystick)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/docs DESTINATION share/doc/tallystick
     FILES_MATCHING PATTERN "*.md" PATTERN "*.png" PATTERN dist EXCLUDE PATTERN examples EXCLUDE PATTERN man EXCLUDE)
+# The manual links to the examples as they lie in the source tree.
+file(CREATE_LINK ../../../tallystick/examples ${CMAKE_CURRENT_BINARY_DIR}/examples SYMBOLIC)
+install(FILES ${CMAKE_CURRENT_BINARY_DIR}/examples DESTINATION share/doc/tallystick/docs)
 
 # For debian/rules.
 if(PQ_FOUND)
