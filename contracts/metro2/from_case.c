@@ -40,7 +40,7 @@ static bool says(const struct saying *s, const char *list)
     return tl_metro2_in(tl_bytes(s->status, 2), list);
 }
 
-/* ---- status (15 USC 1681s-2(a); the table in docs/guides/credit-reporting.md) ----------- */
+/* ---- status (15 USC 1681s-2(a); the table in docs/reference/metro2.md) ----------- */
 
 /* While a dispute or a deal is resolved the debt stays what it was before. */
 static bool is_collecting(const struct tl_case *c, uint8_t stage)

@@ -1,5 +1,5 @@
 /* Every exit code there is.  Which status ends with which code: tl/status.def; a
- * test holds the two and docs/operate/keys.md together. */
+ * test holds the two and docs/reference/command-line.md together. */
 #include "exit_codes.h"
 
 const struct tl_exit_code tl_exit_codes[] = {

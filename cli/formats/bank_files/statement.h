@@ -1,4 +1,5 @@
-/* statement.h -- a bank's file of any format, as lines of one kind (docs/guides/bank-files.md).
+/* statement.h -- a bank's file of any format, as lines of one kind
+ * (docs/reference/file-formats.md).
  *
  * Reading is strict about money and lenient about the rest.  It needs no node and keeps nothing.
  * The file owns all that it points to; texts are UTF-8 and never NULL.  One thread per file. */

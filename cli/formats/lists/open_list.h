@@ -1,5 +1,5 @@
 /* open_list.h -- reads a list of open items as an accounting system exported it
- * (docs/guides/invoices.md).
+ * (docs/reference/file-formats.md).
  *
  * The reader finds what each column is from its heading and its values, and accounts for every
  * row: a row is part of an item, or it is counted in `skipped` with its sum and reason.  A row that

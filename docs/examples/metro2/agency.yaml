@@ -1,4 +1,4 @@
-# An agency's placed accounts, for `tally metro2 export` (docs/guides/credit-reporting.md).
+# An agency's placed accounts, for `tally metro2 export` (docs/reference/metro2.md).
 # Numbers and names here are made up; a furnisher has its own from each bureau.
 reporter: agency-a
 header:

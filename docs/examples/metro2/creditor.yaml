@@ -1,4 +1,4 @@
-# A creditor's own accounts, for `tally metro2 export` (docs/guides/credit-reporting.md).
+# A creditor's own accounts, for `tally metro2 export` (docs/reference/metro2.md).
 # Numbers and names here are made up; a furnisher has its own from each bureau.
 reporter: creditor # member of the ledger
 report: eligible   # what the rules say may be furnished; `all`: current accounts too

@@ -1,4 +1,4 @@
-# Twilio's API for texts and automated calls.  Name this file in the settings, as TEXTS.md shows;
+# Twilio's API for texts and automated calls.  Name this file in the settings, as docs/guides/texts.md shows;
 # your own values go there.  Twilio does not carry texts for third-party debt collection.
 login: basic
 languages: {en: en-US, es: es-US}

@@ -143,7 +143,7 @@ const char *tl_opt_nth(const struct tl_args *args, const char *name, size_t n)
 }
 
 /* The only options that the environment can set.  A variable that is set for another purpose must
- * not change what a command does, so each one here is in docs/operate/keys.md. */
+ * not change what a command does, so each one here is in docs/reference/command-line.md. */
 static const char *from_environment(const char *option)
 {
     static const struct {

@@ -283,7 +283,7 @@ const struct tl_cmd tl_cmd_metro2_check = {
     .more = "Reads files with one record per line, blocked files and packed files, plain or "
             "gzipped. With --previous, it compares each account with its last cycle, and reports a "
             "changed date of first delinquency, a payment history that did not advance by one "
-            "month, or a charge-off that became merely late. docs/guides/credit-reporting.md lists "
+            "month, or a charge-off that became merely late. docs/reference/metro2.md lists "
             "the rules. Exits "
             "with status 8 if there are findings, and 4 if the file cannot be parsed.",
     .options = check_options,

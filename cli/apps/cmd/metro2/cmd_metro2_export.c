@@ -6,7 +6,7 @@
 
 static const struct tl_opt options[] = {
     {"profile", "FILE",
-     "the furnisher, the header and the fixed fields (docs/guides/credit-reporting.md)"},
+     "the furnisher, the header and the fixed fields (docs/reference/metro2.md)"},
     {"vault", NULL,
      "read personal data from your node's vault, as the profile specifies; each read is logged"},
     {"side", "FILE",
@@ -32,15 +32,15 @@ static const struct tl_hint hints[] = {
     {"file", "give the name of a new file"},
     {"negative_notice", "list them with: tally work --kind negative_notice"},
     {"previous", "see: tally metro2 check"},
-    {"profile", "see docs/guides/credit-reporting.md"},
+    {"profile", "see docs/reference/metro2.md"},
     {"record", "the file was written; keep it, export to a new file with --record to record the "
                "rest, and send both in that order"},
     {"restarts",
      "give --previous, and export an account that it lacks with --only and an older file"},
-    {"side", "see docs/guides/credit-reporting.md"},
+    {"side", "see docs/reference/metro2.md"},
     {"source", "set `reporter` in the profile to your own member, and give no --height"},
     {"unrecorded", "give --record for every file that you send"},
-    {"vault", "add a `vault` section; see docs/guides/credit-reporting.md"},
+    {"vault", "add a `vault` section; see docs/reference/metro2.md"},
     {NULL, NULL}};
 
 static enum tl_status run(struct tl_call *call, struct tl_why *why)

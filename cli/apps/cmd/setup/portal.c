@@ -16,7 +16,7 @@
 #define PORT               7490u
 
 static const char first_text[] =
-    "# The page on which debtors help themselves; docs/operate/portal.md has every setting.\n"
+    "# The page on which debtors help themselves; docs/reference/settings.md has every setting.\n"
     "# Restart the portal after an edit.\n"
     "\n# As debtors reach it.  send.yaml has the same address, for the links in messages.\n"
     "url: https://pay.example.com\n"

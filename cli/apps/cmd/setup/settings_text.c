@@ -118,7 +118,7 @@ char *tl_settings_text(const struct tl_args *args, const char *backups, bool clo
         tl_mem_out();
     (void)fprintf(
         to,
-        "# How this member sends messages and runs its day; docs/guides/sending.md has every "
+        "# How this member sends messages and runs its day; docs/reference/settings.md has every "
         "setting.\n"
         "# Remove the # before a line to use it.  An edit needs no restart; check it "
         "with: tally run --check\n"

@@ -1,4 +1,4 @@
-/* portal_settings.h -- portal.yaml, which is optional (docs/operate/portal.md).
+/* portal_settings.h -- portal.yaml, which is optional (docs/reference/settings.md).
  *
  * Texts are lent until tl_portal_settings_close.  After reading, any thread may use them. */
 #ifndef TL_PORTAL_SETTINGS_H

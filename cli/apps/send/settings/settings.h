@@ -1,4 +1,4 @@
-/* settings.h -- the file send.yaml (docs/guides/sending.md).  One thread. */
+/* settings.h -- the file send.yaml (docs/reference/settings.md).  One thread. */
 #ifndef TL_SEND_SETTINGS_H
 #define TL_SEND_SETTINGS_H
 

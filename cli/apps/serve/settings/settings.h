@@ -1,4 +1,4 @@
-/* settings.h -- serve.yaml, which is optional (docs/operate/server.md).
+/* settings.h -- serve.yaml, which is optional (docs/reference/settings.md).
  *
  * Texts are lent until tl_serve_settings_close.  After reading, any thread may use them. */
 #ifndef TL_SERVE_SETTINGS_H
