@@ -44,8 +44,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	tally at its node. At a terminal, the command prompts for a missing name or policy. It prints the address of
 	the pages, and a link with which the first admin signs in.
 	If root runs it on a machine with the package installed, the directory is /var/lib/tallystick/NAME, its owner
-	is the user tallystick, and systemd runs the node, the pages and the daily routine (docs/guides/routine.md). To add
-	members later, see: tally members propose.
+	is the user tallystick, and systemd runs the node, the pages and the daily routine (docs/guides/routine.md).
+	To add members later, see: tally members propose.
 
 *tally context add* NAME --dir DIR | --node ADDRESS --genesis FILE --key FILE
 	Save a node, its ledger and your key under a name.
@@ -883,7 +883,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Debtors see their balance, pay, choose a plan, dispute and stop messages there. It signs with the key
 	author-portal.key, and runs until it gets SIGINT or SIGTERM. It speaks plain HTTP, so put a proxy with TLS in
-	front of it. See docs/guides/portal.md.
+	front of it. See docs/operate/portal.md.
 
 *tally portal setup* URL
 	Set up the portal, and link messages to it.
@@ -1045,7 +1045,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	command audits a whole ledger and reports on that. roll-rates and cure always do, so they need --ledger or a
 	key with the audit right. Without that right, trial-balance and remittances show only your own accounts and
 	months.
-	docs/reference/reports.md defines each figure. --csv and --json give amounts in minor units and rates in basis points.
+	docs/reference/reports.md defines each figure. --csv and --json give amounts in minor units and rates in basis
+	points.
 
 *tally remittance* [--month YYYY-MM] [--with MEMBER] [--record]
 	Show or record a month between agency and creditor.
@@ -1145,8 +1146,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Reads files with one record per line, blocked files and packed files, plain or gzipped. With --previous, it
 	compares each account with its last cycle, and reports a changed date of first delinquency, a payment history
-	that did not advance by one month, or a charge-off that became merely late. docs/guides/credit-reporting.md lists the rules.
-	Exits with status 8 if there are findings, and 4 if the file cannot be parsed.
+	that did not advance by one month, or a charge-off that became merely late. docs/reference/metro2.md lists the
+	rules. Exits with status 8 if there are findings, and 4 if the file cannot be parsed.
 
 *tally metro2 show* FILE
 	Show the fields of a Metro 2 file by name.
