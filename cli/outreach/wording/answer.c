@@ -53,6 +53,16 @@ struct tl_answer_forms {
     struct tl_loaded form[TL_LANGUAGES][FORMS];
 };
 
+/* FORMS if there is none.  Accepts NULL. */
+static enum form form_named(const char *name)
+{
+    enum form form = ANSWER;
+
+    while (form < FORMS && (name == NULL || strcmp(name, form_names[form]) != 0))
+        form++;
+    return form;
+}
+
 /* ---- the view ---- */
 
 struct filling {
@@ -264,15 +274,12 @@ enum tl_status tl_answer_compose(const struct tl_answer_forms *forms,
                                  const struct tl_answer_occasion *occasion, struct tl_composed *out,
                                  struct tl_why *why)
 {
-    const char *form = tl_fact_text(occasion->facts, "form");
     const char *language = tl_fact_text(occasion->facts, "in");
-    struct filling f = {.o = occasion};
+    struct filling f = {.o = occasion, .form = form_named(tl_fact_text(occasion->facts, "form"))};
     const struct tl_loaded *loaded;
     struct tl_markup markup;
     enum tl_status status;
 
-    while (f.form < FORMS && (form == NULL || strcmp(form, form_names[f.form]) != 0))
-        f.form++;
     language = language != NULL ? language : occasion->sender->language;
     f.language = language != NULL && strcmp(language, "es") == 0 ? TL_SPANISH : TL_ENGLISH;
     *out = (struct tl_composed){.language = tl_language_codes[f.language]};
@@ -331,8 +338,9 @@ static const struct tl_sender any_sender = {.name = "Northfield Services",
                                             .pay = "By check",
                                             .portal = "https://pay.example.com"};
 
-static struct tl_json *shape_of(enum form form)
+struct tl_json *tl_answer_shape(const char *name)
 {
+    const enum form form = form_named(name);
     struct tl_json *facts = sample(form, TL_ENGLISH, "page", true);
     struct filling f = {.o = &(struct tl_answer_occasion){.sender = &any_sender, .facts = facts},
                         .form = form};
@@ -363,7 +371,7 @@ static bool find(void *host, const char *name, struct tl_template_source *out)
 static enum tl_status load(struct tl_loaded *out, struct shelf *shelf, enum form form,
                            struct tl_why *why)
 {
-    struct tl_json *shape = shape_of(form);
+    struct tl_json *shape = tl_answer_shape(form_names[form]);
     struct tl_template_source source;
     const bool shipped = find(shelf, form_names[form], &source);
     enum tl_status status;

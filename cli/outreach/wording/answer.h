@@ -18,6 +18,10 @@
 #include "compose.h"
 #include "files.h"
 
+/* The shape (tl/template.h) for one of the five forms, which the caller frees.  names.def describes
+ * it. */
+struct tl_json *tl_answer_shape(const char *name);
+
 /* The loaded templates.  It borrows nothing. */
 struct tl_answer_forms;
 /* It fails as tl_wording_open does, and tries a user's templates with samples. */

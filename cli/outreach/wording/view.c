@@ -1,6 +1,7 @@
 #include "view.h"
 
 #include "draft.h"
+#include "names.h"
 #include "phrases.h"
 #include "postal.h"
 #include "sums.h"
@@ -8,62 +9,9 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 
-/* ---- the shape ---- */
-
-static void set_each(struct tl_json *shape, const char *names, bool texts)
-{
-    while (*names != '\0') {
-        const size_t len = strcspn(names, " ");
-        char *name = tl_mem_copy(names, len);
-
-        tl_json_set(shape, name, texts ? tl_json_str("") : tl_json_bool(true));
-        tl_mem_free(name);
-        names += len + (names[len] == ' ');
-    }
-}
-
-static struct tl_json *list_of(struct tl_json *take)
-{
-    struct tl_json *list = tl_json_array();
-
-    tl_json_add(list, take);
-    return list;
-}
-
-static struct tl_json *texts(const char *names)
-{
-    struct tl_json *shape = tl_json_object();
-
-    set_each(shape, names, true);
-    return shape;
-}
-
-#define DEBT_NAMES "number creditor due_on days_past_due amount owed"
-
 struct tl_json *tl_view_shape(bool discreet)
 {
-    struct tl_json *shape = texts("date opt_out");
-
-    tl_json_set(shape, "sender", texts("name address phone phone_spoken email hours contact pay"));
-    set_each(shape, "first second later", false);
-    if (discreet)
-        return shape;
-    set_each(shape,
-             DEBT_NAMES
-             " name customer joint_debtors reference pay_url link portal code count more_debts"
-             " more_coming credit total total_lines pay_by offer itemized_on itemized"
-             " interest fees paid credits dispute_by original_creditor creditor_id mandate"
-             " collector_statement time_barred_disclosure time_barred_numbers automatic",
-             true);
-    set_each(shape,
-             "email letter consumer business third_party collector several several_creditors"
-             " past_due partly_past_due has_coming first_is_coming nothing_due"
-             " plan_coming plan_missed plan_ended declined partly_automatic",
-             false);
-    tl_json_set(shape, "debts", list_of(texts(DEBT_NAMES)));
-    tl_json_set(shape, "coming", list_of(texts(DEBT_NAMES)));
-    tl_json_set(shape, "rights", list_of(tl_json_str("")));
-    return shape;
+    return tl_names_shape(TL_NAMES_EVERY_MESSAGE | (discreet ? 0u : TL_NAMES_MESSAGE));
 }
 
 /* ---- the sender ---- */

@@ -1,6 +1,6 @@
 /* view.h -- the names that a template can use, and their values for one message.
  *
- * docs/reference/template-names.md describes them.  Both results are the caller's to free. */
+ * names.def declares them.  Both results are the caller's to free. */
 #ifndef TL_WORDING_VIEW_H
 #define TL_WORDING_VIEW_H
 

@@ -1,0 +1,42 @@
+/* Builds a template's shape from the table of names. */
+#include "names.h"
+
+static const struct name {
+    const char *text;
+    unsigned group;
+    enum tl_name_kind kind;
+    unsigned inner;
+} names[] = {
+#define NAME(group, text, kind, inner, meaning)                                                    \
+    {text, TL_NAMES_##group, TL_NAME_##kind, TL_NAMES_##inner},
+#include "names.def"
+#undef NAME
+};
+
+static struct tl_json *list_of(struct tl_json *take)
+{
+    struct tl_json *list = tl_json_array();
+
+    tl_json_add(list, take);
+    return list;
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): no group contains itself */
+struct tl_json *tl_names_shape(unsigned groups)
+{
+    struct tl_json *shape = tl_json_object();
+
+    for (const struct name *name = names; name < names + sizeof names / sizeof names[0]; name++) {
+        const bool is_list = name->kind == TL_NAME_TEXTS || name->kind == TL_NAME_LIST;
+        struct tl_json *value;
+
+        if ((name->group & groups) == 0)
+            continue;
+        if (name->inner != TL_NAMES_NONE)
+            value = tl_names_shape(name->inner);
+        else
+            value = name->kind == TL_NAME_FLAG ? tl_json_bool(true) : tl_json_str("");
+        tl_json_set(shape, name->text, is_list ? list_of(value) : value);
+    }
+    return shape;
+}

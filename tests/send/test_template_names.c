@@ -1,0 +1,139 @@
+/* names.def declares exactly the names that messages and answers set, each with its kind. */
+#include "wording/names.h"
+
+#include "wording/answer.h"
+#include "wording/samples.h"
+#include "wording/view.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+
+#include <cmocka.h>
+
+struct collection {
+    struct tl_json *set; /* has keys like "debts[].owed as a text" */
+    const char *path;
+};
+
+static void collect(struct tl_json *set, const char *path, const struct tl_json *value);
+
+static void collect_member(void *context, const char *key, const struct tl_json *value)
+{
+    const struct collection *c = context;
+    char path[100];
+
+    (void)snprintf(path, sizeof path, "%s%s%s", c->path, c->path[0] != '\0' ? "." : "", key);
+    collect(c->set, path, value);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): as deep as a view */
+static void collect(struct tl_json *set, const char *path, const struct tl_json *value)
+{
+    char text[120];
+    bool truth;
+
+    if (tl_json_is_object(value)) {
+        tl_json_each(value, collect_member, &(struct collection){set, path});
+    } else if (tl_json_is_array(value)) {
+        (void)snprintf(text, sizeof text, "%s[]", path);
+        for (size_t i = 0; i < tl_json_count(value); i++)
+            collect(set, text, tl_json_at(value, i));
+    } else {
+        (void)snprintf(text, sizeof text, "%s as a %s", path,
+                       tl_json_truth(value, &truth) ? "flag" : "text");
+        tl_json_set(set, text, tl_json_bool(true));
+    }
+}
+
+static struct tl_json *names_of(struct tl_json *take)
+{
+    struct tl_json *set = tl_json_object();
+
+    collect(set, "", take);
+    tl_json_free(take);
+    return set;
+}
+
+static void expect_declared(void *declared, const char *name, const struct tl_json *value)
+{
+    (void)value;
+    if (tl_json_get(declared, name) == NULL)
+        fail_msg("names.def does not declare %s", name);
+}
+
+static void expect_set(void *set, const char *name, const struct tl_json *value)
+{
+    (void)value;
+    if (tl_json_get(set, name) == NULL)
+        fail_msg("names.def declares %s, which no sample sets", name);
+}
+
+static void expect_same(struct tl_json *take_set, struct tl_json *take_shape)
+{
+    struct tl_json *declared = names_of(take_shape);
+
+    tl_json_each(take_set, expect_declared, declared);
+    tl_json_each(declared, expect_set, take_set);
+    tl_json_free(declared);
+    tl_json_free(take_set);
+}
+
+/* Adds what the shipped samples lack: a SEPA mandate, and a time-barred debt among several. */
+static struct tl_json *facts_of(const struct tl_sample *sample)
+{
+    struct tl_json *facts = tl_sample_facts(sample);
+    struct tl_json *first = tl_json_keep(tl_json_at(tl_json_get(facts, "debts"), 0));
+
+    tl_json_set_str(facts, "creditor_id", "DE98ZZZ09999999999");
+    tl_json_set_str(facts, "mandate", "M-1");
+    tl_json_set(first, "time_barred", tl_json_bool(sample->barred));
+    tl_json_free(first);
+    return facts;
+}
+
+static void messages_set_the_declared_names(void **state)
+{
+    struct tl_json *set[2] = {tl_json_object(), tl_json_object()};
+    struct tl_json *discreet = names_of(tl_view_shape(true));
+    struct tl_sample sample;
+
+    (void)state;
+    for (size_t at = 0; tl_sample_at(&at, &sample);) {
+        struct tl_json *facts = facts_of(&sample);
+        struct tl_occasion o = {.facts = facts, .sender = &tl_sample_sender};
+        struct tl_json *view;
+
+        tl_portal_ways_make(&o.portal, "https://pay.example.com", NULL);
+        assert_int_equal(tl_occasion_read(&o, NULL), TL_OK);
+        assert_int_equal(tl_view_make(&view, &o, NULL), TL_OK);
+        collect(set[tl_forms[o.form].discreet], "", view);
+        tl_json_free(view);
+        tl_json_free(facts);
+    }
+    expect_same(set[false], tl_view_shape(false));
+    /* A discreet view has more flags, which its shape keeps from the template. */
+    tl_json_each(discreet, expect_set, set[true]);
+    tl_json_free(discreet);
+    tl_json_free(set[true]);
+}
+
+static void answers_set_the_declared_names(void **state)
+{
+    const unsigned linked = TL_NAMES_EVERY_ANSWER | TL_NAMES_LINKED_ANSWER;
+
+    (void)state;
+    expect_same(names_of(tl_answer_shape("answer_safety")), tl_names_shape(TL_NAMES_EVERY_ANSWER));
+    expect_same(names_of(tl_answer_shape("answer_stop")), tl_names_shape(TL_NAMES_EVERY_ANSWER));
+    expect_same(names_of(tl_answer_shape("answer_waits")), tl_names_shape(linked));
+    expect_same(names_of(tl_answer_shape("answer_link")), tl_names_shape(linked));
+    expect_same(names_of(tl_answer_shape("answer")), tl_names_shape(linked | TL_NAMES_ANSWER));
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {cmocka_unit_test(messages_set_the_declared_names),
+                                       cmocka_unit_test(answers_set_the_declared_names)};
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
