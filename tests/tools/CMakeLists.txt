@@ -7,6 +7,11 @@ add_test(NAME plain_words COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DI
 add_test(NAME findings_are_known COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/check_findings.py)
 add_test(NAME library_is_free COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/check_library.py ${CMAKE_BINARY_DIR})
 set_tests_properties(house_rules wire_is_complete documents_fit plain_words findings_are_known library_is_free PROPERTIES LABELS lint)
+foreach(page IN ITEMS settings template_names)
+    add_test(NAME ${page}_are_documented
+        COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/make_${page}.py --check ${CMAKE_SOURCE_DIR})
+    set_tests_properties(${page}_are_documented PROPERTIES LABELS docs)
+endforeach()
 if(NOT TL_SANITIZE AND NOT TL_COVERAGE)
     add_test(NAME pure_rooms COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_pure.sh ${CMAKE_BINARY_DIR})
     add_test(NAME one_home_per_name COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/check_names.sh ${CMAKE_BINARY_DIR})

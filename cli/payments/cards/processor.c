@@ -3,6 +3,7 @@
 
 #include "base/currency.h"
 #include "base/mem.h"
+#include "cards_keys.def"
 #include "fields/fields.h"
 
 #include <string.h>
@@ -69,8 +70,7 @@ static enum tl_status secrets_check(const struct tl_processor *p, struct tl_why 
 
 struct tl_processor *tl_processor_read(struct tl_fields *fields, const struct tl_yaml_node *root)
 {
-    static const char *const keys[] = {"processor",       "url",     "key_file", "secret_file",
-                                       "old_secret_file", "ca_file", "page_url", NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_CARDS_KEYS);
     static const struct tl_processor_kind *const kinds[] = {&tl_stripe};
     const char *const names[] = {tl_stripe.name, NULL};
     const struct tl_yaml_node *map = tl_fields_map(fields, root, "cards", keys);

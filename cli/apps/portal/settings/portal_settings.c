@@ -1,6 +1,8 @@
 /* Reads portal.yaml. */
 #include "portal_settings.h"
 
+#include "portal_keys.def"
+
 #include "tl/cards.h"
 
 #include <string.h>
@@ -36,9 +38,7 @@ static void read_url(struct tl_portal_settings *settings)
 
 enum tl_status tl_portal_settings_read(struct tl_portal_settings *settings, struct tl_why *why)
 {
-    static const char *const keys[] = {"url",      "listen",   "hosts", "limits",
-                                       "name",     "address",  "phone", "hours",
-                                       "hours_es", "language", "cards", NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_PORTAL_KEYS);
     struct tl_fields *fields = &settings->server.fields;
     const struct tl_yaml_node *root = fields->doc.root;
     const enum tl_status status = tl_serve_settings_read_as(&settings->server, keys, LISTEN, why);

@@ -1,6 +1,8 @@
 /* Reads and checks the section `email`. */
 #include "server.h"
 
+#include "email_keys.def"
+
 #include <string.h>
 
 #define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
@@ -99,13 +101,10 @@ static void read_link(struct tl_fields *fields, const struct tl_yaml_node *map, 
 
 void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fields)
 {
-    /* clang-format off */
-    static const char *const keys[] = {
-        "user", "password_file", "ca_file", "tls",
-        "mailbox_user", "mailbox_password_file", "mailbox_ca_file", "mailbox_tls",
-        "from", "from_name", "reply_to", "return_path", "smtp", "mailbox", "unsubscribe_url",
-        "attach", "timeout_seconds", NULL};
-    /* clang-format on */
+    static const char *const keys[] = TL_FIELD_KEYS(TL_EMAIL_KEYS);
+    static const char *const smtp[] = {"user", "password_file", "ca_file", "tls"};
+    static const char *const mailbox[] = {"mailbox_user", "mailbox_password_file",
+                                          "mailbox_ca_file", "mailbox_tls"};
     const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "email", keys);
 
     *out = (struct tl_email_settings){.attach = TL_ATTACH_STATEMENT};
@@ -117,8 +116,8 @@ void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fie
     tl_fields_text(fields, map, "from_name", &out->from_name);
     read_server(fields, map, "smtp", "smtp", &out->smtp);
     read_server(fields, map, "mailbox", "imap", &out->mailbox);
-    read_access(fields, map, keys, &out->smtp_access);
-    read_access(fields, map, keys + 4, &out->mailbox_access);
+    read_access(fields, map, smtp, &out->smtp_access);
+    read_access(fields, map, mailbox, &out->mailbox_access);
     read_link(fields, map, &out->unsubscribe_url);
     tl_fields_word(fields, map, "attach",
                    (const char *const[]){"statement", "invoices", "nothing", NULL}, &out->attach);

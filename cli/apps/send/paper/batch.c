@@ -2,6 +2,7 @@
  */
 #include "batch.h"
 
+#include "letters_keys.def"
 #include "page.h"
 #include "vendor.h"
 
@@ -28,7 +29,7 @@ struct tl_letter_batch {
 
 void tl_letter_settings_read(struct tl_letter_settings *out, struct tl_fields *fields)
 {
-    static const char *const keys[] = {"folder", "format", "paper", "duplex", "mailed", NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_LETTERS_KEYS);
     static const char *const papers[] = {[TL_PAPER_LETTER] = "letter", [TL_PAPER_A4] = "a4", NULL};
     static const char *const moments[] = {"confirm", "at-once", NULL};
     const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "letters", keys);

@@ -1,6 +1,8 @@
 /* Reads the section `provider`: the user's account, and the description of its API. */
 #include "exchange.h"
 
+#include "provider_keys.def"
+
 #include "base/mem.h"
 
 #include <string.h>
@@ -148,9 +150,7 @@ static void check_together(struct tl_fields *fields, const struct tl_yaml_node *
 
 struct tl_provider *tl_provider_read(struct tl_fields *fields)
 {
-    static const char *const keys[] = {"description", "base_url",        "account", "user",
-                                       "secret_file", "ca_file",         "from",    "values",
-                                       "use",         "timeout_seconds", NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_PROVIDER_KEYS);
     static const char *const uses[] = {"all", "texts", "calls", NULL};
     const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "provider", keys);
     struct tl_provider *provider;

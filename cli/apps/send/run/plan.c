@@ -1,6 +1,8 @@
 /* Reads the routine's settings. */
 #include "plan.h"
 
+#include "run_keys.def"
+
 #include "drop_folder/drop_folder.h"
 #include "mail/email.h"
 
@@ -67,8 +69,7 @@ static void staff_read(struct tl_run_plan *plan, struct tl_fields *fields,
 static void metro2_read(struct tl_run_plan *plan, struct tl_fields *fields,
                         const struct tl_yaml_node *run)
 {
-    static const char *const keys[] = {"profile", "day",      "vault",  "side",
-                                       "map",     "previous", "format", NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_RUN_METRO2_KEYS);
     static const char *const formats[] = {"lines", "blocks", "packed", NULL};
     const struct tl_yaml_node *map = tl_fields_map(fields, run, "metro2", keys);
 
@@ -87,7 +88,7 @@ static void metro2_read(struct tl_run_plan *plan, struct tl_fields *fields,
 static void backup_read(struct tl_run_plan *plan, struct tl_fields *fields,
                         const struct tl_yaml_node *run)
 {
-    static const char *const keys[] = {"key", "folder", "keep", "hour", NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_RUN_BACKUP_KEYS);
     const struct tl_yaml_node *map = tl_fields_map(fields, run, "backup", keys);
 
     tl_fields_need(fields, map, "key");
@@ -114,23 +115,7 @@ static void numbers_read(struct tl_run_plan *plan, struct tl_fields *fields,
 
 void tl_run_plan_read(struct tl_run_plan *plan, struct tl_fields *fields)
 {
-    static const char *const keys[] = {"in",
-                                       "out",
-                                       "every_seconds",
-                                       "settle_seconds",
-                                       "limit_minutes",
-                                       "keep_days",
-                                       "imports",
-                                       "close_days",
-                                       "match",
-                                       "person_key",
-                                       "staff",
-                                       "summary_hour",
-                                       "debits",
-                                       "debit_hour",
-                                       "metro2",
-                                       "backup",
-                                       NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_RUN_KEYS);
     static const char *const matches[] = {"auto", "always", "never", NULL};
     const struct tl_yaml_node *run = tl_fields_map(fields, fields->doc.root, "run", keys);
 

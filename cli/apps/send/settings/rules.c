@@ -1,6 +1,8 @@
 /* Reads hours, days, channels, caps and age limits. */
 #include "rules.h"
 
+#include "send_keys.def"
+
 #include "base/date_read.h"
 #include "base/words.h"
 
@@ -90,7 +92,7 @@ static void read_reminders(struct tl_send_rules *rules, struct tl_fields *fields
 
 static void read_ages(struct tl_send_rules *rules, struct tl_fields *fields)
 {
-    static const char *const keys[TL_SOURCES + 1u] = {"list", "bank", "import", NULL};
+    static const char *const keys[TL_SOURCES + 1u] = TL_FIELD_KEYS(TL_MAX_AGE_KEYS);
     static const uint32_t days[TL_SOURCES] = {10, 5, 0};
     const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "max_age", keys);
 

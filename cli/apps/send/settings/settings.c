@@ -2,6 +2,7 @@
 #include "settings.h"
 
 #include "rules.h"
+#include "send_keys.def"
 
 #include "base/ascii.h"
 #include "base/fnv.h"
@@ -59,8 +60,7 @@ static void read_zone(struct tl_send_settings *settings)
 
 static void read_sender(struct tl_sender *sender, struct tl_fields *fields)
 {
-    static const char *const keys[] = {"name",    "address", "phone",   "email",    "hours",
-                                       "contact", "pay",     "pay_url", "language", NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_SENDER_KEYS);
     static const char *const languages[] = {"en", "es", NULL};
     const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "sender", keys);
     uint32_t language = 0;
@@ -117,7 +117,7 @@ static void read_portal(struct tl_send_settings *settings)
 
 static void read_assistant(struct tl_send_settings *settings)
 {
-    static const char *const keys[] = {"enabled", "crisis_line_at_once", NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_ASSISTANT_KEYS);
     struct tl_fields *fields = &settings->fields;
     const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "assistant", keys);
     bool enabled = true;
@@ -155,10 +155,7 @@ static uint32_t ways_of(const struct tl_send_settings *settings)
 
 enum tl_status tl_send_settings_read(struct tl_send_settings *settings, struct tl_why *why)
 {
-    static const char *const keys[] = {
-        "live",    "time_zone", "test_address", "templates", "invoices",  "sender",  "reminders",
-        "hours",   "days",      "weekly_cap",   "daily_cap", "surge",     "max_age", "email",
-        "letters", "provider",  "run",          "portal",    "assistant", NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_SEND_KEYS);
     struct tl_fields *fields = &settings->fields;
     const struct tl_yaml_node *root = fields->doc.root;
 

@@ -1,6 +1,8 @@
 /* Reads serve.yaml. */
 #include "settings.h"
 
+#include "serve_keys.def"
+
 #include "tl/staff.h"
 
 #include <string.h>
@@ -65,8 +67,7 @@ static void read_hosts(struct tl_serve_settings *settings)
 
 static void read_limits(struct tl_serve_settings *settings)
 {
-    static const char *const keys[] = {
-        "connections", "requests_per_second", "request_seconds", "idle_seconds", "workers", NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_LIMITS_KEYS);
     struct tl_fields *fields = &settings->fields;
     const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "limits", keys);
     struct tl_http_options *http = &settings->http;
@@ -99,7 +100,7 @@ enum tl_status tl_serve_settings_open(struct tl_serve_settings *settings, const 
 
 enum tl_status tl_serve_settings_read(struct tl_serve_settings *settings, struct tl_why *why)
 {
-    static const char *const keys[] = {"listen", "hosts", "limits", "webhooks", NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_SERVE_KEYS);
 
     return tl_serve_settings_read_as(settings, keys, TL_STAFF_LISTEN, why);
 }

@@ -1,6 +1,8 @@
 /* Reads the webhooks of serve.yaml.  No message repeats a URL, whose path can be a secret. */
 #include "webhooks.h"
 
+#include "serve_keys.def"
+
 #include <string.h>
 
 static void name_read(struct tl_fields *fields, const struct tl_yaml_node *map,
@@ -78,8 +80,7 @@ static void types_read(struct tl_fields *fields, const struct tl_yaml_node *list
 static void webhook_read(struct tl_fields *fields, const struct tl_yaml_node *map,
                          struct tl_webhook_list *list)
 {
-    static const char *const keys[] = {"name",  "url",   "secret_file", "old_secret_file",
-                                       "types", "start", "ca_file",     NULL};
+    static const char *const keys[] = TL_FIELD_KEYS(TL_WEBHOOK_KEYS);
     struct tl_webhook *hook = &list->item[list->count];
     const char *start = TL_EVENTS_NOW;
     struct tl_why why = {0};
