@@ -102,7 +102,7 @@ static void saved_schedules_come_back(void **state)
         again = tl_schedule_values(&policy[1]);
         for (const char *const *key = tl_setting_keys(TL_SETTING_SCHEDULE); *key != NULL; key++)
             if (strcmp(*key, "version") != 0)
-                assert_string_equal(tl_setting_text(again, *key), tl_setting_text(values, *key));
+                assert_string_equal(tl_json_get_str(again, *key), tl_json_get_str(values, *key));
         policy[0] = policy[1];
         tl_json_free(again);
         tl_json_free(values);
@@ -145,7 +145,7 @@ static void figures_in_another_unit_are_refused(void **state)
     assert_int_equal(tl_schedule_minimum(tl_schedule_rule(&changed, "demand")), 100050);
     assert_int_equal(change("commission", "0.25 %"), TL_OK);
     values = tl_schedule_values(&changed);
-    assert_string_equal(tl_setting_text(values, "commission"), "0.25%");
+    assert_string_equal(tl_json_get_str(values, "commission"), "0.25%");
     tl_json_free(values);
 }
 
@@ -158,8 +158,8 @@ static void without_a_call_reporting_begins_with_the_demand(void **state)
     assert_int_equal(change("call", ""), TL_OK);
     tl_course_set(shown, &changed, 0);
     step = tl_json_at(tl_json_get(shown, "course"), 5);
-    assert_string_equal(tl_setting_text(step, "what"), "Credit reporting begins");
-    assert_string_equal(tl_setting_text(step, "on"), "1970-02-15");
+    assert_string_equal(tl_json_get_str(step, "what"), "Credit reporting begins");
+    assert_string_equal(tl_json_get_str(step, "on"), "1970-02-15");
     tl_json_free(shown);
 }
 

@@ -10,25 +10,11 @@
 #include "tl/listing.h"
 #include "tl/menu.h"
 
-static int64_t number_of(const struct tl_json *object, const char *key)
-{
-    int64_t number = 0;
-
-    return tl_json_number(tl_json_get(object, key), &number) ? number : 0;
-}
-
-static struct tl_bytes text_of(const struct tl_json *object, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(object, key));
-
-    return tl_bytes_str(text != NULL ? text : "");
-}
-
 static int32_t due_of(const struct tl_json *row)
 {
     int32_t day;
 
-    return tl_date_parse(text_of(row, "due_on"), &day) ? day : TL_DATE_MAX;
+    return tl_date_parse(tl_bytes_str(tl_json_get_str(row, "due_on")), &day) ? day : TL_DATE_MAX;
 }
 
 struct reading {
@@ -87,10 +73,10 @@ static void level_plan(struct tl_installments *list, struct tl_casebook *book,
     int64_t most = 0;
     uint8_t step = 0;
     const bool known =
-        tl_name_find(&tl_step_names, text_of(offer, "step"), &step) &&
-        tl_plan_init(&plan, number_of(offer, "principal_minor"),
-                     (uint32_t)number_of(offer, "rate_bp"), tl_step_periods((enum tl_step)step),
-                     c->deal_parts) == TL_OK &&
+        tl_name_find(&tl_step_names, tl_bytes_str(tl_json_get_str(offer, "step")), &step) &&
+        tl_plan_init(&plan, tl_json_get_int(offer, "principal_minor"),
+                     (uint32_t)tl_json_get_int(offer, "rate_bp"),
+                     tl_step_periods((enum tl_step)step), c->deal_parts) == TL_OK &&
         tl_plan_period(&most, tl_case_balance(c), plan.rate_bp, plan.periods) == TL_OK;
 
     while (known && tl_plan_next(&plan, &row)) {
@@ -174,10 +160,11 @@ static int64_t of_schedule(struct tl_installments *list, struct tl_casebook *boo
     for (uint32_t i = 0; tl_json_count(rows) == c->instalments && i < c->instalments; i++) {
         const struct tl_json *row = tl_json_at(rows, i);
         const bool billed = i < c->instalments_due;
-        const int64_t charges = billed || c->waived_on == TL_DATE_NONE
-                                    ? number_of(row, "interest_minor") + number_of(row, "fee_minor")
-                                    : 0;
-        const int64_t amount = number_of(row, "principal_minor") + charges;
+        const int64_t charges =
+            billed || c->waived_on == TL_DATE_NONE
+                ? tl_json_get_int(row, "interest_minor") + tl_json_get_int(row, "fee_minor")
+                : 0;
+        const int64_t amount = tl_json_get_int(row, "principal_minor") + charges;
 
         add(list, due_of(row), amount, billed ? 0 : charges);
         paid += billed ? amount : 0;

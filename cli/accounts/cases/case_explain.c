@@ -284,13 +284,6 @@ static enum tl_status on_arrive(void *host, const struct tl_past_point *point,
 
 /* ---- in words ---------------------------------------------------------- */
 
-static const char *chars(const struct tl_json *row, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(row, key));
-
-    return text != NULL ? text : "";
-}
-
 static void print_list(FILE *to, const char *heading, const struct tl_json *lines)
 {
     if (tl_json_count(lines) == 0)
@@ -310,8 +303,8 @@ static void write_details(FILE *to, const char *before, const struct tl_json *ro
         if (tl_json_get(row, keys[i]) != NULL)
             tl_json_set(copy, keys[i], tl_json_keep(tl_json_get(row, keys[i])));
     tl_show_words(copy, currency);
-    (void)fprintf(to, "%s%s\n", chars(copy, "words")[0] != '\0' ? before : "",
-                  chars(copy, "words"));
+    (void)fprintf(to, "%s%s\n", tl_json_get_str(copy, "words")[0] != '\0' ? before : "",
+                  tl_json_get_str(copy, "words"));
     tl_json_free(copy);
 }
 
@@ -322,24 +315,26 @@ static void write_words(FILE *to, const struct asking *asking, const struct tl_j
     const struct tl_json *policy = tl_json_get(answer, "policy");
     int64_t number = 0;
 
-    (void)fprintf(to, "%s on %s", chars(row, "type"), chars(row, "date"));
+    (void)fprintf(to, "%s on %s", tl_json_get_str(row, "type"), tl_json_get_str(row, "date"));
     write_details(to, ": ", row, asking->currency);
-    if (chars(row, "citation")[0] != '\0')
-        (void)fprintf(to, "because of: %s\n", chars(row, "citation"));
-    if (chars(row, "rule")[0] != '\0')
-        (void)fprintf(to, "rule: %s\n", chars(row, "rule"));
+    if (tl_json_get_str(row, "citation")[0] != '\0')
+        (void)fprintf(to, "because of: %s\n", tl_json_get_str(row, "citation"));
+    if (tl_json_get_str(row, "rule")[0] != '\0')
+        (void)fprintf(to, "rule: %s\n", tl_json_get_str(row, "rule"));
     if (policy != NULL && tl_json_number(tl_json_get(policy, "version"), &number))
-        (void)fprintf(to, "policy: %s, version %" PRId64 " (%s), %s\n", chars(policy, "name"),
-                      number, chars(policy, "title"), chars(policy, "hash"));
+        (void)fprintf(to, "policy: %s, version %" PRId64 " (%s), %s\n",
+                      tl_json_get_str(policy, "name"), number, tl_json_get_str(policy, "title"),
+                      tl_json_get_str(policy, "hash"));
     if (tl_json_count(facts) > 0)
         (void)fputs("\nIt follows from\n", to);
     for (size_t i = 0; i < tl_json_count(facts); i++) {
         const struct tl_json *fact = tl_json_at(facts, i);
-        const char *author = chars(fact, "author");
+        const char *author = tl_json_get_str(fact, "author");
 
         (void)tl_json_number(tl_json_get(fact, "leaf"), &number);
-        (void)fprintf(to, "  - record %" PRId64 ", %s: %s%s%s", number, chars(fact, "date"),
-                      chars(fact, "type"), author[0] != '\0' ? " by " : "", author);
+        (void)fprintf(to, "  - record %" PRId64 ", %s: %s%s%s", number,
+                      tl_json_get_str(fact, "date"), tl_json_get_str(fact, "type"),
+                      author[0] != '\0' ? " by " : "", author);
         write_details(to, ", ", fact, asking->currency);
     }
     print_list(to, "The rule found", tl_json_get(answer, "found"));

@@ -21,28 +21,14 @@ struct statement {
     enum tl_edition edition;
 };
 
-static int64_t number_of(const struct tl_json *object, const char *key)
-{
-    int64_t value = 0;
-
-    return tl_json_number(tl_json_get(object, key), &value) ? value : 0;
-}
-
 static int64_t of_body(const struct tl_json *row, const char *key)
 {
-    return number_of(tl_json_get(row, "body"), key);
-}
-
-static bool says(const struct tl_json *object, const char *key, const char *text)
-{
-    const char *word = tl_json_chars(tl_json_get(object, key));
-
-    return word != NULL && strcmp(word, text) == 0;
+    return tl_json_get_int(tl_json_get(row, "body"), key);
 }
 
 static bool is(const struct tl_json *row, const char *type)
 {
-    return says(row, "type", type);
+    return tl_json_has_str(row, "type", type);
 }
 
 static int64_t buckets_sum(const struct tl_json *row)
@@ -90,7 +76,8 @@ static bool voids(const struct tl_json *row, size_t known)
 {
     for (size_t i = 0; i < known; i++)
         if (is(row, findings[i].type) &&
-            (findings[i].why == NULL || says(tl_json_get(row, "body"), "why", findings[i].why)))
+            (findings[i].why == NULL ||
+             tl_json_has_str(tl_json_get(row, "body"), "why", findings[i].why)))
             return true;
     return false;
 }
@@ -106,7 +93,7 @@ static void index_leaves(struct statement *s, const struct tl_json *leaves, size
     for (size_t i = 0; i < tl_json_count(leaves); i++) {
         const struct tl_json *row = tl_json_at(leaves, i);
 
-        tl_dossier_index_add(&s->leaves, number_of(row, "leaf"), row);
+        tl_dossier_index_add(&s->leaves, tl_json_get_int(row, "leaf"), row);
         if (voids(row, known))
             tl_dossier_index_add(&s->voided, first_input(row), row);
         if (is(row, "INTEREST_ACCRUED"))
@@ -167,7 +154,7 @@ static void post_allocation(struct statement *s, const struct tl_json *row)
         post(s, row, "Payment taken back", amount);
         if (cause != NULL)
             post(s, cause, "Charge for the returned payment", of_body(cause, "fee_minor"));
-    } else if (says(row, "rule", "engine.credit")) {
+    } else if (tl_json_has_str(row, "rule", "engine.credit")) {
         free_paid(s, row, amount);
         s->over_minor -= amount;
         post(s, row, "Money that was over applied", -amount);
@@ -183,14 +170,15 @@ static bool is_interest_of(const struct statement *s, const struct tl_json *row,
                            const struct tl_json *entry, bool back)
 {
     return entry != NULL && is(row, "INTEREST_ACCRUED") &&
-           first_input(row) == number_of(entry, "leaf") &&
-           (of_body(row, "amount_minor") < 0) == back && !is_void(s, number_of(entry, "leaf"));
+           first_input(row) == tl_json_get_int(entry, "leaf") &&
+           (of_body(row, "amount_minor") < 0) == back &&
+           !is_void(s, tl_json_get_int(entry, "leaf"));
 }
 
 static const struct tl_json *interest_after(const struct statement *s, const struct tl_json *entry,
                                             size_t nth)
 {
-    return tl_dossier_index_at(&s->interest, number_of(entry, "leaf"), nth);
+    return tl_dossier_index_at(&s->interest, tl_json_get_int(entry, "leaf"), nth);
 }
 
 static bool is_judgment(const struct tl_json *row)
@@ -242,7 +230,7 @@ static void post_entry(struct statement *s, const struct tl_json *row)
 {
     const struct tl_json *body = tl_json_get(row, "body");
 
-    if (is_void(s, number_of(row, "leaf")))
+    if (is_void(s, tl_json_get_int(row, "leaf")))
         return;
     if (is(row, "AGREEMENT"))
         post(s, row, "Principal", of_body(row, "principal_minor"));
@@ -250,8 +238,8 @@ static void post_entry(struct statement *s, const struct tl_json *row)
         post(s, row, "Charge", of_body(row, "amount_minor"));
     else if (is(row, "ADJUSTMENT"))
         post(s, row, "Adjustment", of_body(row, "amount_minor"));
-    else if ((is(row, "DISPUTE_RESOLVED") && says(body, "outcome", "upheld_part")) ||
-             (is(row, "ACDV_RESPONSE") && says(body, "outcome", "modified")))
+    else if ((is(row, "DISPUTE_RESOLVED") && tl_json_has_str(body, "outcome", "upheld_part")) ||
+             (is(row, "ACDV_RESPONSE") && tl_json_has_str(body, "outcome", "modified")))
         post(s, row, "Correction after a dispute", -of_body(row, "corrected_minor"));
     else if (is_judgment(row))
         post_judgment(s, row);
@@ -270,7 +258,7 @@ static void post_stage(struct statement *s, const struct tl_json *row)
         {"cancelled", "Cancelled"}, {"discharged", "Discharged in bankruptcy"}, {"sold", "Sold"}};
 
     for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++)
-        if (says(tl_json_get(row, "body"), "to", ends[i][0]))
+        if (tl_json_has_str(tl_json_get(row, "body"), "to", ends[i][0]))
             post(s, row, ends[i][1], -s->balance_minor);
 }
 
@@ -288,7 +276,7 @@ static void post_settlement(struct statement *s, const struct tl_json *row)
 /* An ADJUSTMENT was posted whole, so what it left as credit is posted back. */
 static void post_adjusted(struct statement *s, const struct tl_json *row)
 {
-    if (says(row, "rule", "engine.credit_note"))
+    if (tl_json_has_str(row, "rule", "engine.credit_note"))
         post(s, row, "Kept as the customer's credit", of_body(row, "credit_minor"));
     else
         post(s, row, "Changed without a payment", of_body(row, "owed_minor"));
@@ -303,11 +291,11 @@ static void follow_unstated(struct statement *s, const struct tl_json *row)
 
     if (about == TL_ENTRY_CHARGE || about == TL_ENTRY_PAYMENT_REVERSAL)
         s->undone_minor = of_body(row, "amount_minor");
-    else if (says(row, "kind", "entry"))
+    else if (tl_json_has_str(row, "kind", "entry"))
         s->undone_minor = 0;
-    else if (says(row, "rule", "engine.undo") && s->undone_minor > 0)
+    else if (tl_json_has_str(row, "rule", "engine.undo") && s->undone_minor > 0)
         s->undone_minor += net;
-    else if (says(row, "rule", "engine.recalculated") && s->forgiven_minor != 0)
+    else if (tl_json_has_str(row, "rule", "engine.recalculated") && s->forgiven_minor != 0)
         s->forgiven_minor -= net;
 }
 
@@ -320,7 +308,8 @@ static void post_leaf(struct statement *s, const struct tl_json *row)
     else if (is(row, "BALANCE_ADJUSTED"))
         post_adjusted(s, row);
     else if (is(row, "FEE_ASSESSED"))
-        post(s, row, says(tl_json_get(row, "body"), "bucket", "interest") ? "Interest" : "Fee",
+        post(s, row,
+             tl_json_has_str(tl_json_get(row, "body"), "bucket", "interest") ? "Interest" : "Fee",
              of_body(row, "amount_minor"));
     else if (is(row, "INSTALMENT_DUE"))
         post(s, row, "Interest and fee of an instalment",
@@ -356,7 +345,7 @@ static void post_allocation_first(struct statement *s, const struct tl_json *row
 
 static void post_entry_first(struct statement *s, const struct tl_json *row)
 {
-    if (is_void(s, number_of(row, "leaf")))
+    if (is_void(s, tl_json_get_int(row, "leaf")))
         return;
     if (is(row, "AGREEMENT"))
         post(s, row, "Principal", of_body(row, "principal_minor"));

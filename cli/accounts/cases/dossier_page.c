@@ -209,20 +209,6 @@ static void put_text(const struct page *p, const char *text)
     }
 }
 
-static const char *text_of(const struct tl_json *object, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(object, key));
-
-    return text == NULL ? "" : text;
-}
-
-static int64_t number_of(const struct tl_json *object, const char *key)
-{
-    int64_t value = 0;
-
-    return tl_json_number(tl_json_get(object, key), &value) ? value : 0;
-}
-
 /* Between two pieces of markup. */
 static void put_in(const struct page *p, const char *before, const char *text, const char *after)
 {
@@ -273,18 +259,18 @@ static void put_verdict(const struct page *p)
     const struct tl_json *proof = tl_json_get(p->model, "proof");
     char date[11];
 
-    tl_date_text(date, (int32_t)(number_of(proof, "time_ms") / 86400000));
+    tl_date_text(date, (int32_t)(tl_json_get_int(proof, "time_ms") / 86400000));
     (void)fprintf(
         p->to,
         "<section class=\"verdict\"><strong>Proven: all %zu records of this case, and that "
         "there are no others</strong><p>As of block %" PRId64 " of the ledger, ",
-        tl_json_count(tl_json_get(p->model, "leaves")), number_of(proof, "height"));
+        tl_json_count(tl_json_get(p->model, "leaves")), tl_json_get_int(proof, "height"));
     put(p, date);
     put(p, ". Signed by ");
     put_names(p, tl_json_get(proof, "signers"));
     if (tl_json_get(proof, "quorum") != NULL)
         (void)fprintf(p->to, "; %" PRId64 " of the ledger's %" PRId64 " members must sign, and did",
-                      number_of(proof, "quorum"), number_of(proof, "members"));
+                      tl_json_get_int(proof, "quorum"), tl_json_get_int(proof, "members"));
     else
         put(p, "; as many as must sign by then");
     put(p, ". Each entry also bears the signature of who wrote it.</p></section>");
@@ -307,12 +293,13 @@ static void put_fact(const struct page *p, const char *name, const char *value)
 /* What the amount owed leaves out.  Interest is booked only when an entry needs the balance. */
 static void put_beside_owed(const struct page *p, const struct tl_json *record)
 {
-    if (*text_of(record, "accrued_on") != '\0' && number_of(record, "owed_minor") > 0)
-        put_in(p, "<p>The amount owed includes interest until ", text_of(record, "accrued_on"),
+    if (*tl_json_get_str(record, "accrued_on") != '\0' && tl_json_get_int(record, "owed_minor") > 0)
+        put_in(p, "<p>The amount owed includes interest until ",
+               tl_json_get_str(record, "accrued_on"),
                ". Any interest since then is not on this page.</p>");
-    if (number_of(record, "credit_minor") != 0) {
+    if (tl_json_get_int(record, "credit_minor") != 0) {
         put(p, "<p>Credit in the customer's favor: ");
-        put_amount(p, number_of(record, "credit_minor"));
+        put_amount(p, tl_json_get_int(record, "credit_minor"));
         put_in(p, " ", p->currency, ".</p>");
     }
 }
@@ -321,10 +308,10 @@ static void put_head(const struct page *p)
 {
     const struct tl_json *record = tl_json_get(p->model, "record");
 
-    put_in(p, "<header><span class=\"kicker\">Dossier \xc2\xb7 ", text_of(p->model, "ledger"),
-           "</span><h1>");
+    put_in(p, "<header><span class=\"kicker\">Dossier \xc2\xb7 ",
+           tl_json_get_str(p->model, "ledger"), "</span><h1>");
     put(p, "Case <code>");
-    put_text(p, text_of(p->model, "case"));
+    put_text(p, tl_json_get_str(p->model, "case"));
     put(p,
         "</code></h1><p class=\"soft\">Statement, history and proof of one debt, from the ledger "
         "that its creditor, its collection agencies and credit bureaus keep together.</p>");
@@ -332,11 +319,11 @@ static void put_head(const struct page *p)
     put(p, "</header>");
     put_verdict(p);
     put(p, "<div class=\"facts\"><div><span class=\"kicker\">Owed</span><b>");
-    put_amount(p, number_of(tl_json_get(p->model, "statement"), "owed_minor"));
+    put_amount(p, tl_json_get_int(tl_json_get(p->model, "statement"), "owed_minor"));
     put_in(p, " ", p->currency, "</b></div>");
-    put_fact(p, "Stage", text_of(record, "stage"));
-    put_fact(p, "Creditor", text_of(record, "owner"));
-    put_fact(p, "Held by", text_of(record, "holder"));
+    put_fact(p, "Stage", tl_json_get_str(record, "stage"));
+    put_fact(p, "Creditor", tl_json_get_str(record, "owner"));
+    put_fact(p, "Held by", tl_json_get_str(record, "holder"));
     put(p, "</div>");
     if (is_now(p))
         put_beside_owed(p, record);
@@ -356,11 +343,11 @@ static void put_buckets(const struct page *p, const struct tl_json *statement)
     for (size_t i = 0; i < tl_json_count(buckets); i++) {
         const struct tl_json *row = tl_json_at(buckets, i);
 
-        put_in(p, "<tr><td>", text_of(row, "bucket"), "</td>");
-        put_cell(p, number_of(row, "charged_minor"));
-        put_cell(p, number_of(row, "adjusted_minor"));
-        put_cell(p, number_of(row, "paid_minor"));
-        put_cell(p, number_of(row, "owed_minor"));
+        put_in(p, "<tr><td>", tl_json_get_str(row, "bucket"), "</td>");
+        put_cell(p, tl_json_get_int(row, "charged_minor"));
+        put_cell(p, tl_json_get_int(row, "adjusted_minor"));
+        put_cell(p, tl_json_get_int(row, "paid_minor"));
+        put_cell(p, tl_json_get_int(row, "owed_minor"));
         put(p, "</tr>");
     }
     put(p, "</tbody></table>");
@@ -368,11 +355,12 @@ static void put_buckets(const struct page *p, const struct tl_json *statement)
 
 static void put_posting(const struct page *p, const struct tl_json *row)
 {
-    put_in(p, "<tr><td>", text_of(row, "date"), "</td><td>");
-    put_text(p, text_of(row, "what"));
-    (void)fprintf(p->to, "</td><td class=\"n soft\">%" PRId64 "</td>", number_of(row, "leaf"));
-    put_cell(p, number_of(row, "amount_minor"));
-    put_cell(p, number_of(row, "balance_minor"));
+    put_in(p, "<tr><td>", tl_json_get_str(row, "date"), "</td><td>");
+    put_text(p, tl_json_get_str(row, "what"));
+    (void)fprintf(p->to, "</td><td class=\"n soft\">%" PRId64 "</td>",
+                  tl_json_get_int(row, "leaf"));
+    put_cell(p, tl_json_get_int(row, "amount_minor"));
+    put_cell(p, tl_json_get_int(row, "balance_minor"));
     put(p, "</tr>");
 }
 
@@ -380,7 +368,7 @@ static void put_statement(const struct page *p)
 {
     const struct tl_json *statement = tl_json_get(p->model, "statement");
     const struct tl_json *postings = tl_json_get(statement, "postings");
-    int64_t rest = number_of(statement, "not_itemised_minor");
+    int64_t rest = tl_json_get_int(statement, "not_itemised_minor");
 
     put_in(p, "<section id=\"statement\"><h2>Statement</h2><p class=\"soft\">Amounts in ",
            p->currency, ", as the ledger has posted them.</p>");
@@ -394,17 +382,17 @@ static void put_statement(const struct page *p)
     if (rest != 0) {
         put(p, "<tr class=\"warn\"><td></td><td>Not itemised by the records above</td><td></td>");
         put_cell(p, rest);
-        put_cell(p, number_of(statement, "owed_minor"));
+        put_cell(p, tl_json_get_int(statement, "owed_minor"));
         put(p, "</tr>");
     }
     put(p,
         "</tbody><tfoot><tr><td></td><td>Owed, as the case's record says</td><td></td><td></td>");
-    put_cell(p, number_of(statement, "owed_minor"));
+    put_cell(p, tl_json_get_int(statement, "owed_minor"));
     put(p, "</tr></tfoot></table>");
     put_buckets(p, statement);
-    if (number_of(statement, "unapplied_minor") != 0) {
+    if (tl_json_get_int(statement, "unapplied_minor") != 0) {
         put(p, "<p>Received and not yet applied: ");
-        put_amount(p, number_of(statement, "unapplied_minor"));
+        put_amount(p, tl_json_get_int(statement, "unapplied_minor"));
         put_in(p, " ", p->currency, ".</p>");
     }
     put(p, "</section>");
@@ -510,30 +498,31 @@ static void put_detail(void *context, const char *key, const struct tl_json *val
 /* A rule's name is for programs; what it rests on is for people. */
 static void put_source(const struct page *p, const struct tl_json *row, bool entry)
 {
-    const char *citation = text_of(row, "citation");
+    const char *citation = tl_json_get_str(row, "citation");
 
     if (entry) {
-        put_in(p, "Recorded and signed by ", text_of(row, "author"), "");
-        put_in(p, *text_of(row, "ref") == '\0' ? "" : ", reference ", text_of(row, "ref"), "");
+        put_in(p, "Recorded and signed by ", tl_json_get_str(row, "author"), "");
+        put_in(p, *tl_json_get_str(row, "ref") == '\0' ? "" : ", reference ",
+               tl_json_get_str(row, "ref"), "");
     } else if (since_third(p) && *citation != '\0') {
         put_in(p, "Follows from: ", citation, "");
     } else {
-        put_in(p, "Follows from rule ", text_of(row, "rule"), "");
+        put_in(p, "Follows from rule ", tl_json_get_str(row, "rule"), "");
         put_in(p, *citation == '\0' ? "" : ": ", citation, "");
     }
 }
 
 static void put_leaf(const struct page *p, const struct tl_json *row)
 {
-    bool entry = strcmp(text_of(row, "kind"), "entry") == 0;
+    bool entry = strcmp(tl_json_get_str(row, "kind"), "entry") == 0;
     const struct tl_json *body = tl_json_get(row, "body");
     struct details details = {p, 0};
 
     put_in(p, entry ? "<li class=\"entry\"><time>" : "<li class=\"decision\"><time>",
-           text_of(row, "date"), "</time><div>");
+           tl_json_get_str(row, "date"), "</time><div>");
     (void)fprintf(p->to, "<span class=\"tag\">%s %" PRId64 "</span><b>",
-                  since_third(p) ? "record" : "\xe2\x9c\x93 leaf", number_of(row, "leaf"));
-    put_text(p, text_of(row, "title"));
+                  since_third(p) ? "record" : "\xe2\x9c\x93 leaf", tl_json_get_int(row, "leaf"));
+    put_text(p, tl_json_get_str(row, "title"));
     put(p, "</b><p>");
     if (body != NULL)
         tl_json_each(body, put_detail, &details);
@@ -546,7 +535,7 @@ static void put_leaf(const struct page *p, const struct tl_json *row)
  * repeat. */
 static bool is_chore(const struct page *p, const struct tl_json *row)
 {
-    const char *type = text_of(row, "type");
+    const char *type = tl_json_get_str(row, "type");
 
     return (since_third(p) && strcmp(type, "ACTION_DUE") == 0) ||
            (p->edition == TL_EDITION_THIRD && strcmp(type, "DUPLICATE") == 0);
@@ -588,20 +577,20 @@ static void put_roots(const struct page *p)
     char text[64];
 
     put(p, since_third(p) ? "<table class=\"proof\"><tbody>" : "<table><tbody>");
-    put_row(p, "Ledger (chain id)", text_of(proof, "chain_id"));
-    (void)snprintf(text, sizeof text, "%" PRId64, number_of(proof, "height"));
+    put_row(p, "Ledger (chain id)", tl_json_get_str(proof, "chain_id"));
+    (void)snprintf(text, sizeof text, "%" PRId64, tl_json_get_int(proof, "height"));
     put_row(p, "Block height", text);
-    put_row(p, "Block", text_of(proof, "block"));
+    put_row(p, "Block", tl_json_get_str(proof, "block"));
     if (since_third(p)) {
         put(p, "</tbody></table>");
         return;
     }
-    put_row(p, "Log root", text_of(proof, "log_root"));
-    (void)snprintf(text, sizeof text, "%" PRId64, number_of(proof, "log_size"));
+    put_row(p, "Log root", tl_json_get_str(proof, "log_root"));
+    (void)snprintf(text, sizeof text, "%" PRId64, tl_json_get_int(proof, "log_size"));
     put_row(p, "Log size", text);
-    put_row(p, "State root", text_of(proof, "state_root"));
-    put_row(p, "History of this case", text_of(proof, "history"));
-    put_row(p, "Contract", text_of(proof, "contract"));
+    put_row(p, "State root", tl_json_get_str(proof, "state_root"));
+    put_row(p, "History of this case", tl_json_get_str(proof, "history"));
+    put_row(p, "Contract", tl_json_get_str(proof, "contract"));
     put(p, "</tbody></table>");
 }
 
@@ -614,11 +603,11 @@ static void put_hashes(const struct page *p)
         "<tbody>");
     for (size_t i = 0; i < tl_json_count(leaves); i++) {
         const struct tl_json *row = tl_json_at(leaves, i);
-        const char *author = text_of(row, "author");
+        const char *author = tl_json_get_str(row, "author");
 
-        (void)fprintf(p->to, "<tr><td>%" PRId64 "</td><td>", number_of(row, "leaf"));
+        (void)fprintf(p->to, "<tr><td>%" PRId64 "</td><td>", tl_json_get_int(row, "leaf"));
         put_text(p, *author == '\0' ? "the quorum" : author);
-        put_in(p, "</td><td class=\"hash\">", text_of(row, "hash"), "</td></tr>");
+        put_in(p, "</td><td class=\"hash\">", tl_json_get_str(row, "hash"), "</td></tr>");
     }
     put(p, "</tbody></table>");
 }
@@ -687,7 +676,7 @@ static void put_page(const struct page *p, struct tl_bytes evidence)
            "name=\"viewport\" content=\"width=device-width,initial-scale=1\"><meta "
            "http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
            "'unsafe-inline'\"><title>");
-    put_in(p, "Dossier of case ", text_of(p->model, "case"), "</title><style>");
+    put_in(p, "Dossier of case ", tl_json_get_str(p->model, "case"), "</title><style>");
     put(p, since_third(p) ? style : style_first);
     put(p, since_third(p) ? style_narrow_and_paper : "");
     put(p, is_now(p) ? style_one_total : "");
@@ -728,8 +717,8 @@ struct tl_page tl_dossier_page(const struct tl_json *model, struct tl_bytes evid
     struct tl_page page = {NULL, 0};
     struct page p = {.edition = edition,
                      .model = model,
-                     .currency = text_of(statement, "currency_code"),
-                     .decimals = (uint32_t)number_of(statement, "decimals")};
+                     .currency = tl_json_get_str(statement, "currency_code"),
+                     .decimals = (uint32_t)tl_json_get_int(statement, "decimals")};
 
     p.to = open_memstream(&page.text, &page.len);
     if (p.to == NULL)

@@ -44,7 +44,7 @@ void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *r
                      struct tl_journal_row *out)
 {
     (void)tl_journal_find(records, TL_JOURNAL_SELECT "id = ?",
-                          reply->way == TL_WAY_PORTAL ? tl_heard_text(reply->ask.notes, "message")
+                          reply->way == TL_WAY_PORTAL ? tl_json_get_str(reply->ask.notes, "message")
                                                       : reply->message,
                           out);
 }
@@ -95,8 +95,8 @@ static void add(struct planning *p, const char *act, const char *case_hex, const
 static void add_for_each(struct planning *p, const char *act, const struct tl_json *debts)
 {
     for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (tl_heard_is(tl_json_at(debts, i), "state", "open"))
-            add(p, act, tl_heard_text(tl_json_at(debts, i), "case"), TL_ACT_PLANNED);
+        if (tl_json_has_str(tl_json_at(debts, i), "state", "open"))
+            add(p, act, tl_json_get_str(tl_json_at(debts, i), "case"), TL_ACT_PLANNED);
 }
 
 static void add_hold(struct planning *p, const char *hex)
@@ -129,8 +129,8 @@ static void add_holds(struct planning *p)
     const struct tl_reply_analysis *h = p->h;
 
     for (size_t i = 0; i < tl_json_count(h->debts); i++)
-        if (tl_heard_is(tl_json_at(h->debts, i), "state", "open"))
-            add_hold(p, tl_heard_text(tl_json_at(h->debts, i), "case"));
+        if (tl_json_has_str(tl_json_at(h->debts, i), "state", "open"))
+            add_hold(p, tl_json_get_str(tl_json_at(h->debts, i), "case"));
     tl_db_each(h->records->db,
                "SELECT DISTINCT c.case_id, m.debtor FROM message m JOIN message_case c ON c.message"
                " = m.id WHERE m.person <> '' AND m.person IN (SELECT person FROM message WHERE"
@@ -154,7 +154,8 @@ static void add_stop(struct planning *p, const char *act)
 static bool awaits_payment(const struct planning *p)
 {
     for (size_t i = 0; i < tl_json_count(p->h->about); i++) {
-        const struct tl_cell debt = tl_cell_text(tl_heard_text(tl_json_at(p->h->about, i), "case"));
+        const struct tl_cell debt =
+            tl_cell_text(tl_json_get_str(tl_json_at(p->h->about, i), "case"));
 
         if (tl_db_number(
                 p->book->db,
@@ -229,7 +230,7 @@ static enum tl_status request(struct doing *d, enum tl_request_kind kind,
                               struct tl_request_outcome *out, struct tl_why *why)
 {
     const struct tl_stored_reply *reply = &d->h->reply;
-    const char *text = tl_heard_text(reply->words, "text");
+    const char *text = tl_json_get_str(reply->words, "text");
     const bool with_words = kind == TL_REQUEST_DISPUTE && strlen(text) <= TL_REQUEST_WORDS_MAX &&
                             (reply->intents.found & (BIT(SELF_HARM) | BIT(HARDSHIP))) == 0;
     const bool own = memcmp(&d->case_id, &reply->ask.case_id, sizeof d->case_id) == 0;
@@ -238,7 +239,7 @@ static enum tl_status request(struct doing *d, enum tl_request_kind kind,
         &(struct tl_debtor_request){.kind = kind,
                                     .case_id = d->case_id,
                                     .debtor = own ? reply->ask.debtor
-                                                  : (uint8_t)tl_heard_number(d->act, "debtor"),
+                                                  : (uint8_t)tl_json_get_int(d->act, "debtor"),
                                     .ref = d->ref,
                                     .time_s = reply->time_s,
                                     .queued = true,
@@ -286,12 +287,12 @@ static enum tl_status give_receipt(const struct doing *d, uint64_t leaf, struct 
 {
     const struct tl_stored_reply *reply = &d->h->reply;
     struct tl_json *result = tl_json_object();
-    const bool disputes = tl_heard_is(d->act, "act", TL_DID_DISPUTE);
+    const bool disputes = tl_json_has_str(d->act, "act", TL_DID_DISPUTE);
     char ref[REF_TEXT + 2u * TL_ID_BYTES + 1u];
     char id[TL_DEED_ID_TEXT];
     enum tl_status status;
 
-    (void)snprintf(ref, sizeof ref, "%s %.32s", d->ref, tl_heard_text(d->act, "case"));
+    (void)snprintf(ref, sizeof ref, "%s %.32s", d->ref, tl_json_get_str(d->act, "case"));
     tl_json_set_int(result, "leaf", (int64_t)leaf);
     status =
         tl_debtor_did(d->h->ws,
@@ -341,7 +342,7 @@ static enum tl_status opt_out(const struct doing *d, struct tl_why *why)
                              .key = tl_acts_opt_out_key(key, h->reply.id),
                              .id = h->origin.id,
                              .time_s = h->reply.time_s,
-                             .text = tl_heard_text(h->reply.words, "text")},
+                             .text = tl_json_get_str(h->reply.words, "text")},
         why);
 }
 
@@ -382,7 +383,7 @@ static enum tl_status says_paid(const struct doing *d, struct tl_why *why)
         tl_post(d->h->ws,
                 &(struct tl_post_request){
                     .type = "RECORD",
-                    .case_name.name = tl_heard_text(d->act, "case"),
+                    .case_name.name = tl_json_get_str(d->act, "case"),
                     .when.date = {.given = true,
                                   .days = tl_moment_of(time_s, tl_local_offset_min(time_s)).date},
                     .ref = ref,
@@ -396,7 +397,7 @@ static enum tl_status says_paid(const struct doing *d, struct tl_why *why)
 
 static enum tl_status do_one(struct doing *d, struct tl_why *why)
 {
-    const char *act = tl_heard_text(d->act, "act");
+    const char *act = tl_json_get_str(d->act, "act");
 
     (void)snprintf(d->ref, sizeof d->ref, "%.20s %.32s", act, d->h->reply.id);
     if (strcmp(act, TL_DID_HOLD) == 0)
@@ -420,7 +421,7 @@ enum tl_status tl_acts_do(struct tl_reply_analysis *h, struct tl_why *why)
         struct doing d = {.h = h, .act = tl_json_at(did, i), .state = TL_ACT_DONE};
         enum tl_status status;
 
-        if (!tl_heard_is(d.act, "state", TL_ACT_PLANNED))
+        if (!tl_json_has_str(d.act, "state", TL_ACT_PLANNED))
             continue;
         d.case_id = tl_heard_case(d.act);
         status = do_one(&d, why);

@@ -29,7 +29,7 @@ bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters)
 {
     const size_t len = strlen(letters);
 
-    for (const char *at = tl_heard_text(h->reply.words, "text"); *at != '\0'; at++)
+    for (const char *at = tl_json_get_str(h->reply.words, "text"); *at != '\0'; at++)
         if (strncasecmp(at, letters, len) == 0)
             return true;
     return false;
@@ -53,8 +53,8 @@ static void set_day(struct tl_json *object, const char *key, int32_t day)
 static bool any_debt(const struct tl_json *debts, const char *key)
 {
     for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (tl_heard_flag(tl_json_at(debts, i), key) ||
-            tl_heard_text(tl_json_at(debts, i), key)[0] != '\0')
+        if (tl_json_get_bool(tl_json_at(debts, i), key) ||
+            tl_json_get_str(tl_json_at(debts, i), key)[0] != '\0')
             return true;
     return false;
 }
@@ -62,7 +62,7 @@ static bool any_debt(const struct tl_json *debts, const char *key)
 static bool may_prompt(const struct tl_json *debts)
 {
     for (size_t i = 0; i < tl_json_count(debts); i++)
-        if (!tl_heard_flag(tl_json_at(debts, i), "may_prompt"))
+        if (!tl_json_get_bool(tl_json_at(debts, i), "may_prompt"))
             return false;
     return !any_debt(debts, "paused");
 }
@@ -78,7 +78,7 @@ bool tl_answer_is_routine(const struct tl_reply_analysis *h)
         return false;
     /* An address or number in the message would be lost. */
     if (TL_HAS(intents, UPDATE_CONTACT) &&
-        strpbrk(tl_heard_text(h->reply.words, "text"), "0123456789@") != NULL)
+        strpbrk(tl_json_get_str(h->reply.words, "text"), "0123456789@") != NULL)
         return false;
     return may_prompt(h->about) ||
            (h->page && (intents->found & (PROMPTING | BIT(PAYMENT_SENT))) == 0);
@@ -94,7 +94,7 @@ static struct tl_json *add_link(const struct tl_reply_analysis *h, struct tl_jso
 
     tl_json_set_str(link, "to", to);
     if (tl_json_count(h->about) == 1)
-        tl_json_set_str(link, "case", tl_heard_text(tl_json_at(h->about, 0), "case"));
+        tl_json_set_str(link, "case", tl_json_get_str(tl_json_at(h->about, 0), "case"));
     tl_json_add(links, link);
     tl_json_free(links);
     return link;
@@ -165,7 +165,7 @@ static int32_t promised_on(const struct tl_reply_analysis *h)
 static int64_t promised_cents(const struct tl_reply_analysis *h)
 {
     for (size_t i = 0; i < tl_json_count(h->about); i++)
-        if (tl_heard_number(tl_json_at(h->about, i), "currency") != DOLLARS)
+        if (tl_json_get_int(tl_json_at(h->about, i), "currency") != DOLLARS)
             return 0;
     return h->reply.intents.amount_cents;
 }
@@ -313,8 +313,9 @@ static void tell_autopay(const struct tl_reply_analysis *h, struct tl_json *answ
         const struct tl_json *act = tl_json_at(did, i);
 
         set_flag(answer, "autopay_stopped",
-                 tl_heard_is(act, "act", TL_DID_AUTOPAY) && tl_heard_is(act, "state", TL_ACT_DONE));
-        set_flag(answer, "autopay_in_flight", tl_heard_flag(act, "in_flight"));
+                 tl_json_has_str(act, "act", TL_DID_AUTOPAY) &&
+                     tl_json_has_str(act, "state", TL_ACT_DONE));
+        set_flag(answer, "autopay_in_flight", tl_json_get_bool(act, "in_flight"));
     }
 }
 
@@ -324,7 +325,7 @@ static void offer_pause(const struct tl_reply_analysis *h, struct tl_json *answe
     struct tl_why ignored = {0};
 
     if (!TL_HAS(&h->reply.intents, HARDSHIP) || tl_json_count(h->about) == 0 ||
-        tl_heard_flag(answer, "held") ||
+        tl_json_get_bool(answer, "held") ||
         tl_request_standing(h->ws, &h->who, &h->reply.ask.case_id, &standing, &ignored) != TL_OK ||
         standing.pause_days == 0 || standing.paused)
         return;
@@ -404,7 +405,7 @@ struct tl_json *tl_answer_choose(struct tl_reply_analysis *h)
                                            : "answer");
     if (language != NULL)
         tl_json_set_str(answer, "in", language);
-    set_flag(answer, "consumer", first == NULL || tl_heard_flag(first, "consumer"));
+    set_flag(answer, "consumer", first == NULL || tl_json_get_bool(first, "consumer"));
     set_flag(answer, "collector", any_debt(h->debts, "collector"));
     set_flag(answer, "third_party", any_debt(h->debts, "collector"));
     set_day(answer, "received_on", received_on(h));

@@ -161,7 +161,7 @@ static void set_subject(struct delivery *d, struct tl_json *facts)
     if (d->by_staff || d->rank >= TL_RANK_STOP ||
         tl_message_read(d->p->ws, d->reply.message, &ours, &ignored) != TL_OK)
         return;
-    first = tl_heard_text(ours, "subject");
+    first = tl_json_get_str(ours, "subject");
     if (first[0] != '\0' &&
         snprintf(subject, sizeof subject, "%s%s", strncmp(first, "Re: ", 4) != 0 ? "Re: " : "",
                  first) < (int)sizeof subject)
@@ -255,7 +255,7 @@ static void keep_message(struct delivery *d)
     if (d->outbound.secret != NULL)
         tl_debtor_link_put(d->p->records, &link, d->secret);
     if (!d->by_staff)
-        tl_json_set_str(d->facts, "words", tl_heard_text(words, "text"));
+        tl_json_set_str(d->facts, "words", tl_json_get_str(words, "text"));
     tl_json_set_str(d->facts, "delivery", "It is unclear whether the message left.");
     tl_json_free(words);
 }
@@ -286,7 +286,7 @@ static enum tl_status intend(struct delivery *d, struct tl_why *why)
 /* A confirmation may be dropped: the stop is in effect all the same. */
 static void close_if_settled(const struct delivery *d, bool sent)
 {
-    if (tl_heard_flag(d->facts, "closes") && (sent || d->rank == TL_RANK_STOP))
+    if (tl_json_get_bool(d->facts, "closes") && (sent || d->rank == TL_RANK_STOP))
         tl_reply_close(d->p->records, d->reply.id);
 }
 
@@ -362,9 +362,9 @@ static void describe(struct delivery *d)
 {
     struct tl_journal_row *m = &d->message;
 
-    d->renews = tl_heard_is(d->facts, "by", TL_STEP_NEW_LINK);
-    d->by_staff = d->renews || tl_heard_is(d->facts, "by", "staff");
-    d->rank = (enum tl_answer_rank)tl_heard_number(d->facts, "rank");
+    d->renews = tl_json_has_str(d->facts, "by", TL_STEP_NEW_LINK);
+    d->by_staff = d->renews || tl_json_has_str(d->facts, "by", "staff");
+    d->rank = (enum tl_answer_rank)tl_json_get_int(d->facts, "rank");
     d->at_once = d->rank == TL_RANK_SAFETY && !d->p->rules->assistant.safety_waits;
     *m = (struct tl_journal_row){.way = d->reply.way == TL_WAY_TEXTS ? TL_WAY_TEXTS : TL_WAY_EMAIL,
                                  .case_id = d->reply.ask.case_id,
@@ -426,7 +426,7 @@ static bool take_answer(void *host, const struct tl_db_row *found)
     tl_json_set(row, "reply", tl_json_text(found->cell[1].bytes));
     tl_json_set_int(row, "made_s", found->cell[2].number / 1000);
     tl_json_set(row, "facts",
-                tl_sealed_open(all->p->records, tl_heard_text(row, "id"), &found->cell[3]));
+                tl_sealed_open(all->p->records, tl_json_get_str(row, "id"), &found->cell[3]));
     tl_json_add(all->facts, row);
     return true;
 }
@@ -441,11 +441,11 @@ static enum tl_status deliver_all(struct tl_pass *p, const struct tl_json *rows,
         const struct tl_json *row = tl_json_at(rows, i);
         struct delivery d = {.p = p,
                              .o = &o,
-                             .id = tl_heard_text(row, "id"),
+                             .id = tl_json_get_str(row, "id"),
                              .facts = tl_json_keep(tl_json_get(row, "facts"))};
 
-        if (tl_stored_reply_find(&d.reply, &reader, tl_heard_text(row, "reply")))
-            status = deliver(&d, tl_heard_number(row, "made_s"), why);
+        if (tl_stored_reply_find(&d.reply, &reader, tl_json_get_str(row, "reply")))
+            status = deliver(&d, tl_json_get_int(row, "made_s"), why);
         tl_stored_reply_fini(&d.reply);
         tl_json_free(d.facts);
         tl_wipe(&d, sizeof d);

@@ -88,12 +88,12 @@ static bool take_request(void *host, const struct tl_db_row *row)
     tl_cell_copy(one.id, sizeof one.id, &row->cell[0]);
     words = tl_sealed_open(g->records, one.id, &row->cell[3]);
     (void)tl_ask_row_read(g->records, one.id, &ask);
-    one.time_ms = tl_heard_number(ask.notes, "time_ms");
+    one.time_ms = tl_json_get_int(ask.notes, "time_ms");
     one.turn = tl_json_object();
     tl_json_set_str(one.turn, "by", "debtor");
     tl_json_set_int(one.turn, "time_s", row->cell[1].number);
-    if (tl_heard_text(words, "text")[0] != '\0')
-        tl_json_set_str(one.turn, "text", tl_heard_text(words, "text"));
+    if (tl_json_get_str(words, "text")[0] != '\0')
+        tl_json_set_str(one.turn, "text", tl_json_get_str(words, "text"));
     tl_date_text(day, ask.due_on);
     if (row->cell[2].kind != TL_CELL_INT)
         tl_json_set_str(one.turn, "answer_by", day);
@@ -124,12 +124,12 @@ static void add_turns(struct tl_json *turns, struct tl_records *records, const s
         const struct tl_json *answer = tl_json_at(answers, i);
         struct tl_json *turn = tl_json_object();
 
-        tl_json_set_str(turn, "by", tl_heard_text(answer, "by"));
-        tl_json_set_int(turn, "time_s", tl_heard_number(answer, "time_s"));
-        tl_json_set_str(turn, "text", tl_heard_text(answer, "words"));
+        tl_json_set_str(turn, "by", tl_json_get_str(answer, "by"));
+        tl_json_set_int(turn, "time_s", tl_json_get_int(answer, "time_s"));
+        tl_json_set_str(turn, "text", tl_json_get_str(answer, "words"));
         tl_json_set(turn, "language", tl_json_keep(tl_json_get(answer, "in")));
         tl_json_set(turn, "links", tl_json_keep(tl_json_get(answer, "links")));
-        if (tl_heard_number(answer, "rank") == TL_RANK_SAFETY)
+        if (tl_json_get_int(answer, "rank") == TL_RANK_SAFETY)
             tl_json_set(turn, "safety", tl_json_bool(true));
         tl_json_add(turns, turn);
     }

@@ -20,7 +20,7 @@
 
 static bool was_named(const struct tl_reply_analysis *h, const struct tl_json *debt)
 {
-    const struct tl_cell cells[] = {tl_cell_text(tl_heard_text(debt, "case")),
+    const struct tl_cell cells[] = {tl_cell_text(tl_json_get_str(debt, "case")),
                                     tl_cell_text(h->origin.id)};
 
     return h->page || tl_db_number(h->records->db,
@@ -34,7 +34,7 @@ static void find_about(struct tl_reply_analysis *h)
     for (size_t i = 0; i < tl_json_count(h->debts); i++) {
         const struct tl_json *debt = tl_json_at(h->debts, i);
 
-        if (tl_heard_is(debt, "state", "open") && was_named(h, debt))
+        if (tl_json_has_str(debt, "state", "open") && was_named(h, debt))
             tl_json_add(h->about, tl_json_keep(debt));
     }
 }
@@ -75,11 +75,11 @@ static void recall_answers(struct tl_reply_analysis *h, const struct tl_stored_r
 {
     struct tl_json *answers = tl_answer_rows(h->records, earlier->id);
     const struct tl_json *answer = tl_json_at(answers, 0);
-    const int64_t rank = tl_heard_number(answer, "rank");
-    const int64_t last_s = answer != NULL ? tl_heard_number(answer, "time_s") : earlier->time_s;
+    const int64_t rank = tl_json_get_int(answer, "rank");
+    const int64_t last_s = answer != NULL ? tl_json_get_int(answer, "time_s") : earlier->time_s;
     const int64_t ended_s = earlier->done_s > last_s ? earlier->done_s : last_s;
 
-    h->again |= h->reply.time_s - ended_s < DAY_S || !tl_heard_flag(answer, "closes");
+    h->again |= h->reply.time_s - ended_s < DAY_S || !tl_json_get_bool(answer, "closes");
     if (tl_now_s() - last_s < DAY_S && rank > (int64_t)h->answered && rank <= TL_RANK_SAFETY)
         h->answered = (enum tl_answer_rank)rank;
     tl_json_free(answers);
@@ -136,7 +136,7 @@ static void set_deadline(struct tl_reply_analysis *h)
 
 static void raise_alarm(struct tl_reply_analysis *h)
 {
-    if (!TL_HAS(&h->reply.intents, SELF_HARM) || tl_heard_flag(h->reply.ask.notes, "alarm"))
+    if (!TL_HAS(&h->reply.intents, SELF_HARM) || tl_json_get_bool(h->reply.ask.notes, "alarm"))
         return;
     tl_json_set(h->reply.ask.notes, "alarm", tl_json_bool(true));
     tl_sender_set(h->records, TL_SAFETY_ALARMS, tl_sender_number(h->records, TL_SAFETY_ALARMS) + 1,
@@ -157,7 +157,7 @@ static enum tl_status keep(struct tl_reply_analysis *h, const struct tl_json *an
     raise_alarm(h);
     tl_ask_row_keep(h->records, &h->reply.ask);
     if (answer != NULL && tl_answer_row_add(h->records, &id, h->reply.id, answer, !h->page) &&
-        h->page && tl_heard_flag(answer, "closes"))
+        h->page && tl_json_get_bool(answer, "closes"))
         tl_reply_close(h->records, h->reply.id);
     return tl_records_commit(db, why);
 }
@@ -183,7 +183,7 @@ static enum tl_status word_for_page(const struct tl_reply_analysis *h, struct tl
     const struct tl_question *q = h->question;
     struct tl_json *letterhead = tl_wording_as_sent(h->records);
     const struct tl_sender sender = {
-        .name = q->name != NULL ? q->name : tl_heard_text(letterhead, "name"),
+        .name = q->name != NULL ? q->name : tl_json_get_str(letterhead, "name"),
         .phone = q->phone != NULL ? q->phone : tl_json_chars(tl_json_get(letterhead, "phone")),
         .hours = q->hours,
         .language = q->language};
@@ -193,7 +193,7 @@ static enum tl_status word_for_page(const struct tl_reply_analysis *h, struct tl
 
     texts = status == TL_OK ? tl_settings_copy(h->records, TL_COPY_TEMPLATES) : NULL;
     tl_json_set_str(answer, "channel", "page");
-    tl_json_set(answer, "disclosed", tl_json_bool(tl_heard_is(answer, "in", q->language)));
+    tl_json_set(answer, "disclosed", tl_json_bool(tl_json_has_str(answer, "in", q->language)));
     status = tl_answer_compose_alone(texts, &sender, answer, &composed, why);
     if (status != TL_OK && texts != NULL) {
         *why = (struct tl_why){0};
@@ -236,7 +236,7 @@ static enum tl_status hear(struct tl_reply_analysis *h, struct tl_reply_reader *
     enum tl_status status;
 
     h->page = h->reply.way == TL_WAY_PORTAL;
-    h->known = ask->has_case && (h->page || tl_heard_flag(h->reply.words, "answerable"));
+    h->known = ask->has_case && (h->page || tl_json_get_bool(h->reply.words, "answerable"));
     h->off = tl_sender_number(h->records, TL_ASSISTANT_OFF) != 0;
     (void)memcpy(ask->id, h->reply.id, sizeof ask->id);
     ask->unread = true;

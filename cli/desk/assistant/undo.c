@@ -33,8 +33,8 @@ static const char *need_of(char out[NEED_TEXT], const char *act, const char *of)
 
 static const char *act_need(char out[NEED_TEXT], const struct tl_json *act, const char *address)
 {
-    return need_of(out, tl_heard_text(act, "act"),
-                   tl_json_get(act, "case") != NULL ? tl_heard_text(act, "case") : address);
+    return need_of(out, tl_json_get_str(act, "act"),
+                   tl_json_get(act, "case") != NULL ? tl_json_get_str(act, "case") : address);
 }
 
 /* A dispute that is done has a name of its own on the ledger. */
@@ -45,17 +45,18 @@ static void add_acts(struct undoing *u, const struct tl_json *did, const char *a
     for (size_t i = 0; i < tl_json_count(did); i++) {
         const struct tl_json *act = tl_json_at(did, i);
 
-        if (tl_heard_is(act, "state", TL_ACT_FOUND) ||
-            (tl_heard_is(act, "state", TL_ACT_DONE) && !tl_heard_is(act, "act", TL_DID_DISPUTE)))
+        if (tl_json_has_str(act, "state", TL_ACT_FOUND) ||
+            (tl_json_has_str(act, "state", TL_ACT_DONE) &&
+             !tl_json_has_str(act, "act", TL_DID_DISPUTE)))
             tl_json_set_int(u->relied, act_need(need, act, address), 1);
     }
 }
 
 static void add_form(struct undoing *u, const struct tl_ask_row *form)
 {
-    const char *act = tl_heard_is(form->notes, "topic", "dispute")             ? TL_DID_DISPUTE
-                      : tl_heard_is(form->notes, "topic", "original creditor") ? TL_DID_CREDITOR
-                                                                               : NULL;
+    const char *act = tl_json_has_str(form->notes, "topic", "dispute")             ? TL_DID_DISPUTE
+                      : tl_json_has_str(form->notes, "topic", "original creditor") ? TL_DID_CREDITOR
+                                                                                   : NULL;
     char hex[2u * TL_ID_BYTES + 1u];
     char need[NEED_TEXT];
 
@@ -67,8 +68,8 @@ static void add_form(struct undoing *u, const struct tl_ask_row *form)
 /* An email may be read after a question that came later, so the order is that of the acts. */
 static int64_t acted_ms(const struct tl_json *notes, int64_t time_s)
 {
-    const int64_t did_ms = tl_heard_number(notes, TL_ACTS_PLANNED_MS);
-    const int64_t asked_ms = tl_heard_number(notes, "time_ms");
+    const int64_t did_ms = tl_json_get_int(notes, TL_ACTS_PLANNED_MS);
+    const int64_t asked_ms = tl_json_get_int(notes, "time_ms");
 
     return did_ms != 0 ? did_ms : asked_ms != 0 ? asked_ms : time_s * 1000;
 }
@@ -112,7 +113,7 @@ static const char *needed(const struct undoing *u, const struct tl_json *act)
 
     if (tl_json_get(u->relied, act_need(need, act, u->reply.address.text)) == NULL)
         return NULL;
-    if (tl_heard_is(act, "act", TL_DID_HOLD))
+    if (tl_json_has_str(act, "act", TL_DID_HOLD))
         return "the hold stays, because a later reply needs it too; undo that one first";
     if (tl_json_get(act, "case") == NULL)
         return "the address stays stopped, because a later reply needs that too; undo that one "
@@ -178,29 +179,30 @@ static enum tl_status lift_stop(struct undoing *u, bool on_ledger, bool *stays, 
 static enum tl_status undo_one(struct undoing *u, const struct tl_json *act, const char **stays,
                                struct tl_why *why)
 {
-    const struct tl_target target = {.name = tl_heard_text(act, "case"), .kind = TL_TARGET_INVOICE};
-    const bool opt_out = tl_heard_is(act, "act", TL_DID_OPT_OUT);
+    const struct tl_target target = {.name = tl_json_get_str(act, "case"),
+                                     .kind = TL_TARGET_INVOICE};
+    const bool opt_out = tl_json_has_str(act, "act", TL_DID_OPT_OUT);
     enum tl_status status = TL_OK;
     bool stopped = false;
 
-    if (tl_heard_is(act, "act", TL_DID_AUTOPAY))
+    if (tl_json_has_str(act, "act", TL_DID_AUTOPAY))
         *stays = "automatic payments stay stopped: only the debtor can authorize them again";
-    else if (tl_heard_is(act, "act", TL_DID_SAYS_PAID))
+    else if (tl_json_has_str(act, "act", TL_DID_SAYS_PAID))
         *stays = "the pause for a payment that is on its way ends by itself";
     else if (needed(u, act) != NULL)
         *stays = needed(u, act);
-    else if (tl_heard_is(act, "act", TL_DID_HOLD))
+    else if (tl_json_has_str(act, "act", TL_DID_HOLD))
         status = tl_hold(u->ws, &(struct tl_hold_request){.target = target, .release = true},
                          u->unseen, why);
-    else if (opt_out || tl_heard_is(act, "act", TL_DID_CLOSE))
+    else if (opt_out || tl_json_has_str(act, "act", TL_DID_CLOSE))
         status = lift_stop(u, opt_out, &stopped, why);
     else if (tl_json_get(act, "name") != NULL)
-        status =
-            tl_dispute_end(u->ws,
-                           &(struct tl_dispute_end_request){.target = target,
-                                                            .outcome = TL_ENDS_WITHDRAWN,
-                                                            .dispute = tl_heard_text(act, "name")},
-                           u->unseen, why);
+        status = tl_dispute_end(
+            u->ws,
+            &(struct tl_dispute_end_request){.target = target,
+                                             .outcome = TL_ENDS_WITHDRAWN,
+                                             .dispute = tl_json_get_str(act, "name")},
+            u->unseen, why);
     if (stopped)
         *stays = "the address stays stopped, because it has opted out since";
     /* Somebody has ended it on the case. */
@@ -229,10 +231,10 @@ static enum tl_status undo_all(struct undoing *u, struct tl_why *why)
 
     for (size_t i = 0; i < tl_json_count(did) && status == TL_OK; i++) {
         const struct tl_json *act = tl_json_at(did, i);
-        const bool found = tl_heard_is(act, "state", TL_ACT_FOUND);
+        const bool found = tl_json_has_str(act, "state", TL_ACT_FOUND);
         const char *stays = NULL;
 
-        if (!found && !tl_heard_is(act, "state", TL_ACT_DONE))
+        if (!found && !tl_json_has_str(act, "state", TL_ACT_DONE))
             continue;
         tl_sink_free(u->unseen);
         u->unseen = tl_sink_tree();

@@ -107,11 +107,6 @@ static bool keep_turn(void *host)
     return s->status == TL_OK && s->hook->go_on(s->hook->host);
 }
 
-static const char *text_of(const struct tl_json *event, const char *key)
-{
-    return tl_json_chars(tl_json_get(event, key));
-}
-
 static void member_copy(void *to, const char *key, const struct tl_json *value)
 {
     tl_json_set(to, key, tl_json_keep(value));
@@ -124,7 +119,7 @@ static char *body_new(const struct tl_json *event)
     char *body;
 
     tl_json_each(event, member_copy, payload);
-    tl_json_set_str(payload, "timestamp", text_of(event, "time"));
+    tl_json_set_str(payload, "timestamp", tl_json_get_chars(event, "time"));
     body = tl_json_dump(payload);
     tl_json_free(payload);
     return body;
@@ -134,8 +129,8 @@ static char *body_new(const struct tl_json *event)
 static bool post(struct step *s, const struct tl_json *event)
 {
     char *body = body_new(event);
-    const struct tl_webhook_headers signed_by =
-        tl_webhook_sign(s->hook->secret, text_of(event, "id"), now_ms() / 1000, tl_bytes_str(body));
+    const struct tl_webhook_headers signed_by = tl_webhook_sign(
+        s->hook->secret, tl_json_get_chars(event, "id"), now_ms() / 1000, tl_bytes_str(body));
     const char *const headers[] = {signed_by.id,
                                    signed_by.timestamp,
                                    signed_by.signature,
@@ -168,7 +163,8 @@ static bool post(struct step *s, const struct tl_json *event)
 static bool is_wanted(const struct tl_webhook *hook, const struct tl_json *event)
 {
     for (size_t i = 0; i < tl_json_count(hook->types); i++)
-        if (strcmp(tl_json_chars(tl_json_at(hook->types, i)), text_of(event, "type")) == 0)
+        if (strcmp(tl_json_chars(tl_json_at(hook->types, i)), tl_json_get_chars(event, "type")) ==
+            0)
             return true;
     return hook->types == NULL;
 }
@@ -178,7 +174,7 @@ static int64_t recorded_s(const struct tl_json *event)
     struct tl_moment moment = {0};
     char text[TL_MOMENT_TEXT];
 
-    (void)snprintf(text, sizeof text, "%.19sZ", text_of(event, "time"));
+    (void)snprintf(text, sizeof text, "%.19sZ", tl_json_get_chars(event, "time"));
     return tl_moment_read(tl_bytes_str(text), &moment) == TL_OK ? moment.time_s : 0;
 }
 
@@ -196,7 +192,7 @@ static bool post_all(struct step *s, const struct tl_json *events)
         if (!s->hook->go_on(s->hook->host) || !store(s) || !post(s, event))
             return false;
         (void)snprintf(s->row.position.text, sizeof s->row.position.text, "%s",
-                       text_of(event, "id"));
+                       tl_json_get_chars(event, "id"));
         s->row.anchor = s->row.position;
         s->row.delivered++;
         s->row.delivered_s = now_ms() / 1000;

@@ -9,24 +9,10 @@
 
 #define AHEAD_RECORDS 32u
 
-static const char *text_of(const struct tl_json *leaf, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(leaf, key));
-
-    return text != NULL ? text : "";
-}
-
-static int64_t number_of(const struct tl_json *leaf, const char *key)
-{
-    int64_t number;
-
-    return tl_json_number(tl_json_get(leaf, key), &number) ? number : -1;
-}
-
 static bool follows(const struct tl_json *decision, const struct tl_json *earlier)
 {
-    return strcmp(text_of(decision, "kind"), "decision") == 0 &&
-           number_of(decision, "height") == number_of(earlier, "height");
+    return strcmp(tl_json_get_str(decision, "kind"), "decision") == 0 &&
+           tl_json_get_int_or(decision, "height", -1) == tl_json_get_int_or(earlier, "height", -1);
 }
 
 /* True: they all belong to what came before, so more may follow. */
@@ -44,7 +30,7 @@ static bool add_decisions(struct tl_json *all, const struct tl_json *leaves)
 static bool ends_in_an_entry(const struct tl_json *leaves)
 {
     for (size_t i = tl_json_count(leaves); i-- > 0;)
-        if (strcmp(text_of(tl_json_at(leaves, i), "kind"), "entry") == 0)
+        if (strcmp(tl_json_get_str(tl_json_at(leaves, i), "kind"), "entry") == 0)
             return i + 1u == tl_json_count(leaves) ||
                    tl_json_get(tl_json_at(leaves, i), "case") != NULL;
     return false;
@@ -74,25 +60,25 @@ enum tl_status tl_effect_leaves(struct tl_workspace *ws, const struct tl_json *l
 
 static bool is_about(const struct tl_json *decision, const struct tl_json *entry)
 {
-    const struct tl_type_info *type = tl_type_named(tl_bytes_str(text_of(entry, "type")));
+    const struct tl_type_info *type = tl_type_named(tl_bytes_str(tl_json_get_str(entry, "type")));
     const struct tl_json *inputs = tl_json_get(decision, "inputs");
     bool caused = false;
     int64_t input;
 
     for (size_t i = 0; tl_json_number(tl_json_at(inputs, i), &input); i++)
-        caused = caused || input == number_of(entry, "leaf");
+        caused = caused || input == tl_json_get_int_or(entry, "leaf", -1);
     return caused && type != NULL &&
-           number_of(tl_json_get(decision, "body"), "about") == type->code;
+           tl_json_get_int_or(tl_json_get(decision, "body"), "about", -1) == type->code;
 }
 
 static const char *word_for(const struct tl_json *decision)
 {
     static const char *const words[][2] = {
         {"DENIED", "denied"}, {"DUPLICATE", "duplicate"}, {"DEFERRED", "deferred"}};
-    const char *type = text_of(decision, "type");
+    const char *type = tl_json_get_str(decision, "type");
 
     if ((strcmp(type, "VIOLATION") == 0 || strcmp(type, "ALERT") == 0) &&
-        tl_finding_voids(tl_bytes_str(text_of(tl_json_get(decision, "body"), "why"))))
+        tl_finding_voids(tl_bytes_str(tl_json_get_str(tl_json_get(decision, "body"), "why"))))
         type = "DENIED";
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
         if (strcmp(type, words[i][0]) == 0)
@@ -104,7 +90,7 @@ const char *tl_effect_lacks(const struct tl_json *leaves, size_t index)
 {
     const struct tl_json *entry = tl_json_at(leaves, index);
 
-    if (strcmp(text_of(entry, "kind"), "entry") != 0)
+    if (strcmp(tl_json_get_str(entry, "kind"), "entry") != 0)
         return NULL;
     while (follows(tl_json_at(leaves, ++index), entry)) {
         const struct tl_json *decision = tl_json_at(leaves, index);

@@ -85,7 +85,7 @@ void tl_story_deeds(struct tl_timeline *t, const struct tl_json *cases, struct t
                      " LEFT JOIN message m ON m.id = d.message" NEWEST
               : DEED "-1 AS way, 0 AS day, 0 AS offset_min FROM debtor_deed d" NEWEST;
     for (size_t i = 0; i < tl_json_count(cases); i++) {
-        a.case_id = tl_text_of(tl_json_at(cases, i), "case");
+        a.case_id = tl_json_get_str(tl_json_at(cases, i), "case");
         tl_db_each(t->records->db, sql, (const struct tl_cell[]){tl_cell_text(a.case_id)}, 1,
                    &(struct tl_db_visitor){take_deed, &a});
     }

@@ -41,11 +41,11 @@ static void doubt_by_debts(struct doubting *d)
     const struct tl_json *debts = tl_json_at(rows, 0);
     int32_t opened_on;
 
-    if (d->request->amount_minor > tl_number_of(debts, "owed_minor")) {
+    if (d->request->amount_minor > tl_json_get_int(debts, "owed_minor")) {
         tl_line_money(&d->line, d->request->amount_minor);
         tl_line_fill(&d->line, " is more than the {owed_minor} that is owed. ", debts);
     }
-    if (tl_date_parse(tl_bytes_str(tl_text_of(debts, "opened_on")), &opened_on) &&
+    if (tl_date_parse(tl_bytes_str(tl_json_get_str(debts, "opened_on")), &opened_on) &&
         d->request->paid_on < opened_on) {
         tl_line_day(&d->line, d->request->paid_on);
         tl_line_fill(&d->line, " is before the invoice date, {opened_on}. ", debts);
@@ -75,8 +75,9 @@ static bool doubt_by_payments(struct doubting *d)
                    " ORDER BY max(p.leaf) DESC",
                    cells, 4);
     for (size_t i = 0; d->request->ref != NULL && i < tl_json_count(rows); i++)
-        is_new = is_new && !tl_bytes_eq(tl_bytes_str(tl_text_of(tl_json_at(rows, i), "payment")),
-                                        tl_bytes_str(d->request->ref));
+        is_new =
+            is_new && !tl_bytes_eq(tl_bytes_str(tl_json_get_str(tl_json_at(rows, i), "payment")),
+                                   tl_bytes_str(d->request->ref));
     if (tl_json_count(rows) > 0)
         tl_line_fill(&d->line,
                      "A payment of {amount_minor} on {paid_on} is already recorded. This one would "

@@ -77,8 +77,8 @@ enum tl_status tl_story_notes(struct tl_timeline *t, const struct tl_json *cases
     enum tl_status status;
 
     for (size_t i = 0; i < tl_json_count(cases); i++)
-        if (tl_number_of(tl_json_at(cases, i), "stored") != 0 &&
-            tl_unhex(id[count].b, TL_ID_BYTES, tl_text_of(tl_json_at(cases, i), "case")))
+        if (tl_json_get_int(tl_json_at(cases, i), "stored") != 0 &&
+            tl_unhex(id[count].b, TL_ID_BYTES, tl_json_get_str(tl_json_at(cases, i), "case")))
             count++;
     status = tl_vault_read_each(
         t->ws->client,
@@ -196,7 +196,7 @@ void tl_story_messages(struct tl_timeline *t, const struct tl_json *cases, struc
     if (!tl_message_tables_exist(t->records))
         return;
     for (size_t i = 0; i < tl_json_count(cases); i++) {
-        l.case_id = tl_text_of(tl_json_at(cases, i), "case");
+        l.case_id = tl_json_get_str(tl_json_at(cases, i), "case");
         tl_db_each(t->records->db,
                    TL_JOURNAL_SELECT "id IN (SELECT message FROM message_case WHERE case_id = ?)",
                    (const struct tl_cell[]){tl_cell_text(l.case_id)}, 1,
@@ -213,12 +213,12 @@ static bool take_words(void *host, const struct tl_db_row *row)
 {
     const struct opening *o = host;
     struct tl_json *words =
-        tl_sealed_open(o->t->records, tl_text_of(o->event, "message"), &row->cell[0]);
+        tl_sealed_open(o->t->records, tl_json_get_str(o->event, "message"), &row->cell[0]);
 
-    if (tl_text_of(words, "subject")[0] != '\0')
-        tl_json_set_str(o->event, "subject", tl_text_of(words, "subject"));
-    if (tl_text_of(words, "text")[0] != '\0')
-        tl_json_set_str(o->event, "words", tl_text_of(words, "text"));
+    if (tl_json_get_str(words, "subject")[0] != '\0')
+        tl_json_set_str(o->event, "subject", tl_json_get_str(words, "subject"));
+    if (tl_json_get_str(words, "text")[0] != '\0')
+        tl_json_set_str(o->event, "words", tl_json_get_str(words, "text"));
     tl_json_set(o->event, "ours", tl_json_bool(row->cell[1].number != 0));
     tl_json_free(words);
     return false;

@@ -79,7 +79,7 @@ static bool is_wanted(enum tl_story_part part, enum tl_topic topic, bool decisio
 /* A recorded call's reference goes on with its result. */
 static const char *message_of(const struct story *s, const struct tl_json *event)
 {
-    const char *ref = tl_text_of(event, "ref");
+    const char *ref = tl_json_get_str(event, "ref");
     const char *result = strstr(ref, "-r");
     const char *whole = tl_json_chars(tl_json_get(s->by_ref, ref));
     char start[TL_EXT_REF_MAX + 1u];
@@ -104,7 +104,8 @@ static bool take_record(void *host, const struct tl_db_row *row)
                          s->request->part != TL_STORY_EVERYTHING;
 
     if (event == NULL || repeats ||
-        !is_wanted(s->request->part, topic, strcmp(tl_text_of(event, "kind"), "decision") == 0)) {
+        !is_wanted(s->request->part, topic,
+                   strcmp(tl_json_get_str(event, "kind"), "decision") == 0)) {
         tl_json_free(event);
         return true;
     }
@@ -173,7 +174,7 @@ static int newest_first(const void *left, const void *right)
     const struct tl_json *pair[2] = {*(const struct tl_json *const *)left,
                                      *(const struct tl_json *const *)right};
     static const char *const ties[] = {"at", "message", "words"};
-    int order = strcmp(tl_text_of(pair[1], "date"), tl_text_of(pair[0], "date"));
+    int order = strcmp(tl_json_get_str(pair[1], "date"), tl_json_get_str(pair[0], "date"));
     int64_t leaf[2];
 
     for (size_t i = 0; i < 2u; i++)
@@ -182,7 +183,7 @@ static int newest_first(const void *left, const void *right)
     if (order == 0)
         order = (leaf[1] > leaf[0]) - (leaf[1] < leaf[0]);
     for (size_t i = 0; order == 0 && i < sizeof ties / sizeof ties[0]; i++)
-        order = strcmp(tl_text_of(pair[1], ties[i]), tl_text_of(pair[0], ties[i]));
+        order = strcmp(tl_json_get_str(pair[1], ties[i]), tl_json_get_str(pair[0], ties[i]));
     return order;
 }
 
@@ -194,7 +195,7 @@ static void set_headline(struct tl_json *event)
 
     (void)tl_json_truth(tl_json_get(event, "void"), &is_void);
     tl_line_add(&line, is_void ? "Had no effect: " : "");
-    tl_line_add(&line, tl_text_of(event, "title"));
+    tl_line_add(&line, tl_json_get_str(event, "title"));
     tl_line_set(&line, event, "headline");
 }
 
@@ -206,7 +207,7 @@ static void finish(struct story *s, struct tl_json *event)
     tl_event_explain(&s->t, event);
     if (s->request->purpose != NULL)
         tl_story_words(&s->t, event);
-    tl_json_set_str(own, "case", tl_text_of(event, "case"));
+    tl_json_set_str(own, "case", tl_json_get_str(event, "case"));
     tl_casebook_own(s->t.book, own, false);
     tl_json_set(event, "number", tl_json_keep(tl_json_get(own, "number")));
     tl_json_free(own);

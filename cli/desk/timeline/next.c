@@ -81,14 +81,14 @@ static struct tl_json *due_today(struct tl_timeline *t)
 /* A step that a wait has overtaken has no date anymore, and may never come. */
 static const char *coming_step(const struct tl_timeline *t, const struct tl_json *next)
 {
-    const char *wait = tl_text_of(next, "waits_for");
+    const char *wait = tl_json_get_str(next, "waits_for");
     int32_t on;
 
     if (pattern_of(waits, wait, NULL) != NULL && strcmp(wait, "with_agency") != 0 &&
-        tl_date_parse(tl_bytes_str(tl_text_of(next, "due_on")), &on) &&
+        tl_date_parse(tl_bytes_str(tl_json_get_str(next, "due_on")), &on) &&
         on <= t->book->closed_on + 1)
         return "";
-    return tl_text_of(next, "step");
+    return tl_json_get_str(next, "step");
 }
 
 /* The policy's forecast, such as a charge-off, supposes that nobody answers the dispute. */
@@ -97,16 +97,16 @@ static bool dispute_comes_first(const struct tl_timeline *t, const struct tl_jso
     struct tl_list disputes = t->c.disputes;
     struct tl_open_dispute dispute;
 
-    return strcmp(tl_text_of(next, "waits_for"), "dispute") == 0 ||
-           (strcmp(tl_text_of(next, "owner"), "contract") == 0 &&
+    return strcmp(tl_json_get_str(next, "waits_for"), "dispute") == 0 ||
+           (strcmp(tl_json_get_str(next, "owner"), "contract") == 0 &&
             tl_list_next(&disputes, &tl_open_dispute_record, &dispute));
 }
 
 static void say_step(struct tl_timeline *t, struct tl_line *line, const struct tl_json *next)
 {
-    const char *member = tl_text_of(next, "member");
+    const char *member = tl_json_get_str(next, "member");
 
-    if (strcmp(tl_text_of(next, "owner"), "contract") == 0) {
+    if (strcmp(tl_json_get_str(next, "owner"), "contract") == 0) {
         tl_line_fill(line, " The next step happens by itself[ on {due_on}].", next);
     } else if (member[0] != '\0' && strcmp(member, t->ws->key.member) != 0) {
         tl_line_add(line, " This is up to ");
@@ -121,7 +121,7 @@ static void say_step(struct tl_timeline *t, struct tl_line *line, const struct t
  */
 static void say_wait(const struct tl_timeline *t, struct tl_line *line, const struct tl_json *next)
 {
-    const char *wait = tl_text_of(next, "waits_for");
+    const char *wait = tl_json_get_str(next, "waits_for");
 
     if (strcmp(wait, "deadline") != 0 || t->c.demand_until_on == TL_DATE_NONE ||
         t->c.demand_until_on >= t->c.rest_until_on) {
@@ -145,7 +145,7 @@ void tl_standing_next(struct tl_timeline *t, struct tl_json *row)
     const struct tl_json *now = tl_json_at(due, 0);
     const bool disputed = dispute_comes_first(t, next);
     const char *coming = disputed ? "dispute_answer" : coming_step(t, next);
-    const char *step = now != NULL ? tl_text_of(now, "kind") : coming;
+    const char *step = now != NULL ? tl_json_get_str(now, "kind") : coming;
     struct tl_line line = {.currency = t->c.currency};
 
     if (step[0] != '\0') {
@@ -256,7 +256,8 @@ static void flag_deadlines(struct flagging *f, const struct tl_timeline *t)
         const struct tl_json *row = tl_json_at(rows, i);
 
         tl_line_fill(&f->line,
-                     pattern_of(duties, tl_text_of(row, "kind"), "{kind} by {deadline_on}"), row);
+                     pattern_of(duties, tl_json_get_str(row, "kind"), "{kind} by {deadline_on}"),
+                     row);
         flag(f, "deadline", NULL);
     }
     tl_json_free(rows);

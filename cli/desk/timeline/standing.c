@@ -176,10 +176,10 @@ static void set_placed(struct tl_timeline *t, struct tl_json *row)
 {
     struct tl_json *offered = last_event(t, "PLACEMENT_OFFERED");
     struct tl_json *chosen = last_event(t, "PLACEMENT_OFFER");
-    const struct tl_cell leaf = tl_cell_int(tl_number_of(offered, "leaf"));
+    const struct tl_cell leaf = tl_cell_int(tl_json_get_int(offered, "leaf"));
 
     if (chosen != NULL && tl_db_number(t->book->db, "SELECT cause FROM leaf WHERE leaf = ?", &leaf,
-                                       1, -1) == tl_number_of(chosen, "leaf")) {
+                                       1, -1) == tl_json_get_int(chosen, "leaf")) {
         tl_json_free(offered);
         offered = tl_json_keep(chosen);
     }
@@ -223,7 +223,7 @@ static struct tl_json *case_row(struct tl_timeline *t, bool personal)
     tl_json_set(row, "consumer", tl_json_bool(t->c.debt_class == TL_DEBT_CONSUMER));
     if (facets != NULL)
         tl_json_set_int(row, "debtors", tl_facets_debtors(facets));
-    set_text(row, "contacted_on", tl_text_of(tl_json_at(contact, 0), "date"));
+    set_text(row, "contacted_on", tl_json_get_str(tl_json_at(contact, 0), "date"));
     tl_json_set(row, "disputes",
                 rows_of(t, "SELECT name AS dispute, opened_on, reason, regime FROM dispute WHERE"
                            " case_id = ? AND open <> 0 ORDER BY leaf"));
@@ -255,8 +255,8 @@ static void add_sums(const struct tl_timeline *t, struct tl_json *rows)
            " HAVING sum(amount_minor) <> 0 ORDER BY min(day), min(leaf)");
 
     for (size_t i = 0; i < tl_json_count(kinds); i++) {
-        const char *kind = tl_text_of(tl_json_at(kinds, i), "kind");
-        const int64_t minor = tl_number_of(tl_json_at(kinds, i), "minor");
+        const char *kind = tl_json_get_str(tl_json_at(kinds, i), "kind");
+        const int64_t minor = tl_json_get_int(tl_json_at(kinds, i), "minor");
 
         add_sum(t, rows,
                 strcmp(kind, "payment") == 0 && minor < 0 ? "Payments"

@@ -16,20 +16,6 @@
 #include <ctype.h>
 #include <string.h>
 
-const char *tl_text_of(const struct tl_json *row, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(row, key));
-
-    return text != NULL ? text : "";
-}
-
-int64_t tl_number_of(const struct tl_json *row, const char *key)
-{
-    int64_t number;
-
-    return tl_json_number(tl_json_get(row, key), &number) ? number : 0;
-}
-
 /* ---- the case ---- */
 
 static char *copy(const struct tl_cell *cell)
@@ -135,13 +121,13 @@ static void name_members(const struct tl_timeline *t, struct tl_json *body)
     static const char *const keys[] = {"agency", "buyer", "member"};
 
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
-        if (tl_text_of(body, keys[i])[0] != '\0')
-            tl_json_set_str(body, keys[i], tl_timeline_member(t, tl_text_of(body, keys[i])));
+        if (tl_json_get_str(body, keys[i])[0] != '\0')
+            tl_json_set_str(body, keys[i], tl_timeline_member(t, tl_json_get_str(body, keys[i])));
 }
 
 static void hide_author(const struct tl_timeline *t, struct tl_json *event)
 {
-    if (!tl_timeline_rival(t, tl_text_of(event, "member")))
+    if (!tl_timeline_rival(t, tl_json_get_str(event, "member")))
         return;
     tl_json_set_str(event, "person", RIVAL);
     tl_json_set(event, "member", tl_json_null());
@@ -156,13 +142,13 @@ static void say_unknown(struct tl_line *line, struct tl_json *event, struct tl_j
 {
     struct tl_json *shown = tl_json_object();
 
-    tl_line_word(line, tl_text_of(event, "type"));
+    tl_line_word(line, tl_json_get_str(event, "type"));
     for (char *at = line->text; *at != '\0'; at++)
         *at = (char)tolower((unsigned char)*at);
     tl_line_set(line, event, "title");
     tl_json_set(shown, "body", tl_json_keep(body));
     tl_show_words(shown, line->currency);
-    tl_line_word(line, tl_text_of(shown, "words"));
+    tl_line_word(line, tl_json_get_str(shown, "words"));
     tl_line_set(line, event, "detail");
     tl_json_free(shown);
 }
@@ -170,9 +156,9 @@ static void say_unknown(struct tl_line *line, struct tl_json *event, struct tl_j
 /* The sentences tell entries apart by their type's name. */
 static void name_undone(const struct tl_json *event, struct tl_json *body)
 {
-    const struct tl_type_info *type = tl_type_find((uint16_t)tl_number_of(body, "about"));
+    const struct tl_type_info *type = tl_type_find((uint16_t)tl_json_get_int(body, "about"));
 
-    if (strcmp(tl_text_of(event, "type"), "UNDO") == 0 && type != NULL)
+    if (strcmp(tl_json_get_str(event, "type"), "UNDO") == 0 && type != NULL)
         tl_json_set_str(body, "about", type->name);
 }
 
@@ -204,14 +190,14 @@ struct tl_json *tl_event_of(const struct tl_timeline *t, const struct tl_db_row 
     struct tl_json *body = tl_json_parse(row->cell[BODY].bytes, fault, sizeof fault);
     const struct tl_sentence *sentence;
 
-    if (strcmp(tl_text_of(event, "type"), "COMMISSION_DUE") == 0 &&
-        tl_timeline_rival(t, tl_text_of(body, "agency"))) {
+    if (strcmp(tl_json_get_str(event, "type"), "COMMISSION_DUE") == 0 &&
+        tl_timeline_rival(t, tl_json_get_str(body, "agency"))) {
         tl_json_free(body);
         tl_json_free(event);
         return NULL;
     }
     name_undone(event, body);
-    sentence = tl_sentence_of(tl_text_of(event, "type"), body);
+    sentence = tl_sentence_of(tl_json_get_str(event, "type"), body);
     name_members(t, body);
     hide_author(t, event);
     *topic = sentence != NULL ? sentence->topic : TL_TOPIC_OTHER;
@@ -219,7 +205,7 @@ struct tl_json *tl_event_of(const struct tl_timeline *t, const struct tl_db_row 
     tl_json_set(event, "void", tl_json_bool(row->cell[VOID].number != 0));
     if (sentence != NULL) {
         tl_line_fill(&line, sentence->title, body);
-        name_joint_debtor(&line, tl_number_of(body, "debtor"));
+        name_joint_debtor(&line, tl_json_get_int(body, "debtor"));
         tl_line_set(&line, event, "title");
         tl_line_fill(&line, sentence->detail, body);
         tl_line_set(&line, event, "detail");
@@ -243,7 +229,7 @@ static bool came_late(const struct tl_json *event, const struct tl_rule *rule,
     int32_t day;
 
     return rule->anchor == TL_FEATURE_DUE_ON && rule->days > 1 && c->due_on != TL_DATE_NONE &&
-           tl_date_parse(tl_bytes_str(tl_text_of(event, "date")), &day) &&
+           tl_date_parse(tl_bytes_str(tl_json_get_str(event, "date")), &day) &&
            day > c->due_on + rule->days;
 }
 
@@ -261,7 +247,7 @@ static bool take_conditions(void *host, const struct tl_db_row *row)
     for (uint32_t i = 0; policy != NULL && i < policy->rule_count; i++) {
         struct tl_line line = {.currency = c.currency};
 
-        if (strcmp(policy->rule[i].id, tl_text_of(e->event, "rule")) != 0)
+        if (strcmp(policy->rule[i].id, tl_json_get_str(e->event, "rule")) != 0)
             continue;
         tl_line_rule(&line, &policy->rule[i]);
         if (came_late(e->event, &policy->rule[i], &c))
@@ -294,11 +280,11 @@ static void set_citation(struct tl_json *event, const char *citation)
 
 static void explain_decision(struct tl_timeline *t, struct tl_json *event)
 {
-    const struct tl_cell cells[] = {tl_cell_text(tl_text_of(event, "case")),
-                                    tl_cell_int(tl_number_of(event, "leaf"))};
+    const struct tl_cell cells[] = {tl_cell_text(tl_json_get_str(event, "case")),
+                                    tl_cell_int(tl_json_get_int(event, "leaf"))};
     uint8_t law;
 
-    if (tl_law_find(tl_bytes_str(tl_text_of(event, "rule")), &law)) {
+    if (tl_law_find(tl_bytes_str(tl_json_get_str(event, "rule")), &law)) {
         struct tl_line line = {.currency = 0};
 
         tl_line_add(&line, "The rule: ");
@@ -337,7 +323,7 @@ static void name_key(struct tl_timeline *t, struct tl_json *event, const struct 
  * record leaves the event without them. */
 void tl_event_explain(struct tl_timeline *t, struct tl_json *event)
 {
-    const struct tl_leaf_query query = {(uint64_t)tl_number_of(event, "leaf")};
+    const struct tl_leaf_query query = {(uint64_t)tl_json_get_int(event, "leaf")};
     struct tl_authorship authorship;
     struct tl_why ignored = {0};
     struct tl_receipt receipt;
@@ -350,9 +336,9 @@ void tl_event_explain(struct tl_timeline *t, struct tl_json *event)
         return;
     shown = tl_show_leaf(t->book->names, receipt.index, receipt.leaf);
     tl_json_set(event, "at", tl_json_keep(tl_json_get(shown, "at")));
-    set_citation(event, tl_text_of(shown, "citation"));
+    set_citation(event, tl_json_get_str(shown, "citation"));
     tl_json_free(shown);
-    if (strcmp(tl_text_of(event, "kind"), "decision") == 0)
+    if (strcmp(tl_json_get_str(event, "kind"), "decision") == 0)
         explain_decision(t, event);
     else if (tl_list_next(&receipt.authorship, &tl_authorship_record, &authorship))
         name_key(t, event, &authorship.author);

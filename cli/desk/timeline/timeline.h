@@ -35,8 +35,6 @@ TL_MUST_USE enum tl_status tl_timeline_open(struct tl_timeline *t, struct tl_wor
 /* Returns `status`, or else the first failure of the handles. */
 TL_MUST_USE enum tl_status tl_timeline_close(struct tl_timeline *t, enum tl_status status,
                                              struct tl_why *why);
-const char *tl_text_of(const struct tl_json *row, const char *key); /* "": none */
-int64_t tl_number_of(const struct tl_json *row, const char *key);   /* 0: none */
 
 /* The start of a query for tl_event_of, on leaf l and case_now c. */
 #define TL_EVENT_SELECT                                                                            \

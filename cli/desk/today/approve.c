@@ -132,7 +132,7 @@ static enum tl_status still_waits(const struct answering *a)
     if (status == TL_OK && row == NULL)
         status = tl_why_set(a->why, TL_ERR_NOT_FOUND, "this was answered or withdrawn already");
     else if (status == TL_OK && strcmp(request->what, TL_WAITS_OFFER) == 0 &&
-             tl_survey_number(row, "owed_minor") != request->amount_minor)
+             tl_json_get_int(row, "owed_minor") != request->amount_minor)
         status = tl_why_set(a->why, TL_ERR_CONFLICT, "the customer has made a new offer since");
     tl_json_free(rows);
     return status;
@@ -142,12 +142,12 @@ static enum tl_status still_waits(const struct answering *a)
 static const char *finding_of(const struct tl_json *result)
 {
     const struct tl_json *decisions = tl_json_get(result, "decisions");
-    const char *text = tl_survey_text(tl_json_at(tl_json_get(result, "entries"), 0), "reason");
+    const char *text = tl_json_get_str(tl_json_at(tl_json_get(result, "entries"), 0), "reason");
 
     if (text[0] == '\0')
-        text = tl_survey_text(tl_json_at(tl_json_get(result, "findings"), 0), "found");
+        text = tl_json_get_str(tl_json_at(tl_json_get(result, "findings"), 0), "found");
     for (size_t i = 0; i < tl_json_count(decisions) && text[0] == '\0'; i++)
-        text = tl_survey_text(tl_json_get(tl_json_at(decisions, i), "body"), "why");
+        text = tl_json_get_str(tl_json_get(tl_json_at(decisions, i), "body"), "why");
     return text[0] != '\0' ? text : "the policy does not allow it";
 }
 

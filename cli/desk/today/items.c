@@ -35,7 +35,7 @@ void tl_items_put(struct tl_items *take, struct tl_json *object)
 
 uint64_t tl_items_count(const struct tl_json *object)
 {
-    return (uint64_t)tl_survey_number(object, "count");
+    return (uint64_t)tl_json_get_int(object, "count");
 }
 
 static uint64_t number_at(const char *at, size_t digits)
@@ -49,7 +49,7 @@ static uint64_t number_at(const char *at, size_t digits)
 
 struct tl_item tl_items_at(const struct tl_json *object, uint64_t at)
 {
-    const char *text = tl_survey_text(object, "items");
+    const char *text = tl_json_get_str(object, "items");
     struct tl_item item;
     uint64_t place;
 
@@ -64,29 +64,15 @@ struct tl_item tl_items_at(const struct tl_json *object, uint64_t at)
     return item;
 }
 
-int64_t tl_survey_number(const struct tl_json *object, const char *key)
-{
-    int64_t number = 0;
-
-    return tl_json_number(tl_json_get(object, key), &number) ? number : 0;
-}
-
-const char *tl_survey_text(const struct tl_json *object, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(object, key));
-
-    return text != NULL ? text : "";
-}
-
 void tl_survey_add(struct tl_json *object, const char *key, int64_t more)
 {
-    tl_json_set_int(object, key, tl_survey_number(object, key) + more);
+    tl_json_set_int(object, key, tl_json_get_int(object, key) + more);
 }
 
 const struct tl_json *tl_survey_find(const struct tl_json *rows, const char *key, const char *text)
 {
     for (size_t i = 0; i < tl_json_count(rows); i++)
-        if (strcmp(tl_survey_text(tl_json_at(rows, i), key), text) == 0)
+        if (strcmp(tl_json_get_str(tl_json_at(rows, i), key), text) == 0)
             return tl_json_at(rows, i);
     return NULL;
 }

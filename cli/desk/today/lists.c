@@ -11,7 +11,7 @@
 uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const struct tl_json *kind,
                              uint64_t from, uint64_t count)
 {
-    const char *word = tl_survey_text(kind, "kind");
+    const char *word = tl_json_get_str(kind, "kind");
     const bool broken = strcmp(word, TL_BROKEN_PROMISE) == 0;
     uint64_t gone = 0;
 
@@ -24,7 +24,7 @@ uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const stru
         if (row == NULL)
             continue;
         tl_json_set_str(row, "kind", word);
-        if (tl_survey_number(row, "days_past_due") > 0)
+        if (tl_json_get_int(row, "days_past_due") > 0)
             tl_survey_add(row, "days_past_due", tl_casebook_lag(reading->book));
         tl_json_add(reading->rows, row);
     }
@@ -58,7 +58,7 @@ enum tl_status tl_today_work(struct tl_workspace *ws, const struct tl_today_part
         const struct tl_json *kind = tl_json_at(kinds, i);
         const uint64_t from = part->from > total ? part->from : total;
 
-        if (part->of != NULL && strcmp(part->of, tl_survey_text(kind, "kind")) != 0)
+        if (part->of != NULL && strcmp(part->of, tl_json_get_str(kind, "kind")) != 0)
             continue;
         if (from < end)
             gone += tl_survey_still_due(&reading, kind, from - total, end - from);

@@ -52,7 +52,7 @@ static bool is_near(const struct tl_json *row)
 {
     int32_t deadline;
 
-    return tl_date_parse(tl_bytes_str(tl_survey_text(row, "deadline_on")), &deadline) &&
+    return tl_date_parse(tl_bytes_str(tl_json_get_str(row, "deadline_on")), &deadline) &&
            deadline <= tl_today() + TL_DEADLINE_NEAR_DAYS;
 }
 
@@ -73,7 +73,7 @@ static int by_rank(const void *a, const void *b)
     const struct need *x = a;
     const struct need *y = b;
     const int order =
-        strcmp(tl_survey_text(x->row, "deadline_on"), tl_survey_text(y->row, "deadline_on"));
+        strcmp(tl_json_get_str(x->row, "deadline_on"), tl_json_get_str(y->row, "deadline_on"));
 
     if (x->rank != y->rank)
         return x->rank < y->rank ? -1 : 1;
@@ -105,7 +105,7 @@ static void add_notices(struct ranking *r, const struct tl_json *kind)
 
     tl_json_set_str(near, "kind", "notice");
     tl_json_set(near, "items", tl_json_keep(tl_json_get(kind, "items")));
-    tl_json_set_int(near, "count", tl_survey_number(kind, "near"));
+    tl_json_set_int(near, "count", tl_json_get_int(kind, "near"));
     add_kind(r, near, DEADLINE);
     tl_json_free(near);
 }
@@ -137,7 +137,7 @@ static enum tl_status add_replies(struct tl_workspace *ws, struct ranking *r, st
 
     for (size_t i = 0; i < tl_json_count(replies) && i < r->wanted; i++) {
         struct tl_json *row = tl_json_keep(tl_json_at(replies, i));
-        const char *urgency = tl_survey_text(row, "urgency");
+        const char *urgency = tl_json_get_str(row, "urgency");
 
         tl_json_set_str(row, "kind", "reply");
         add(r, row,

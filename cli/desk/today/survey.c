@@ -31,15 +31,15 @@ static enum tl_status sum_collected(struct tl_sink *sink, size_t section, const 
 
     (void)section;
     (void)why;
-    tl_work_currency(code, strtol(tl_survey_text(row, "currency"), NULL, 10));
+    tl_work_currency(code, strtol(tl_json_get_str(row, "currency"), NULL, 10));
     sum = tl_json_keep(tl_survey_find(s->collected, "currency", code));
     if (sum == NULL) {
         sum = tl_json_object();
         tl_json_set_str(sum, "currency", code);
         tl_json_add(s->collected, tl_json_keep(sum));
     }
-    tl_survey_add(sum, "collected_minor", tl_survey_number(row, "collected_minor"));
-    tl_survey_add(sum, "payments", tl_survey_number(row, "payments"));
+    tl_survey_add(sum, "collected_minor", tl_json_get_int(row, "collected_minor"));
+    tl_survey_add(sum, "payments", tl_json_get_int(row, "payments"));
     tl_json_free(sum);
     return TL_OK;
 }
@@ -48,14 +48,14 @@ static enum tl_status sum_promises(struct tl_sink *sink, size_t section, const s
                                    struct tl_why *why)
 {
     const struct summing *s = (const struct summing *)sink;
-    const char *kind = tl_survey_text(row, "kind");
+    const char *kind = tl_json_get_str(row, "kind");
 
     (void)section;
     (void)why;
     if (strcmp(kind, "plan") == 0)
-        tl_survey_add(s->survey, "plans", tl_survey_number(row, "accepted"));
+        tl_survey_add(s->survey, "plans", tl_json_get_int(row, "accepted"));
     if (strcmp(kind, "promise") == 0)
-        tl_survey_add(s->survey, "promises", tl_survey_number(row, "made"));
+        tl_survey_add(s->survey, "promises", tl_json_get_int(row, "made"));
     return TL_OK;
 }
 
@@ -269,7 +269,7 @@ static enum tl_status note_approval(struct tl_sink *sink, size_t section, const 
                                     struct tl_why *why)
 {
     struct noting *n = (struct noting *)sink;
-    const char *id = tl_survey_text(row, "case");
+    const char *id = tl_json_get_str(row, "case");
     const struct tl_cell cell = tl_cell_text(id);
     struct tl_item item = {.leaf = 0};
 

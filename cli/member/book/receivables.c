@@ -149,7 +149,7 @@ static bool take_schedule(void *host, const struct tl_db_row *found)
     s->to_come_minor = 0;
     for (size_t i = 0; i < tl_json_count(rows); i++)
         if (tl_book_date(tl_book_word(tl_json_at(rows, i), "due_on"), TL_DATE_NONE) >= s->day)
-            s->to_come_minor += tl_book_amount(tl_json_at(rows, i), "principal_minor");
+            s->to_come_minor += tl_json_get_int(tl_json_at(rows, i), "principal_minor");
     tl_json_free(body);
     return false;
 }

@@ -109,7 +109,7 @@ static bool undoes_debt(const struct tl_book_leaf *leaf)
         return false;
     about = tl_json_chars(tl_json_get(leaf->body, "about"));
     return about != NULL ? strcmp(about, "AGREEMENT") == 0
-                         : tl_book_amount(leaf->body, "about") == TL_ENTRY_AGREEMENT;
+                         : tl_json_get_int(leaf->body, "about") == TL_ENTRY_AGREEMENT;
 }
 
 static void put_in_table(struct tl_casebook *book, const struct tl_table *table,

@@ -114,9 +114,6 @@ struct tl_json *tl_book_body(struct tl_casebook *book, const struct tl_cell *bod
 /* Values of a leaf's body, or of another object; none where it has none. */
 struct tl_cell tl_book_word(const struct tl_json *object, const char *key);
 struct tl_cell tl_book_number(const struct tl_json *object, const char *key);
-/* 0 where it has none. */
-int64_t tl_book_amount(const struct tl_json *object, const char *key);
-bool tl_book_truth(const struct tl_json *object, const char *key);
 /* The id of the member in that place; none where there is nobody. */
 struct tl_cell tl_book_member(struct tl_casebook *book, uint32_t place);
 /* The day's number since 1970-01-01 of YYYY-MM-DD. */

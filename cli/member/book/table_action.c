@@ -178,7 +178,7 @@ static void put_entry(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         put_record(book, leaf);
     else if (word != NULL && strcmp(word, "undeliverable") == 0)
         put_returned(book, leaf);
-    else if (tl_book_type_is(leaf, "DELIVERY_RESULT") && !tl_book_truth(leaf->body, "delivered"))
+    else if (tl_book_type_is(leaf, "DELIVERY_RESULT") && !tl_json_get_bool(leaf->body, "delivered"))
         put_returned(book, leaf);
     for (size_t i = 0; i < sizeof entries / sizeof entries[0]; i++)
         if (tl_book_type_is(leaf, entries[i].type) &&

@@ -40,7 +40,7 @@ static void put_contact(struct tl_casebook *book, const struct tl_book_leaf *lea
 static void put_delivery(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     const struct tl_cell cells[] = {
-        tl_cell_text(tl_book_truth(leaf->body, "delivered") ? "delivered" : "bounced"),
+        tl_cell_text(tl_json_get_bool(leaf->body, "delivered") ? "delivered" : "bounced"),
         leaf->case_id, tl_book_word(leaf->body, "item")};
 
     TL_BOOK_RUN(book, "UPDATE contact SET outcome = ? WHERE case_id = ? AND ref = ?", cells);

@@ -74,7 +74,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         put_answer(book, leaf, tl_book_word(leaf->body, "outcome"));
     else if (tl_book_is(leaf->type, rejections))
         put_answer(book, leaf, tl_cell_text("rejected"));
-    else if (tl_book_type_is(leaf, "DELIVERY_RESULT") && !tl_book_truth(leaf->body, "delivered"))
+    else if (tl_book_type_is(leaf, "DELIVERY_RESULT") && !tl_json_get_bool(leaf->body, "delivered"))
         put_returned(book, leaf);
 }
 

@@ -26,7 +26,7 @@ static void put_entry(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 static void put_listed(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     const struct tl_cell due = day_of(leaf, "due_on");
-    const int64_t open = tl_book_amount(leaf->body, "open_minor");
+    const int64_t open = tl_json_get_int(leaf->body, "open_minor");
     const struct tl_cell cells[] = {leaf->leaf, leaf->case_id, tl_book_day(&leaf->date), due,
                                     tl_cell_int(open)};
 
@@ -50,9 +50,9 @@ static void put_listed(struct tl_casebook *book, const struct tl_book_leaf *leaf
 static void put_undo(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     const struct tl_cell cells[] = {leaf->leaf, leaf->case_id, day_of(leaf, "entry_on"),
-                                    tl_cell_int(tl_book_amount(leaf->body, "amount_minor"))};
+                                    tl_cell_int(tl_json_get_int(leaf->body, "amount_minor"))};
 
-    if (tl_book_amount(leaf->body, "about") == TL_ENTRY_LISTED)
+    if (tl_json_get_int(leaf->body, "about") == TL_ENTRY_LISTED)
         TL_BOOK_RUN(book,
                     "UPDATE due_date SET leaf = ?, due_day = was_day, listed_day = was_day,"
                     " open_minor = NULL WHERE leaf = (SELECT max(leaf) FROM due_date WHERE case_id"

@@ -122,18 +122,18 @@ static const char *const parts[PARTS] = {"principal_minor", "interest_minor", "f
 
 static int64_t money_of(const struct tl_book_leaf *leaf)
 {
-    int64_t sum = tl_book_amount(leaf->body, "unapplied_minor");
+    int64_t sum = tl_json_get_int(leaf->body, "unapplied_minor");
 
     for (size_t i = 0; i < PARTS; i++)
-        sum += tl_book_amount(leaf->body, parts[i]);
-    return is_credit(leaf) ? 0 : tl_book_truth(leaf->body, "reversed") ? -sum : sum;
+        sum += tl_json_get_int(leaf->body, parts[i]);
+    return is_credit(leaf) ? 0 : tl_json_get_bool(leaf->body, "reversed") ? -sum : sum;
 }
 
 /* An upgrade finds the row there. */
 static void insert(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                    const struct origin *origin)
 {
-    bool reversed = tl_book_truth(leaf->body, "reversed");
+    bool reversed = tl_json_get_bool(leaf->body, "reversed");
     char text[11];
     const struct tl_cell paid_on = tl_book_date_cell(text, origin->paid_on);
     struct tl_cell cells[15 + PARTS] = {leaf->leaf,
@@ -153,7 +153,7 @@ static void insert(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                                         tl_cell_int(origin->earlier ? money_of(leaf) : 0)};
 
     for (size_t i = 0; i < PARTS; i++)
-        cells[15 + i] = tl_cell_int((reversed ? -1 : 1) * tl_book_amount(leaf->body, parts[i]));
+        cells[15 + i] = tl_cell_int((reversed ? -1 : 1) * tl_json_get_int(leaf->body, parts[i]));
     TL_BOOK_RUN(book,
                 "INSERT INTO payment (leaf, case_id, date, day, entry, author, payment, method,"
                 " paid_on, paid_day, placement, agency, received_by, amount_minor, earlier_minor,"
@@ -189,7 +189,7 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
     if (!tl_book_type_is(leaf, "ALLOCATION"))
         return;
     tl_book_entry_of(book, leaf, &entry);
-    reversed = tl_book_truth(leaf->body, "reversed");
+    reversed = tl_json_get_bool(leaf->body, "reversed");
     restored = money_of(leaf) > 0 && tl_book_entry_is(&entry, "UNDO");
     if (reversed)
         origin_find(book, leaf, ORIGIN "entry = ? ORDER BY leaf LIMIT 1", leaf->also, &origin);

@@ -109,7 +109,7 @@ static void by_dispute(struct tl_casebook *book, const struct tl_book_leaf *leaf
     (void)book;
     posting->loose = says(leaf, "outcome", "upheld_part") || says(leaf, "outcome", "upheld_full");
     if (says(leaf, "outcome", "upheld_part"))
-        posting->amount_minor = -tl_book_amount(leaf->body, "corrected_minor");
+        posting->amount_minor = -tl_json_get_int(leaf->body, "corrected_minor");
 }
 
 static void by_stage(struct tl_casebook *book, const struct tl_book_leaf *leaf,
@@ -136,11 +136,11 @@ static bool take_undone(void *host, const struct tl_db_row *row)
 static const char *undone_kind(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                                const struct tl_json *undo)
 {
-    const struct tl_type_info *about = tl_type_find((uint16_t)tl_book_amount(undo, "about"));
+    const struct tl_type_info *about = tl_type_find((uint16_t)tl_json_get_int(undo, "about"));
     const char *ref = tl_json_chars(tl_json_get(undo, "entry_ref"));
     const struct tl_cell cells[] = {leaf->case_id, tl_cell_text(about != NULL ? about->name : ""),
                                     tl_cell_text(ref != NULL ? ref : ""),
-                                    tl_cell_int(tl_book_amount(undo, "amount_minor"))};
+                                    tl_cell_int(tl_json_get_int(undo, "amount_minor"))};
     const char *kind = "correction";
 
     tl_db_few(book->db,
@@ -155,7 +155,7 @@ static const char *undone_kind(struct tl_casebook *book, const struct tl_book_le
  * fee, so the entry gives the amount. */
 static bool undoes_charge(const struct tl_json *undo)
 {
-    const int64_t about = tl_book_amount(undo, "about");
+    const int64_t about = tl_json_get_int(undo, "about");
 
     return about == TL_ENTRY_CHARGE || about == TL_ENTRY_PAYMENT_REVERSAL;
 }
@@ -166,9 +166,9 @@ static void by_undo(struct tl_casebook *book, const struct tl_book_leaf *leaf,
 {
     if (!undoes_charge(leaf->body))
         return;
-    posting->amount_minor = -tl_book_amount(leaf->body, "amount_minor");
+    posting->amount_minor = -tl_json_get_int(leaf->body, "amount_minor");
     posting->on = tl_book_date(tl_book_word(leaf->body, "entry_on"), TL_DATE_NONE);
-    if (tl_book_amount(leaf->body, "about") == TL_ENTRY_CHARGE)
+    if (tl_json_get_int(leaf->body, "about") == TL_ENTRY_CHARGE)
         posting->kind = undone_kind(book, leaf, leaf->body);
     else
         posting->loose = posting->amount_minor != 0;
@@ -206,7 +206,7 @@ static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *lea
         !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.explained")))
         return;
     posting->amount_minor =
-        tl_book_amount(leaf->body, "owed_minor") - tl_book_amount(leaf->body, "credit_minor");
+        tl_json_get_int(leaf->body, "owed_minor") - tl_json_get_int(leaf->body, "credit_minor");
     posting->on = tl_book_date(tl_book_word(leaf->body, "from_on"), TL_DATE_NONE);
     if (sold || again)
         posting->kind = sold ? "sale" : "recalculation";
@@ -218,7 +218,7 @@ static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *lea
     if (undo && undoes_charge(entry.body))
         posting->amount_minor = 0;
     if (undo && posting->amount_minor > 0 &&
-        tl_book_amount(entry.body, "about") == TL_ENTRY_CANCEL_DEBT)
+        tl_json_get_int(entry.body, "about") == TL_ENTRY_CANCEL_DEBT)
         undo_void(book, leaf, posting);
     tl_book_entry_free(&entry);
 }
@@ -257,7 +257,7 @@ static void put_source(struct tl_casebook *book, const struct tl_book_leaf *leaf
     struct tl_posting posting = {
         .kind = source->kind,
         .on = TL_DATE_NONE,
-        .amount_minor = source->amount == NULL ? 0 : tl_book_amount(leaf->body, source->amount),
+        .amount_minor = source->amount == NULL ? 0 : tl_json_get_int(leaf->body, source->amount),
         .loose = source->loose};
 
     if (source->amend != NULL)

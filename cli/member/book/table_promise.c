@@ -42,15 +42,15 @@ static void make(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                  const struct event *event)
 {
     const struct tl_cell before[] = {leaf->case_id, tl_cell_text(event->kind)};
-    int64_t parts = tl_book_type_is(leaf, "PLAN_OFFER") ? tl_book_amount(leaf->body, "parts") : 1;
-    int64_t amount = tl_book_amount(leaf->body, event->amount) * parts;
+    int64_t parts = tl_book_type_is(leaf, "PLAN_OFFER") ? tl_json_get_int(leaf->body, "parts") : 1;
+    int64_t amount = tl_json_get_int(leaf->body, event->amount) * parts;
     const struct tl_cell cells[] = {
         leaf->leaf,
         leaf->case_id,
         tl_cell_text(event->kind),
         leaf->author,
         leaf->date,
-        tl_cell_int(amount + (event->more == NULL ? 0 : tl_book_amount(leaf->body, event->more))),
+        tl_cell_int(amount + (event->more == NULL ? 0 : tl_json_get_int(leaf->body, event->more))),
         tl_book_word(leaf->body, "pay_by_on")};
 
     TL_BOOK_RUN(book,

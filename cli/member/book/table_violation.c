@@ -25,7 +25,7 @@ static struct tl_cell kind_of(const struct tl_book_leaf *leaf)
 
 static void put_violation(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
-    const struct tl_type_info *about = tl_type_find((uint16_t)tl_book_amount(leaf->body, "about"));
+    const struct tl_type_info *about = tl_type_find((uint16_t)tl_json_get_int(leaf->body, "about"));
     const struct tl_cell cells[] = {leaf->leaf,
                                     leaf->case_id,
                                     leaf->date,

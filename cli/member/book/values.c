@@ -21,22 +21,6 @@ struct tl_cell tl_book_number(const struct tl_json *object, const char *key)
                                                             : tl_cell_text(NULL);
 }
 
-int64_t tl_book_amount(const struct tl_json *object, const char *key)
-{
-    int64_t value = 0;
-
-    (void)tl_json_number(tl_json_get(object, key), &value);
-    return value;
-}
-
-bool tl_book_truth(const struct tl_json *object, const char *key)
-{
-    bool value = false;
-
-    (void)tl_json_truth(tl_json_get(object, key), &value);
-    return value;
-}
-
 /* Members keep their places for ever, and finding one decodes all before it with their keys. */
 struct tl_cell tl_book_member(struct tl_casebook *book, uint32_t place)
 {

@@ -23,7 +23,7 @@ static int64_t applied_by(const struct tl_json *allocation)
     int64_t sum = 0;
 
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
-        sum += tl_book_amount(allocation, parts[i]);
+        sum += tl_json_get_int(allocation, parts[i]);
     return sum;
 }
 
@@ -35,11 +35,11 @@ static bool take_record(void *host, const struct tl_db_row *row)
     struct tl_json *body = tl_book_body(f->book, &row->cell[0], row->cell[1].number);
 
     if (is(&row->cell[2], "REFUND_DUE")) {
-        f->minor = tl_book_amount(body, "amount_minor");
+        f->minor = tl_json_get_int(body, "amount_minor");
     } else if (is(&row->cell[2], "REFUND_PAID")) {
-        f->minor -= tl_book_amount(body, "amount_minor");
-    } else if (tl_book_truth(body, "reversed")) {
-        f->minor -= tl_book_amount(body, "unapplied_minor") + applied_by(body);
+        f->minor -= tl_json_get_int(body, "amount_minor");
+    } else if (tl_json_get_bool(body, "reversed")) {
+        f->minor -= tl_json_get_int(body, "unapplied_minor") + applied_by(body);
         f->reversal = row->cell[4].number;
     } else if (is(&row->cell[3], "engine.credit") && row->cell[4].number != f->reversal) {
         f->minor -= applied_by(body);
@@ -66,7 +66,7 @@ static bool take_allocation(void *host, const struct tl_db_row *row)
     struct following *f = host;
     struct tl_json *body = tl_book_body(f->book, &row->cell[0], row->cell[1].number);
 
-    f->minor += tl_book_truth(body, "reversed") ? -applied_by(body) : applied_by(body);
+    f->minor += tl_json_get_bool(body, "reversed") ? -applied_by(body) : applied_by(body);
     tl_json_free(body);
     return true;
 }

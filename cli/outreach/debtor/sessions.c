@@ -120,28 +120,22 @@ static struct tl_json *tree_of(const struct tl_debtor_visitor *who)
     return tree;
 }
 
-static const char *text_in(const struct tl_json *tree, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(tree, key));
-
-    return text != NULL ? text : "";
-}
-
 static bool read_tree(struct tl_debtor_visitor *who, const struct tl_json *tree)
 {
-    const size_t debts = strlen(text_in(tree, "debts")) / (2u * sizeof *who->debt);
+    const size_t debts = strlen(tl_json_get_str(tree, "debts")) / (2u * sizeof *who->debt);
     int64_t debtor;
 
     if (debts == 0 || debts > TL_DEBTOR_DEBTS_MAX ||
-        !tl_unhex((uint8_t *)who->debt, debts * sizeof *who->debt, text_in(tree, "debts")) ||
+        !tl_unhex((uint8_t *)who->debt, debts * sizeof *who->debt,
+                  tl_json_get_str(tree, "debts")) ||
         !tl_json_number(tl_json_get(tree, "debtor"), &debtor))
         return false;
     who->debts = (uint32_t)debts;
     who->case_id = who->debt[0];
     who->debtor = (uint8_t)debtor;
-    (void)snprintf(who->message, sizeof who->message, "%s", text_in(tree, "message"));
-    (void)snprintf(who->name, sizeof who->name, "%s", text_in(tree, "name"));
-    (void)snprintf(who->language, sizeof who->language, "%s", text_in(tree, "language"));
+    (void)snprintf(who->message, sizeof who->message, "%s", tl_json_get_str(tree, "message"));
+    (void)snprintf(who->name, sizeof who->name, "%s", tl_json_get_str(tree, "name"));
+    (void)snprintf(who->language, sizeof who->language, "%s", tl_json_get_str(tree, "language"));
     return tl_json_truth(tl_json_get(tree, "more"), &who->has_more);
 }
 

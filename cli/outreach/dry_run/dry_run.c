@@ -20,7 +20,7 @@
 
 static bool has(const struct tl_json *object, const char *key)
 {
-    return tl_setting_text(object, key)[0] != '\0';
+    return tl_json_get_str(object, key)[0] != '\0';
 }
 
 static void times_set(struct tl_json *steps, const struct tl_send_rules *rules)
@@ -81,11 +81,6 @@ struct rehearsal {
     int64_t steps_skipped;
 };
 
-static const char *text_of(const struct tl_json *object, const char *key)
-{
-    return tl_json_chars(tl_json_get(object, key));
-}
-
 static enum tl_status rehearsal_open(struct rehearsal *r, struct tl_workspace *ws,
                                      struct tl_why *why)
 {
@@ -120,7 +115,7 @@ static void rehearsal_close(struct rehearsal *r)
 static enum tl_status compose(struct rehearsal *r, const struct tl_json *facts, struct tl_why *why)
 {
     const struct tl_opt_out_ways ways = {
-        .address = text_of(r->copy, has(r->copy, "reply_to") ? "reply_to" : "from")};
+        .address = tl_json_get_chars(r->copy, has(r->copy, "reply_to") ? "reply_to" : "from")};
 
     tl_composed_free(&r->composed);
     r->composed = (struct tl_composed){.language = NULL};
@@ -156,7 +151,7 @@ static void skip(void *host, const struct tl_id *case_id, const char *reason)
 
     r->steps_skipped++;
     for (size_t i = 0; i < tl_json_count(r->skipped) && row == NULL; i++)
-        if (strcmp(tl_setting_text(tl_json_at(r->skipped, i), "reason"), reason) == 0)
+        if (strcmp(tl_json_get_str(tl_json_at(r->skipped, i), "reason"), reason) == 0)
             row = tl_json_keep(tl_json_at(r->skipped, i));
     if (row == NULL && tl_json_count(r->skipped) == TL_REHEARSAL_REASONS)
         return;
@@ -236,13 +231,13 @@ static struct tl_json *message_of(const struct rehearsal *r, const struct tl_jso
     struct tl_json *message = tl_json_object();
     struct tl_json *address = tl_json_array();
 
-    tl_json_set_str(message, "name", tl_setting_text(facts, "name"));
+    tl_json_set_str(message, "name", tl_json_get_str(facts, "name"));
     tl_json_set_str(message, "text", r->composed.text);
     if (r->composed.subject != NULL)
         tl_json_set_str(message, "subject", r->composed.subject);
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
         if (has(facts, lines[i]))
-            tl_json_add(address, tl_json_str(text_of(facts, lines[i])));
+            tl_json_add(address, tl_json_str(tl_json_get_chars(facts, lines[i])));
     tl_json_set(message, to != NULL ? "to" : "address",
                 to != NULL ? tl_json_str(to) : tl_json_keep(address));
     tl_json_free(address);

@@ -189,7 +189,7 @@ void tl_reply_tell_disputes(struct tl_workspace *ws, struct tl_records *records,
     for (size_t i = 0; current && i < tl_json_count(did); i++) {
         const struct tl_id debt = tl_heard_case(tl_json_at(did, i));
 
-        if (!tl_heard_is(tl_json_at(did, i), "act", TL_DID_DISPUTE))
+        if (!tl_json_has_str(tl_json_at(did, i), "act", TL_DID_DISPUTE))
             continue;
         own = false;
         warn_if_disputed(ws, book, &debt);

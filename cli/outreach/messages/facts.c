@@ -28,11 +28,6 @@ static void set_day(struct tl_json *facts, const char *key, int32_t day)
     tl_json_set_str(facts, key, text);
 }
 
-static const char *text_in(const struct tl_json *object, const char *key)
-{
-    return tl_json_chars(tl_json_get(object, key));
-}
-
 /* A consumer's second address may be somebody else's, so the carrier gets both and refuses them. */
 bool tl_message_address(char out[TL_ADDRESS_TEXT], const struct tl_work_person *person,
                         const struct tl_due *due, enum tl_way way)
@@ -162,7 +157,7 @@ static void set_creditor(struct tl_outgoing *o, struct tl_json *debt, const stru
 
     tl_label_of(o->records, &due->case_id, &(struct tl_label_visitor){take_creditor, debt});
     if (tl_json_get(debt, "creditor") == NULL && !due->agency)
-        set_text(debt, "creditor", text_in(o->wording, "name"));
+        set_text(debt, "creditor", tl_json_get_chars(o->wording, "name"));
     if (tl_json_get(debt, "creditor") == NULL &&
         tl_genesis_member(tl_names(o->client), due->owner, &owner))
         tl_json_set(debt, "creditor", tl_json_text(owner.id));
@@ -219,12 +214,12 @@ static void set_letter(struct tl_json *facts, const struct tl_outgoing_row *row,
     set_text(facts, "state", person->state);
     set_text(facts, "postcode", person->postcode);
     set_text(facts, "country", person->country);
-    set_text(facts, "pay_by", text_in(row->json, "pay_by"));
-    set_text(facts, "dispute_by", text_in(row->json, "dispute_by"));
+    set_text(facts, "pay_by", tl_json_get_chars(row->json, "pay_by"));
+    set_text(facts, "dispute_by", tl_json_get_chars(row->json, "dispute_by"));
     if (due->validation && (person->original_creditor[0] != '\0' || !due->bought))
         set_text(facts, "original_creditor",
                  person->original_creditor[0] != '\0' ? person->original_creditor
-                                                      : text_in(facts, "creditor"));
+                                                      : tl_json_get_chars(facts, "creditor"));
     if (due->kind == TL_DUE_SETTLEMENT_OFFER)
         tl_json_set_int(facts, "offer_minor", due->offer_minor);
     set_day(facts, "itemized_on", due->opened_on);
@@ -288,13 +283,14 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     set_text(facts, "customer", due->customer);
     if (!row->told[0].coming) /* else they are not those of the debt that it asks for */
         set_text(facts, "joint_debtors", person->joint);
-    set_text(facts, "creditor", text_in(tl_json_at(debts, 0), "creditor"));
+    set_text(facts, "creditor", tl_json_get_chars(tl_json_at(debts, 0), "creditor"));
     tl_json_set_int(facts, "currency", due->currency);
-    set_text(facts, "payment_reference", text_in(row->json, "payment_reference"));
+    set_text(facts, "payment_reference", tl_json_get_chars(row->json, "payment_reference"));
     tl_json_set(facts, "debts", debts);
     tl_json_set_int(facts, "credit_minor", row->credit_minor);
     tl_json_set(facts, "total_minor", tl_json_keep(tl_json_get(row->json, "together_minor")));
-    set_text(facts, "time_barred_disclosure", text_in(row->json, "time_barred_disclosure"));
+    set_text(facts, "time_barred_disclosure",
+             tl_json_get_chars(row->json, "time_barred_disclosure"));
     if (o->request.way == TL_WAY_LETTERS)
         set_letter(facts, row, person);
     set_mandate(facts, o, due);

@@ -181,23 +181,18 @@ struct tl_json *tl_words_sent(const char *address, const struct tl_written *writ
     return words;
 }
 
-static const char *word(const struct tl_json *words, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(words, key));
-
-    return text != NULL ? text : "";
-}
-
 char *tl_words_document(const struct tl_json *words, struct tl_hash *commitment)
 {
-    const size_t cap = strlen(word(words, "party")) + strlen(word(words, "address")) +
-                       strlen(word(words, "subject")) + strlen(word(words, "text")) + 32u;
+    const size_t cap =
+        strlen(tl_json_get_str(words, "party")) + strlen(tl_json_get_str(words, "address")) +
+        strlen(tl_json_get_str(words, "subject")) + strlen(tl_json_get_str(words, "text")) + 32u;
     char *document = tl_mem_new(cap, 1);
     struct tl_hash salt;
 
-    (void)snprintf(document, cap, "%s: %s\nSubject: %s\n\n%s", word(words, "party"),
-                   word(words, "address"), word(words, "subject"), word(words, "text"));
-    if (!tl_unhex(salt.b, sizeof salt.b, word(words, "salt")))
+    (void)snprintf(document, cap, "%s: %s\nSubject: %s\n\n%s", tl_json_get_str(words, "party"),
+                   tl_json_get_str(words, "address"), tl_json_get_str(words, "subject"),
+                   tl_json_get_str(words, "text"));
+    if (!tl_unhex(salt.b, sizeof salt.b, tl_json_get_str(words, "salt")))
         salt = (struct tl_hash){{0}};
     tl_document_commit(commitment, &salt, tl_bytes_str(document));
     return document;

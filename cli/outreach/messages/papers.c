@@ -22,13 +22,6 @@ struct choosing {
     struct tl_json *words;
 };
 
-static const char *text_of(const struct tl_json *object, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(object, key));
-
-    return text != NULL ? text : "";
-}
-
 static bool take_case(void *host, const struct tl_db_row *row)
 {
     struct choosing *c = host;
@@ -55,10 +48,10 @@ static bool is_addressed_to(const struct tl_json *words, const char *name)
 {
     const size_t len = strlen(name);
 
-    for (const char *at = text_of(words, "text"); *at != '\0'; at++)
+    for (const char *at = tl_json_get_str(words, "text"); *at != '\0'; at++)
         if (strncasecmp(at, name, len) == 0)
             return true;
-    return strcasecmp(text_of(words, "address"), name) == 0;
+    return strcasecmp(tl_json_get_str(words, "address"), name) == 0;
 }
 
 /* NULL: it is not for this visitor. */
@@ -81,8 +74,8 @@ static struct tl_json *message_of(struct choosing *c, const struct tl_journal_ro
         tl_json_set_str(row, "channel", tl_ways[m->way].word);
         tl_json_set_str(row, "step", m->step);
         tl_report_set_date(row, "date", m->day);
-        tl_json_set_str(row, "subject", text_of(c->words, "subject"));
-        tl_json_set_str(row, "text", text_of(c->words, "text"));
+        tl_json_set_str(row, "subject", tl_json_get_str(c->words, "subject"));
+        tl_json_set_str(row, "text", tl_json_get_str(c->words, "text"));
     }
     tl_json_free(c->words);
     return row;
@@ -157,9 +150,9 @@ enum tl_status tl_papers_messages(struct tl_workspace *ws, const struct tl_debto
 
 static bool is_for_debtor(const struct tl_json *row)
 {
-    const char *kind = text_of(row, "kind");
+    const char *kind = tl_json_get_str(row, "kind");
 
-    return strcmp(text_of(row, "state"), "here") == 0 &&
+    return strcmp(tl_json_get_str(row, "state"), "here") == 0 &&
            (strcmp(kind, "contract") == 0 || strcmp(kind, "statement") == 0 ||
             strcmp(kind, "judgment") == 0);
 }

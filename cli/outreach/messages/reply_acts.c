@@ -10,37 +10,11 @@
 
 /* ---- trees ---- */
 
-const char *tl_heard_text(const struct tl_json *object, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(object, key));
-
-    return text != NULL ? text : "";
-}
-
-bool tl_heard_is(const struct tl_json *object, const char *key, const char *word)
-{
-    return strcmp(tl_heard_text(object, key), word) == 0;
-}
-
-bool tl_heard_flag(const struct tl_json *object, const char *key)
-{
-    bool truth = false;
-
-    return tl_json_truth(tl_json_get(object, key), &truth) && truth;
-}
-
-int64_t tl_heard_number(const struct tl_json *object, const char *key)
-{
-    int64_t number = 0;
-
-    return tl_json_number(tl_json_get(object, key), &number) ? number : 0;
-}
-
 struct tl_id tl_heard_case(const struct tl_json *object)
 {
     struct tl_id id;
 
-    return tl_unhex(id.b, sizeof id.b, tl_heard_text(object, "case")) ? id : (struct tl_id){{0}};
+    return tl_unhex(id.b, sizeof id.b, tl_json_get_str(object, "case")) ? id : (struct tl_id){{0}};
 }
 
 bool tl_acts_hold(const struct tl_json *notes, const char *act)
@@ -51,9 +25,10 @@ bool tl_acts_hold(const struct tl_json *notes, const char *act)
     for (size_t i = 0; i < tl_json_count(did); i++) {
         const struct tl_json *one = tl_json_at(did, i);
 
-        if (!tl_heard_is(one, "act", act))
+        if (!tl_json_has_str(one, "act", act))
             continue;
-        if (!tl_heard_is(one, "state", TL_ACT_DONE) && !tl_heard_is(one, "state", TL_ACT_FOUND))
+        if (!tl_json_has_str(one, "state", TL_ACT_DONE) &&
+            !tl_json_has_str(one, "state", TL_ACT_FOUND))
             return false;
         any = true;
     }
@@ -87,8 +62,8 @@ static size_t count_of(const struct tl_json *notes, const struct kind *kind, con
     size_t count = 0;
 
     for (size_t i = 0; i < tl_json_count(did); i++)
-        count += tl_heard_is(tl_json_at(did, i), "act", kind->act) &&
-                 tl_heard_is(tl_json_at(did, i), "state", state);
+        count += tl_json_has_str(tl_json_at(did, i), "act", kind->act) &&
+                 tl_json_has_str(tl_json_at(did, i), "state", state);
     return count;
 }
 
@@ -176,7 +151,7 @@ struct tl_json *tl_reply_answers(struct tl_records *records, const char *id)
     for (size_t i = 0; i < tl_json_count(stored); i++) {
         const struct tl_json *from = tl_json_at(stored, i);
         struct tl_json *answer = tl_json_object();
-        const int64_t time_s = tl_heard_number(from, "time_s");
+        const int64_t time_s = tl_json_get_int(from, "time_s");
         char at[TL_MOMENT_TEXT];
 
         tl_moment_text(at, time_s, tl_local_offset_min(time_s));
@@ -203,7 +178,7 @@ static void add_note(struct tl_draft *draft, const struct tl_ask_row *ask)
         ask->debtor, ask->debtor);
     if (ask->debtor != 0)
         tl_draft_add(draft, text);
-    add_after(draft, "\n", tl_heard_text(ask->notes, "note"));
+    add_after(draft, "\n", tl_json_get_str(ask->notes, "note"));
 }
 
 struct tl_json *tl_reply_note(const struct tl_ask_row *ask)
@@ -230,9 +205,10 @@ struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id)
         const struct tl_json *answer = tl_json_at(answers, i);
 
         add_after(&draft, "\n\n",
-                  tl_heard_is(answer, "by", "staff") ? "Your answer:" : "The assistant's answer:");
-        add_after(&draft, " ", tl_heard_text(answer, "delivery"));
-        add_after(&draft, "\n", tl_heard_text(answer, "text"));
+                  tl_json_has_str(answer, "by", "staff") ? "Your answer:"
+                                                         : "The assistant's answer:");
+        add_after(&draft, " ", tl_json_get_str(answer, "delivery"));
+        add_after(&draft, "\n", tl_json_get_str(answer, "text"));
     }
     tl_json_free(acts);
     tl_json_free(answers);

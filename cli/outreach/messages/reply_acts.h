@@ -5,11 +5,6 @@
 
 #include "records/asks.h"
 
-/* A text of an object, or "". */
-const char *tl_heard_text(const struct tl_json *object, const char *key);
-bool tl_heard_is(const struct tl_json *object, const char *key, const char *word);
-bool tl_heard_flag(const struct tl_json *object, const char *key);
-int64_t tl_heard_number(const struct tl_json *object, const char *key);
 struct tl_id tl_heard_case(const struct tl_json *object);
 
 /* The notes of a reply have `did`, a list of {act, case, state}; a dispute also has its

@@ -6,17 +6,12 @@
 
 #include <string.h>
 
-static const char *text_in(const struct tl_json *object, const char *key)
-{
-    return tl_json_chars(tl_json_get(object, key));
-}
-
 /* Our own subject may name a law firm or a hospital, which says nothing about the debtor. */
 static void blank_our_subject(char *subject, struct tl_records *records, const char *id,
                               const struct tl_cell *sealed)
 {
     struct tl_json *words = tl_sealed_open(records, id, sealed);
-    const char *ours = text_in(words, "subject");
+    const char *ours = tl_json_get_chars(words, "subject");
     char *at = ours != NULL ? strstr(subject, ours) : NULL;
 
     if (at != NULL)
@@ -27,14 +22,15 @@ static void blank_our_subject(char *subject, struct tl_records *records, const c
 static void recognize(struct tl_stored_reply *reply, struct tl_reply_reader *reader,
                       const struct tl_cell *our_words)
 {
-    const char *given = text_in(reply->words, "subject");
+    const char *given = tl_json_get_chars(reply->words, "subject");
     char *subject = given != NULL && given[0] != '\0' ? tl_mem_copy(given, strlen(given)) : NULL;
 
     if (reader->recognizer == NULL)
         reader->recognizer = tl_recognizer_new();
     if (subject != NULL)
         blank_our_subject(subject, reader->records, reply->message, our_words);
-    reply->intents = tl_intents_read(reader->recognizer, subject, text_in(reply->words, "text"));
+    reply->intents =
+        tl_intents_read(reader->recognizer, subject, tl_json_get_chars(reply->words, "text"));
     reply->about = tl_intent_names[reply->intents.first].title;
     tl_mem_free(subject);
 }
@@ -42,8 +38,8 @@ static void recognize(struct tl_stored_reply *reply, struct tl_reply_reader *rea
 /* A form knows what it is about.  Protected words in it can only make it more urgent. */
 static void heed_notes(struct tl_stored_reply *reply)
 {
-    const char *topic = text_in(reply->ask.notes, "topic");
-    const char *urgency = text_in(reply->ask.notes, "urgency");
+    const char *topic = tl_json_get_chars(reply->ask.notes, "topic");
+    const char *urgency = tl_json_get_chars(reply->ask.notes, "urgency");
     struct tl_intents *intents = &reply->intents;
 
     for (unsigned i = 0; urgency != NULL && i < TL_URGENCY_COUNT; i++)

@@ -80,42 +80,34 @@ static struct tl_json *tree_of(const struct tl_debtor_request *q)
     return tree;
 }
 
-static int64_t number(const struct tl_json *tree, const char *key)
-{
-    int64_t value = 0;
-
-    (void)tl_json_number(tl_json_get(tree, key), &value);
-    return value;
-}
-
 static struct tl_day day_in(const struct tl_json *tree, const char *key)
 {
-    const int32_t days = (int32_t)number(tree, key);
+    const int32_t days = (int32_t)tl_json_get_int(tree, key);
 
     return (struct tl_day){.given = days != TL_DATE_NONE, .days = days};
 }
 
 static struct tl_debtor_request request_in(const struct tl_json *tree)
 {
-    const int64_t hold = number(tree, "hold");
-    struct tl_debtor_request q = {.kind = (enum tl_request_kind)number(tree, "kind"),
-                                  .debtor = (uint8_t)number(tree, "debtor"),
-                                  .queued = number(tree, "queued") != 0,
-                                  .reason = (enum tl_dispute_reason)number(tree, "reason"),
-                                  .amount_minor = number(tree, "amount_minor"),
+    const int64_t hold = tl_json_get_int(tree, "hold");
+    struct tl_debtor_request q = {.kind = (enum tl_request_kind)tl_json_get_int(tree, "kind"),
+                                  .debtor = (uint8_t)tl_json_get_int(tree, "debtor"),
+                                  .queued = tl_json_get_int(tree, "queued") != 0,
+                                  .reason = (enum tl_dispute_reason)tl_json_get_int(tree, "reason"),
+                                  .amount_minor = tl_json_get_int(tree, "amount_minor"),
                                   .has_hold = hold >= 0,
                                   .hold = (enum tl_hold)(hold >= 0 ? hold : 0),
-                                  .quiet_days = (uint32_t)number(tree, "quiet_days"),
-                                  .days = (uint32_t)number(tree, "days"),
-                                  .chapter = (uint32_t)number(tree, "chapter"),
+                                  .quiet_days = (uint32_t)tl_json_get_int(tree, "quiet_days"),
+                                  .days = (uint32_t)tl_json_get_int(tree, "days"),
+                                  .chapter = (uint32_t)tl_json_get_int(tree, "chapter"),
                                   .since = day_in(tree, "since"),
                                   .until = day_in(tree, "until"),
-                                  .from_min = (uint32_t)number(tree, "from_min"),
-                                  .to_min = (uint32_t)number(tree, "to_min"),
-                                  .stop = (uint32_t)number(tree, "stop"),
-                                  .allow = (uint32_t)number(tree, "allow"),
-                                  .not_at_work = number(tree, "not_at_work") != 0,
-                                  .withdraw = number(tree, "withdraw") != 0};
+                                  .from_min = (uint32_t)tl_json_get_int(tree, "from_min"),
+                                  .to_min = (uint32_t)tl_json_get_int(tree, "to_min"),
+                                  .stop = (uint32_t)tl_json_get_int(tree, "stop"),
+                                  .allow = (uint32_t)tl_json_get_int(tree, "allow"),
+                                  .not_at_work = tl_json_get_int(tree, "not_at_work") != 0,
+                                  .withdraw = tl_json_get_int(tree, "withdraw") != 0};
     const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_get(tree, "case")));
 
     if (!tl_cell_to_case(&q.case_id, &id))

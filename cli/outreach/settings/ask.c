@@ -96,7 +96,7 @@ enum tl_status tl_setting_ask(struct tl_workspace *ws, const struct tl_setting_r
     found = answer(records, request);
     if (tl_json_get(found, "failed") == NULL)
         return tl_settings_result(records, found, change, why);
-    status = tl_why_set(why, TL_ERR_REFUSED, "%s", tl_setting_text(found, "outcome"));
+    status = tl_why_set(why, TL_ERR_REFUSED, "%s", tl_json_get_str(found, "outcome"));
     tl_json_free(found);
     return status;
 }

@@ -28,13 +28,6 @@ enum tl_status tl_changes_need(struct tl_records *records, struct tl_why *why)
     return tl_records_need(records, &part, why);
 }
 
-const char *tl_setting_text(const struct tl_json *values, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(values, key));
-
-    return text != NULL ? text : "";
-}
-
 /* The seal also covers what the change is and when it was asked for. */
 #define SEAL_TEXT (2u * TL_CHANGE_TEXT + 64u)
 static const char *seal_name(char out[SEAL_TEXT], const struct tl_setting_change *change)

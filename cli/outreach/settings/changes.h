@@ -57,7 +57,4 @@ void tl_settings_copy_keep(struct tl_records *records, const char *name,
 /* A file of this name in the folder of the records ends the routine's pause. */
 #define TL_CHANGES_BELL "changes-wait"
 
-/* A text of an object, or "". */
-const char *tl_setting_text(const struct tl_json *values, const char *key);
-
 #endif

@@ -205,7 +205,7 @@ enum tl_status tl_schedule_show(struct tl_workspace *ws, const char *policy, str
         *out = head_of(&v->newest);
         tl_course_set(*out, &v->newest, sample_due_on());
         if (values != NULL)
-            tl_json_set(*out, "agencies", agencies_of(ws, tl_setting_text(values, "agencies")));
+            tl_json_set(*out, "agencies", agencies_of(ws, tl_json_get_str(values, "agencies")));
         else
             tl_json_set_str(*out, "fixed", fixed != NULL ? fixed : by_hand);
         tl_json_set(*out, "values", values);
@@ -231,12 +231,12 @@ static bool are_equal(const struct tl_policy *a, const struct tl_policy *b)
 static enum tl_status agencies_check(struct tl_workspace *ws, const struct tl_policy *next,
                                      const struct tl_json *old_values, struct tl_why *why)
 {
-    struct tl_json *known = agencies_of(ws, tl_setting_text(old_values, "agencies"));
+    struct tl_json *known = agencies_of(ws, tl_json_get_str(old_values, "agencies"));
     uint32_t found = 0;
 
     for (size_t i = 0; i < tl_json_count(known); i++)
         for (uint32_t k = 0; k < next->agency_count; k++)
-            found += strcmp(tl_setting_text(tl_json_at(known, i), "id"), next->agency[k].id) == 0;
+            found += strcmp(tl_json_get_str(tl_json_at(known, i), "id"), next->agency[k].id) == 0;
     tl_json_free(known);
     return found == next->agency_count
                ? TL_OK
@@ -258,7 +258,7 @@ static bool says_same(const struct tl_policy *next, const struct tl_json *old_va
     for (const char *const *key = tl_setting_keys(TL_SETTING_SCHEDULE); *key != NULL; key++)
         same =
             same && (strcmp(*key, "version") == 0 ||
-                     strcmp(tl_setting_text(values, *key), tl_setting_text(old_values, *key)) == 0);
+                     strcmp(tl_json_get_str(values, *key), tl_json_get_str(old_values, *key)) == 0);
     tl_json_free(values);
     return same;
 }
@@ -270,8 +270,8 @@ static enum tl_status draft(struct tl_workspace *ws, const struct tl_json *value
     struct tl_json *old_values;
     enum tl_status status;
 
-    d->v.name = tl_setting_text(values, "policy");
-    d->v.wanted = (uint32_t)strtoul(tl_setting_text(values, "version"), NULL, 10);
+    d->v.name = tl_json_get_str(values, "policy");
+    d->v.wanted = (uint32_t)strtoul(tl_json_get_str(values, "version"), NULL, 10);
     status = versions_read(ws, &d->v, why);
     if (status != TL_OK)
         return status;

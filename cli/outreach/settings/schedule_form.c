@@ -65,7 +65,7 @@ static int32_t day_at(const char **at, int32_t most)
 
 static int32_t days_read(struct reading *r, const char *key, int32_t most, bool optional)
 {
-    const char *at = tl_setting_text(r->values, key);
+    const char *at = tl_json_get_str(r->values, key);
     const bool none = optional && *at == '\0';
     const int32_t day = day_at(&at, most);
 
@@ -92,7 +92,7 @@ static int64_t hundredths_at(const char **at)
 
 static int64_t amount_read(struct reading *r, const char *key)
 {
-    const char *at = tl_setting_text(r->values, key);
+    const char *at = tl_json_get_str(r->values, key);
     int64_t minor;
 
     at += strspn(at, "$ ");
@@ -110,7 +110,7 @@ static bool needs_sign(int64_t rate_bp)
 
 static uint32_t rate_read(struct reading *r, const char *key)
 {
-    const char *at = tl_setting_text(r->values, key);
+    const char *at = tl_json_get_str(r->values, key);
     const int64_t rate_bp = hundredths_at(&at);
 
     if (rate_bp < 0 || rate_bp > 10000 || (*at != '\0' && strcmp(at + strspn(at, " "), "%") != 0))
@@ -122,7 +122,7 @@ static uint32_t rate_read(struct reading *r, const char *key)
 
 static void reminders_read(struct reading *r, struct schedule *s)
 {
-    for (const char *at = tl_setting_text(r->values, "reminders");
+    for (const char *at = tl_json_get_str(r->values, "reminders");
          *at != '\0' && r->status == TL_OK; at += strspn(at, ", ")) {
         const int32_t day = day_at(&at, DAYS_MAX);
 
@@ -233,7 +233,7 @@ static uint8_t terms_read(struct reading *r, struct tl_policy *out)
     struct tl_commission_terms *terms = out->commission;
     uint32_t rate_bp;
 
-    if (tl_setting_text(r->values, "commission")[0] == '\0')
+    if (tl_json_get_str(r->values, "commission")[0] == '\0')
         return 0;
     rate_bp = rate_read(r, "commission");
     for (uint8_t i = 0; i < out->commission_count; i++)
@@ -275,7 +275,7 @@ static void agencies_read(struct reading *r, struct tl_policy *out, const struct
 
     memset(out->agency, 0, sizeof out->agency);
     out->agency_count = 0;
-    for (const char *at = tl_setting_text(r->values, "agencies"); *at != '\0' && r->status == TL_OK;
+    for (const char *at = tl_json_get_str(r->values, "agencies"); *at != '\0' && r->status == TL_OK;
          at += strspn(at, ", ")) {
         const size_t len = strcspn(at, ", ");
         struct tl_policy_agency agency = agency_in(old, tl_bytes(at, len));

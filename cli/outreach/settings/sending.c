@@ -112,7 +112,7 @@ enum tl_status tl_settings_show(struct tl_workspace *ws, struct tl_json **out, s
 
 static bool is_empty(const struct tl_json *values, const char *key)
 {
-    return tl_setting_text(values, key)[0] == '\0';
+    return tl_json_get_str(values, key)[0] == '\0';
 }
 
 static bool changes(const struct tl_checking *c, const char *key)
@@ -145,8 +145,8 @@ static void differences_take(const struct tl_checking *c, const struct tl_json *
 
     for (const char *const *key = tl_setting_keys(c->change->setting); *key != NULL; key++) {
         const char *scheme = scheme_of(*key);
-        const char *now = tl_setting_text(c->typed, *key);
-        const char *was = tl_setting_text(asked, *key);
+        const char *now = tl_json_get_str(c->typed, *key);
+        const char *was = tl_json_get_str(asked, *key);
         char urls[2][URL_TEXT];
 
         now = scheme != NULL ? url_of(urls[0], scheme, now) : now;
@@ -161,7 +161,7 @@ static void differences_take(const struct tl_checking *c, const struct tl_json *
 
 static enum tl_status need_address(const struct tl_checking *c, const char *key, struct tl_why *why)
 {
-    if (tl_email_is_address(tl_setting_text(c->typed, key)))
+    if (tl_email_is_address(tl_json_get_str(c->typed, key)))
         return TL_OK;
     return tl_why_field(why, TL_ERR_USAGE, key,
                         "enter one email address without a name, such as billing@example.com");
@@ -192,11 +192,11 @@ static enum tl_status mail_check(const struct tl_checking *c, struct tl_why *why
     if (need_address(c, "from", why) != TL_OK)
         return TL_ERR_USAGE;
     if (is_empty(typed, "smtp") ||
-        (changes(c, "smtp") && !is_server("smtp", tl_setting_text(c->change->values, "smtp"))))
+        (changes(c, "smtp") && !is_server("smtp", tl_json_get_str(c->change->values, "smtp"))))
         return tl_why_field(why, TL_ERR_USAGE, "smtp",
                             "enter the mail server like smtp.example.com or smtp.example.com:587");
     if (changes(c, "mailbox") && !is_empty(typed, "mailbox") &&
-        !is_server("imap", tl_setting_text(c->change->values, "mailbox")))
+        !is_server("imap", tl_json_get_str(c->change->values, "mailbox")))
         return tl_why_field(why, TL_ERR_USAGE, "mailbox",
                             "enter the mailbox's server like imap.example.com");
     if (is_empty(typed, "user") && !is_empty(typed, "password"))
@@ -221,8 +221,8 @@ static enum tl_status sender_need(const struct tl_json *asked, struct tl_why *wh
 static enum tl_status mode_check(const struct tl_checking *c, const struct tl_json *asked,
                                  struct tl_why *why)
 {
-    const char *mode = tl_setting_text(c->typed, "mode");
-    const char *to = tl_setting_text(c->typed, "test_address");
+    const char *mode = tl_json_get_str(c->typed, "mode");
+    const char *to = tl_json_get_str(c->typed, "test_address");
     const bool test = strcmp(mode, "test") == 0;
     const bool live = strcmp(mode, "live") == 0;
 
@@ -248,7 +248,7 @@ static enum tl_status mode_check(const struct tl_checking *c, const struct tl_js
 static enum tl_status test_check(const struct tl_checking *c, const struct tl_json *asked,
                                  struct tl_why *why)
 {
-    const char *to = tl_setting_text(c->typed, "to");
+    const char *to = tl_json_get_str(c->typed, "to");
 
     if (is_empty(asked, "from"))
         return tl_why_set(why, TL_ERR_USAGE, "a test email needs a mail server; set it up first");
@@ -276,7 +276,7 @@ static enum tl_status check_against(const struct tl_checking *c, const struct tl
     if (is_empty(c->typed, "name"))
         return tl_why_field(why, TL_ERR_USAGE, "name", "enter your business's name");
     if (changes(c, "address") && is_empty(c->typed, "address") &&
-        strcmp(tl_setting_text(asked, "mode"), "live") == 0)
+        strcmp(tl_json_get_str(asked, "mode"), "live") == 0)
         return tl_why_field(why, TL_ERR_USAGE, "address",
                             "enter your postal address: sending is live, and messages need it");
     return TL_OK;

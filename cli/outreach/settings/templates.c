@@ -322,16 +322,16 @@ enum tl_status tl_template_preview(struct tl_workspace *ws, const struct tl_temp
 /* The shipped text is never stored, so that it follows new releases. */
 enum tl_status tl_template_check(const struct tl_checking *c, struct tl_why *why)
 {
-    const char *text = tl_setting_text(c->typed, "text");
+    const char *text = tl_json_get_str(c->typed, "text");
     struct trial t;
     const char *in_use;
     bool reset;
-    enum tl_status status = trial_find(&t, tl_setting_text(c->typed, "language"),
-                                       tl_setting_text(c->typed, "template"), why);
+    enum tl_status status = trial_find(&t, tl_json_get_str(c->typed, "language"),
+                                       tl_json_get_str(c->typed, "template"), why);
 
     if (status != TL_OK)
         return status;
-    reset = tl_setting_text(c->typed, "reset")[0] != '\0' ||
+    reset = tl_json_get_str(c->typed, "reset")[0] != '\0' ||
             strcmp(text, tl_wording_shipped(t.file)) == 0;
     t.texts = own_texts(c->records, NULL);
     in_use = tl_json_chars(tl_json_get(t.texts, t.file));

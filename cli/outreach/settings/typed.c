@@ -72,7 +72,7 @@ enum tl_status tl_typed_values(enum tl_setting setting, const struct tl_json *va
     struct tl_json *typed = tl_json_object();
 
     for (const char *const *key = tl_setting_keys(setting); *key != NULL && status == TL_OK; key++)
-        status = clean(typed, *key, tl_setting_text(values, *key), why);
+        status = clean(typed, *key, tl_json_get_str(values, *key), why);
     if (status == TL_OK)
         *out = typed;
     else

@@ -110,7 +110,7 @@ static struct tl_json *offer_view(const struct filling *f, const struct tl_json 
     struct tl_json *view = tl_json_object();
 
     for (size_t i = 0; i < sizeof periods / sizeof periods[0]; i++)
-        tl_json_set(view, periods[i], tl_json_bool(tl_fact_holds(offer, periods[i])));
+        tl_json_set(view, periods[i], tl_json_bool(tl_json_get_bool(offer, periods[i])));
     tl_json_set(view, "parts", tl_json_keep(tl_json_get(offer, "parts")));
     tl_json_set(view, "part", money_of(offer, "part_minor", debt));
     tl_json_set(view, "last", money_of(offer, "last_minor", debt));
@@ -144,7 +144,7 @@ static void set_parts(const struct filling *f)
     struct tl_json *list = tl_json_array();
 
     for (size_t i = 0; i < PARTS; i++)
-        tl_json_set(f->view, parts[i], tl_json_bool(tl_fact_holds(facts, parts[i])));
+        tl_json_set(f->view, parts[i], tl_json_bool(tl_json_get_bool(facts, parts[i])));
     for (size_t i = 0; i < tl_json_count(debts); i++)
         tl_json_add(list, debt_view(f, tl_json_at(debts, i)));
     tl_json_set(f->view, "debts", list);
@@ -162,7 +162,7 @@ static void set_statements(const struct filling *f)
                                   .language = f->language,
                                   .medium = is_by(f, "text") ? TL_BY_TEXT : TL_BY_EMAIL};
 
-    if (tl_fact_holds(f->o->facts, "collector") && !tl_fact_holds(f->o->facts, "disclosed"))
+    if (tl_json_get_bool(f->o->facts, "collector") && !tl_json_get_bool(f->o->facts, "disclosed"))
         tl_json_set(f->view, "collector_statement",
                     tl_phrase(tl_phrases[f->language].collector_short,
                               tl_fact_text(tl_json_get(f->view, "sender"), "name"), ""));
@@ -232,7 +232,8 @@ static enum tl_status check(const struct filling *f, const struct tl_composed *w
         f->form != SAFETY || (strstr(all.text, "988") != NULL && strstr(all.text, "911") != NULL);
     all.len = is_bare(f->form) ? strlen(all.text) : 0;
     tl_draft_add(&all, " ");
-    if (words->subject != NULL && (is_bare(f->form) || tl_fact_holds(f->o->facts, "collector")) &&
+    if (words->subject != NULL &&
+        (is_bare(f->form) || tl_json_get_bool(f->o->facts, "collector")) &&
         tl_fact_text(f->o->facts, "subject") == NULL)
         tl_draft_add(&all, words->subject);
     word = forbidden(f, all.text);

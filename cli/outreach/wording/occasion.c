@@ -37,16 +37,9 @@ const struct tl_form_kind tl_forms[] = {
 
 const char *tl_fact_text(const struct tl_json *object, const char *key)
 {
-    const char *text = tl_json_chars(tl_json_get(object, key));
+    const char *text = tl_json_get_chars(object, key);
 
     return text != NULL && text[0] != '\0' ? text : NULL;
-}
-
-bool tl_fact_holds(const struct tl_json *object, const char *key)
-{
-    bool truth = false;
-
-    return tl_json_truth(tl_json_get(object, key), &truth) && truth;
 }
 
 static bool is(const char *text, const char *word)
@@ -90,10 +83,11 @@ enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why *why)
 
     (void)tl_json_number(tl_json_get(o->facts, "level"), &level);
     o->level = level >= 3 ? 3 : 1 + (level == 2);
-    o->collector = tl_fact_holds(o->facts, "collector") ||
-                   (tl_fact_holds(o->facts, "consumer") && tl_fact_holds(o->facts, "third_party"));
-    o->consumer = o->collector || tl_fact_holds(o->facts, "consumer");
-    o->third_party = o->collector || tl_fact_holds(o->facts, "third_party");
+    o->collector =
+        tl_json_get_bool(o->facts, "collector") ||
+        (tl_json_get_bool(o->facts, "consumer") && tl_json_get_bool(o->facts, "third_party"));
+    o->consumer = o->collector || tl_json_get_bool(o->facts, "consumer");
+    o->third_party = o->collector || tl_json_get_bool(o->facts, "third_party");
     if (!find_form(o, step, channel))
         return tl_why_set(why, TL_ERR_NOT_FOUND, "no template serves the step \"%.40s\" by %.20s",
                           step != NULL ? step : "", channel != NULL ? channel : "no channel");

@@ -72,6 +72,5 @@ const char *tl_occasion_stop_url(const struct tl_occasion *o);
 
 /* A text that is there and not empty, or NULL. */
 const char *tl_fact_text(const struct tl_json *object, const char *key);
-bool tl_fact_holds(const struct tl_json *object, const char *key);
 
 #endif

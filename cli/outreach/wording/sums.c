@@ -27,17 +27,9 @@ struct summing {
     const char *fault;
 };
 
-static int64_t number_of(const struct tl_json *object, const char *key)
-{
-    int64_t number = 0;
-
-    (void)tl_json_number(tl_json_get(object, key), &number);
-    return number;
-}
-
 static int64_t currency_of(const struct summing *s, const struct tl_json *debt)
 {
-    const int64_t currency = number_of(debt, "currency");
+    const int64_t currency = tl_json_get_int(debt, "currency");
 
     return currency != 0 ? currency : s->total[0].currency;
 }
@@ -90,7 +82,7 @@ static void set_debt(struct summing *s, struct tl_json *to, const struct tl_json
         s->fault = "have a due date that is not a date";
     tl_json_set(to, "amount", money(s, debt, "asked_minor"));
     tl_json_set(to, "owed", money(s, debt, "owed_minor"));
-    tl_json_set_int(to, "days_past_due", number_of(debt, "days_past_due"));
+    tl_json_set_int(to, "days_past_due", tl_json_get_int(debt, "days_past_due"));
     if (tl_json_get(to, "amount") == NULL)
         s->fault = "lack a debt's amount";
 }
@@ -106,7 +98,7 @@ static const char *creditor_of(const struct summing *s, const struct tl_json *de
 
 static bool is_coming(const struct summing *s, const struct tl_json *debt)
 {
-    return !s->asks_coming && tl_fact_holds(debt, "coming");
+    return !s->asks_coming && tl_json_get_bool(debt, "coming");
 }
 
 static size_t set_list(struct summing *s, bool coming)
@@ -154,7 +146,7 @@ static bool is_late(const struct summing *s, const struct tl_json *debt)
     const char *date = tl_fact_text(s->o->facts, "date");
 
     /* Days past due count to the last closed day, which may be the due date itself. */
-    return number_of(debt, "days_past_due") > 0 ||
+    return tl_json_get_int(debt, "days_past_due") > 0 ||
            (due_on != NULL && date != NULL && strcmp(due_on, date) < 0);
 }
 
@@ -165,14 +157,14 @@ static void add_up(struct summing *s)
 
     for (size_t i = 0; i < tl_json_count(s->debts); i++) {
         s->coded |= currency_of(s, tl_json_at(s->debts, i)) != s->total[0].currency;
-        s->asks_coming &= tl_fact_holds(tl_json_at(s->debts, i), "coming");
+        s->asks_coming &= tl_json_get_bool(tl_json_at(s->debts, i), "coming");
     }
     for (size_t i = 0; i < tl_json_count(s->debts); i++) {
         const struct tl_json *debt = tl_json_at(s->debts, i);
 
         if (is_coming(s, debt))
             continue;
-        add_to_total(s, currency_of(s, debt), number_of(debt, "asked_minor"));
+        add_to_total(s, currency_of(s, debt), tl_json_get_int(debt, "asked_minor"));
         asked++;
         late += is_late(s, debt);
     }
@@ -196,7 +188,7 @@ static void set_totals(struct summing *s, const char *key, const char *between)
 /* A table whose rows do not give its total must never go out. */
 static void set_total(struct summing *s)
 {
-    const int64_t credit = number_of(s->o->facts, "credit_minor");
+    const int64_t credit = tl_json_get_int(s->o->facts, "credit_minor");
     const bool shown =
         strcmp(tl_forms[s->o->form].amount != NULL ? tl_forms[s->o->form].amount : "", "total") ==
         0;
@@ -205,7 +197,8 @@ static void set_total(struct summing *s)
         add_to_total(s, s->total[0].currency, -credit);
         tl_json_set(s->view, "credit", money(s, s->o->facts, "credit_minor"));
     }
-    if (shown && !s->asks_coming && s->total[0].minor != number_of(s->o->facts, "total_minor"))
+    if (shown && !s->asks_coming &&
+        s->total[0].minor != tl_json_get_int(s->o->facts, "total_minor"))
         s->fault = "have a total that is not the sum of the debts less the credit";
     if (shown && (s->total[0].minor < 0 || (s->total[0].minor == 0 && s->totals == 1)))
         s->fault = "ask for no payment";
@@ -248,7 +241,7 @@ static void set_barred(struct summing *s)
     for (size_t i = 0; i < tl_json_count(s->debts) && tl_json_count(s->debts) > 1; i++) {
         const struct tl_json *debt = tl_json_at(s->debts, i);
 
-        if (!tl_fact_holds(debt, "time_barred") || tl_fact_text(debt, "number") == NULL)
+        if (!tl_json_get_bool(debt, "time_barred") || tl_fact_text(debt, "number") == NULL)
             continue;
         tl_draft_add(&numbers, numbers.len > 0 ? ", " : "");
         tl_draft_add(&numbers, tl_fact_text(debt, "number"));
@@ -269,13 +262,13 @@ static void set_itemized(struct summing *s)
     bool overflow = false;
 
     for (size_t i = 0; i < 5; i++) {
-        const int64_t minor = number_of(s->o->facts, parts[i][1]);
+        const int64_t minor = tl_json_get_int(s->o->facts, parts[i][1]);
 
         overflow |= i < 3 ? __builtin_add_overflow(sum, minor, &sum)
                           : __builtin_sub_overflow(sum, minor, &sum);
     }
     if (overflow || tl_json_get(s->view, "itemized_on") == NULL ||
-        sum != number_of(tl_json_at(s->debts, 0), "owed_minor")) {
+        sum != tl_json_get_int(tl_json_at(s->debts, 0), "owed_minor")) {
         if (s->o->form == TL_FORM_VALIDATION)
             s->fault = "lack an itemization that gives the balance";
         return;
@@ -283,7 +276,7 @@ static void set_itemized(struct summing *s)
     for (size_t i = 0; i < 5; i++) {
         struct tl_draft text = {0};
 
-        add_money(s, &text, number_of(s->o->facts, parts[i][1]), s->total[0].currency);
+        add_money(s, &text, tl_json_get_int(s->o->facts, parts[i][1]), s->total[0].currency);
         set_draft(s->view, parts[i][0], &text);
     }
 }
@@ -293,7 +286,7 @@ enum tl_status tl_sums_view(struct tl_json *view, const struct tl_occasion *o, s
     struct summing s = {.o = o,
                         .view = view,
                         .debts = tl_json_get(o->facts, "debts"),
-                        .total = {{number_of(o->facts, "currency"), 0}},
+                        .total = {{tl_json_get_int(o->facts, "currency"), 0}},
                         .totals = 1,
                         .asks_coming = true};
     size_t count;
@@ -309,7 +302,7 @@ enum tl_status tl_sums_view(struct tl_json *view, const struct tl_occasion *o, s
     tl_json_set(view, "has_coming", tl_json_bool(set_list(&s, true) > 0));
     tl_json_set(view, "first_is_coming", tl_json_bool(is_coming(&s, tl_json_at(s.debts, 0))));
     tl_json_set(view, "nothing_due",
-                tl_json_bool(number_of(tl_json_at(s.debts, 0), "asked_minor") <= 0));
+                tl_json_bool(tl_json_get_int(tl_json_at(s.debts, 0), "asked_minor") <= 0));
     tl_json_set(view, "offer", money(&s, o->facts, "offer_minor"));
     tl_json_set(view, "automatic", money(&s, o->facts, "automatic_minor"));
     set_total(&s);

@@ -73,18 +73,6 @@ bool tl_stripe_is_signed(struct tl_bytes secret, const char *header, struct tl_b
 
 /* ---- values ---- */
 
-static const char *text_of(const struct tl_json *object, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(object, key));
-
-    return text != NULL ? text : "";
-}
-
-static bool has(const struct tl_json *object, const char *key, const char *word)
-{
-    return strcmp(text_of(object, key), word) == 0;
-}
-
 /* Ids go into URLs, so they may have nothing that would change one. */
 static bool id_read(char *out, size_t cap, const char *text)
 {
@@ -99,7 +87,7 @@ static bool id_read(char *out, size_t cap, const char *text)
 
 static bool name_read(char out[TL_CARD_NAME], const struct tl_json *object, const char *key)
 {
-    return id_read(out, TL_CARD_NAME, text_of(object, key));
+    return id_read(out, TL_CARD_NAME, tl_json_get_str(object, key));
 }
 
 static bool is_ours(struct tl_card_fact *fact, const char *id)
@@ -112,12 +100,12 @@ static bool is_ours(struct tl_card_fact *fact, const char *id)
 
 static const char *mark_of(const struct tl_json *object)
 {
-    return text_of(tl_json_get(object, "metadata"), TL_STRIPE_MARK);
+    return tl_json_get_str(tl_json_get(object, "metadata"), TL_STRIPE_MARK);
 }
 
 static bool money_read(struct tl_card_fact *fact, const struct tl_json *object, const char *key)
 {
-    const char *lower = text_of(object, "currency");
+    const char *lower = tl_json_get_str(object, "currency");
     const struct tl_currency *currency;
     char code[3];
 
@@ -135,13 +123,13 @@ static bool money_read(struct tl_card_fact *fact, const struct tl_json *object, 
 
 static bool read_session(const struct tl_json *session, struct tl_card_fact *fact)
 {
-    if (!is_ours(fact, text_of(session, "client_reference_id")))
+    if (!is_ours(fact, tl_json_get_str(session, "client_reference_id")))
         return true;
-    if (!has(session, "mode", "payment")) {
+    if (!tl_json_has_str(session, "mode", "payment")) {
         fact->kind = TL_FACT_NONE;
         return true;
     }
-    if (fact->kind == TL_FACT_PAID && !has(session, "payment_status", "paid"))
+    if (fact->kind == TL_FACT_PAID && !tl_json_has_str(session, "payment_status", "paid"))
         fact->kind = TL_FACT_PENDING;
     if (fact->kind != TL_FACT_PAID && fact->kind != TL_FACT_PAID_BY_BANK)
         return name_read(fact->object, session, "id");
@@ -177,9 +165,11 @@ static bool read_part(const struct tl_json *part, struct tl_card_fact *fact)
 
 bool tl_stripe_read_refund(const struct tl_json *refund, struct tl_card_fact *fact)
 {
-    if (has(refund, "status", "failed") || has(refund, "status", "canceled"))
+    if (tl_json_has_str(refund, "status", "failed") ||
+        tl_json_has_str(refund, "status", "canceled"))
         fact->kind = TL_FACT_REFUND_FAILED;
-    else if (has(refund, "status", "succeeded") || has(refund, "status", "pending"))
+    else if (tl_json_has_str(refund, "status", "succeeded") ||
+             tl_json_has_str(refund, "status", "pending"))
         fact->kind = TL_FACT_REFUNDED;
     else
         fact->kind = TL_FACT_NONE;
@@ -205,7 +195,7 @@ static bool read_reinstated(const struct tl_json *dispute, struct tl_card_fact *
 
 static bool read_payout(const struct tl_json *payout, struct tl_card_fact *fact)
 {
-    const char *words = text_of(payout, "statement_descriptor");
+    const char *words = tl_json_get_str(payout, "statement_descriptor");
 
     if (!money_read(fact, payout, "amount")) { /* Stripe also draws on the account */
         fact->kind = TL_FACT_NONE;
@@ -246,13 +236,14 @@ bool tl_stripe_read(const struct tl_json *event, struct tl_card_fact *fact)
     const struct tl_json *object = tl_json_get(tl_json_get(event, "data"), "object");
 
     *fact = (struct tl_card_fact){.kind = TL_FACT_NONE};
-    if (!has(event, "object", "event") || !tl_json_is_object(object) ||
+    if (!tl_json_has_str(event, "object", "event") || !tl_json_is_object(object) ||
         !tl_json_truth(tl_json_get(event, "livemode"), &fact->live) ||
         !tl_json_number(tl_json_get(event, "created"), &fact->at_s))
         return false;
     /* An event with `account` is of a connected account, whose money is not ours. */
-    for (size_t i = 0; tl_stripe_event_type(i) != NULL && has(event, "account", ""); i++) {
-        if (!has(event, "type", types[i].type))
+    for (size_t i = 0; tl_stripe_event_type(i) != NULL && tl_json_has_str(event, "account", "");
+         i++) {
+        if (!tl_json_has_str(event, "type", types[i].type))
             continue;
         fact->kind = types[i].kind;
         if (!types[i].read(object, fact))

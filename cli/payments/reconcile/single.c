@@ -117,7 +117,7 @@ static void differs(struct comparing *k, const char *field, const char *format, 
 
 static const char *text_of(const struct tl_json *body, const char *key)
 {
-    const char *text = tl_json_chars(tl_json_get(body, key));
+    const char *text = tl_json_get_chars(body, key);
 
     return text != NULL ? text : "none";
 }

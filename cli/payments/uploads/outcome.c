@@ -7,27 +7,13 @@
 #include <string.h>
 #include <unistd.h>
 
-static const char *text_of(const struct tl_json *row, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(row, key));
-
-    return text != NULL ? text : "";
-}
-
-static bool is_set(const struct tl_json *row, const char *key)
-{
-    bool truth = false;
-
-    return tl_json_truth(tl_json_get(row, key), &truth) && truth;
-}
-
 static bool is_problem(const struct tl_json *row)
 {
     static const char denied[] = "denied or flagged";
 
-    return is_set(row, "blocked") || is_set(row, "stays") ||
-           strcmp(text_of(row, "change"), "not recorded") == 0 ||
-           strncmp(text_of(row, "note"), denied, strlen(denied)) == 0;
+    return tl_json_get_bool(row, "blocked") || tl_json_get_bool(row, "stays") ||
+           strcmp(tl_json_get_str(row, "change"), "not recorded") == 0 ||
+           strncmp(tl_json_get_str(row, "note"), denied, strlen(denied)) == 0;
 }
 
 static size_t group_find(const struct tl_upload_outcome *o, const char *word)
@@ -42,7 +28,8 @@ static size_t group_find(const struct tl_upload_outcome *o, const char *word)
 /* The words come from fixed sets, which have fewer than TL_OUTCOME_GROUPS. */
 static uint8_t group_count(struct tl_upload_outcome *o, const struct tl_json *row)
 {
-    const char *word = text_of(row, tl_json_get(row, "change") != NULL ? "change" : "state");
+    const char *word =
+        tl_json_get_str(row, tl_json_get(row, "change") != NULL ? "change" : "state");
     const size_t i = group_find(o, word);
 
     if (i == TL_OUTCOME_GROUPS || word[0] == '\0')

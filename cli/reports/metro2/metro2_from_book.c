@@ -139,8 +139,9 @@ static bool is(const struct tl_cell *cell, const char *word)
 static void see_report(struct reading *r, const struct tl_cell *type, const struct tl_json *body)
 {
     r->one.recorded = true;
-    r->one.owes_report = !is(type, "FURNISH_DELETE") &&
-                         !tl_tradeline_status_paid((uint8_t)tl_book_amount(body, "account_status"));
+    r->one.owes_report =
+        !is(type, "FURNISH_DELETE") &&
+        !tl_tradeline_status_paid((uint8_t)tl_json_get_int(body, "account_status"));
     r->one.placed_on = r->offered_on;
     r->one.placed_minor = r->offered_minor;
 }
@@ -170,7 +171,7 @@ static bool see_record(void *host, const struct tl_db_row *row)
         return false;
     if (is(type, "PLACEMENT_ACCEPTED")) {
         r->offered_on = tl_book_date(row->cell[2], TL_DATE_NONE);
-        r->offered_minor = tl_book_amount(body, "balance_minor");
+        r->offered_minor = tl_json_get_int(body, "balance_minor");
     } else if (!is(type, "FURNISHED") && !is(type, "FURNISH_CORRECT") &&
                !is(type, "FURNISH_DELETE")) {
         see_theft(r, type, body);

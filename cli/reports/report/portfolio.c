@@ -207,11 +207,11 @@ static void finish_row(struct table *t, struct tl_json *row, int32_t since, int3
 {
     for (const struct tl_figure_rate *rate = t->run.figure->rates;
          rate != NULL && rate->key != NULL; rate++) {
-        int64_t whole = tl_book_amount(row, rate->whole);
+        int64_t whole = tl_json_get_int(row, rate->whole);
 
-        tl_figure_add(&t->run, &whole, rate->more != NULL ? tl_book_amount(row, rate->more) : 0);
+        tl_figure_add(&t->run, &whole, rate->more != NULL ? tl_json_get_int(row, rate->more) : 0);
         if (whole > 0)
-            tl_json_set_int(row, rate->key, basis_points(tl_book_amount(row, rate->part), whole));
+            tl_json_set_int(row, rate->key, basis_points(tl_json_get_int(row, rate->part), whole));
     }
     tl_report_set_currency(row, t->currency);
     tl_report_set_date(row, "since", since);
@@ -227,12 +227,12 @@ static struct tl_json *row_of(struct table *t, const char *name, const struct tl
 
     tl_json_set_str(row, columns_of(&t->run)->key, name);
     for (const struct tl_column *c = columns_of(&t->run); c->key != NULL; c++) {
-        int64_t total = tl_book_amount(t->total, c->key);
+        int64_t total = tl_json_get_int(t->total, c->key);
 
         if (!is_number(c))
             continue;
-        tl_json_set_int(row, c->key, tl_book_amount(sums, c->key));
-        tl_figure_add(&t->run, &total, tl_book_amount(sums, c->key));
+        tl_json_set_int(row, c->key, tl_json_get_int(sums, c->key));
+        tl_figure_add(&t->run, &total, tl_json_get_int(sums, c->key));
         tl_json_set_int(t->total, c->key, total);
     }
     return row;
@@ -244,7 +244,7 @@ static const char *next_name(const struct table *t)
     const struct tl_json *sums = tl_json_at(t->sums, t->next);
     const char *name = tl_json_chars(tl_json_get(sums, columns_of(&t->run)->key));
 
-    if (sums == NULL || tl_book_amount(sums, "currency") != t->currency)
+    if (sums == NULL || tl_json_get_int(sums, "currency") != t->currency)
         return NULL;
     return name != NULL ? name : TL_PORTFOLIO_UNKNOWN;
 }
@@ -302,12 +302,12 @@ static enum tl_status name_collector(struct table *t, struct tl_json *row, const
 /* The one rate whose whole is in another row. */
 static void set_shares(struct table *t, size_t first)
 {
-    const int64_t whole = tl_book_amount(t->total, "owed_minor");
+    const int64_t whole = tl_json_get_int(t->total, "owed_minor");
 
     for (size_t i = first; whole > 0 && i < tl_json_count(t->rows); i++) {
         struct tl_json *row = tl_json_keep(tl_json_at(t->rows, i));
 
-        tl_json_set_int(row, "share_bp", basis_points(tl_book_amount(row, "owed_minor"), whole));
+        tl_json_set_int(row, "share_bp", basis_points(tl_json_get_int(row, "owed_minor"), whole));
         tl_json_free(row);
     }
 }
@@ -318,7 +318,7 @@ static enum tl_status add_currency(struct table *t, struct tl_why *why)
     const size_t first = tl_json_count(t->rows);
     enum tl_status status = TL_OK;
 
-    t->currency = tl_book_amount(tl_json_at(t->sums, t->next), "currency");
+    t->currency = tl_json_get_int(tl_json_at(t->sums, t->next), "currency");
     t->total = tl_json_object();
     tl_json_set_str(t->total, people ? "collector" : columns_of(&t->run)->key, "Total");
     if (is_over_time(t->run.figure))

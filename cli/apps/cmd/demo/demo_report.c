@@ -53,37 +53,23 @@ static void recorded_gather(struct looking *looking, const struct tl_batch *batc
         qsort(looking->recorded, looking->count, sizeof *looking->recorded, compare);
 }
 
-static int64_t number_of(const struct tl_json *row, const char *key)
-{
-    int64_t value = 0;
-
-    (void)tl_json_number(tl_json_get(row, key), &value);
-    return value;
-}
-
-static const char *text_of(const struct tl_json *row, const char *key)
-{
-    const char *chars = tl_json_chars(tl_json_get(row, key));
-
-    return chars != NULL ? chars : "";
-}
-
 /* Adds a case to the line of its stage or holder. */
 static void tally_line(struct tl_json **lines, const struct tl_json *row, const char *key)
 {
-    const char *name = text_of(row, key);
+    const char *name = tl_json_get_str(row, key);
     struct tl_json *fresh = tl_json_array();
     bool found = false;
 
     for (size_t i = 0; i < tl_json_count(*lines); i++) {
         const struct tl_json *old = tl_json_at(*lines, i);
-        bool hit = strcmp(text_of(old, "name"), name) == 0;
+        bool hit = strcmp(tl_json_get_str(old, "name"), name) == 0;
         struct tl_json *line = tl_json_object();
 
-        tl_json_set_str(line, "name", text_of(old, "name"));
-        tl_json_set_int(line, "cases", number_of(old, "cases") + (hit ? 1 : 0));
+        tl_json_set_str(line, "name", tl_json_get_str(old, "name"));
+        tl_json_set_int(line, "cases", tl_json_get_int(old, "cases") + (hit ? 1 : 0));
         tl_json_set_int(line, "owed_minor",
-                        number_of(old, "owed_minor") + (hit ? number_of(row, "owed_minor") : 0));
+                        tl_json_get_int(old, "owed_minor") +
+                            (hit ? tl_json_get_int(row, "owed_minor") : 0));
         tl_json_add(fresh, line);
         found = found || hit;
     }
@@ -92,7 +78,7 @@ static void tally_line(struct tl_json **lines, const struct tl_json *row, const 
 
         tl_json_set_str(line, "name", name);
         tl_json_set_int(line, "cases", 1);
-        tl_json_set_int(line, "owed_minor", number_of(row, "owed_minor"));
+        tl_json_set_int(line, "owed_minor", tl_json_get_int(row, "owed_minor"));
         tl_json_add(fresh, line);
     }
     tl_json_free(*lines);
@@ -104,10 +90,10 @@ static void see_penalty(struct tl_demo_report *report, const struct tl_json *row
     int32_t penalty;
     int32_t notified;
 
-    if (!tl_date_parse(tl_bytes_str(text_of(row, "penalty_on")), &penalty))
+    if (!tl_date_parse(tl_bytes_str(tl_json_get_str(row, "penalty_on")), &penalty))
         return;
     report->penalties++;
-    if (tl_date_parse(tl_bytes_str(text_of(row, "notified_on")), &notified) &&
+    if (tl_date_parse(tl_bytes_str(tl_json_get_str(row, "notified_on")), &notified) &&
         penalty - notified == 60)
         report->penalties_on_day_60++;
 }
@@ -115,11 +101,11 @@ static void see_penalty(struct tl_demo_report *report, const struct tl_json *row
 static void see_matrix(struct looking *looking, const struct tl_json *row, bool placed)
 {
     struct tl_demo_matrix *m = &looking->report->matrix;
-    const char *penalty = text_of(row, "penalty_on");
+    const char *penalty = tl_json_get_str(row, "penalty_on");
     char id[33] = "";
     bool recorded;
 
-    (void)snprintf(id, sizeof id, "%s", text_of(row, "case"));
+    (void)snprintf(id, sizeof id, "%s", tl_json_get_str(row, "case"));
     recorded = looking->count > 0 &&
                bsearch(id, looking->recorded, looking->count, sizeof id, compare) != NULL;
     /* Dates written year first compare like texts. */
@@ -135,14 +121,14 @@ static void see_stage(struct tl_demo_report *report, const struct tl_json *row)
     struct tl_id id;
     uint8_t stage;
 
-    if (tl_unhex(id.b, TL_ID_BYTES, text_of(row, "case")) &&
-        tl_name_find(&tl_stage_names, tl_bytes_str(text_of(row, "stage")), &stage))
+    if (tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(row, "case")) &&
+        tl_name_find(&tl_stage_names, tl_bytes_str(tl_json_get_str(row, "stage")), &stage))
         tl_demo_walk_add(&report->walk, &id, stage);
 }
 
 static void see_currency(struct tl_demo_report *report, const struct tl_json *row)
 {
-    int64_t currency = number_of(row, "currency");
+    int64_t currency = tl_json_get_int(row, "currency");
 
     if (report->cases == 0) {
         report->currency = currency;
@@ -157,8 +143,8 @@ static void see(void *context, struct tl_json *row)
 {
     struct looking *looking = context;
     struct tl_demo_report *report = looking->report;
-    bool placed = strcmp(text_of(row, "placement"), "placed") == 0;
-    const char *reporting = text_of(row, "reporting");
+    bool placed = strcmp(tl_json_get_str(row, "placement"), "placed") == 0;
+    const char *reporting = tl_json_get_str(row, "reporting");
     bool charged_off = false;
 
     see_currency(report, row);
@@ -169,19 +155,19 @@ static void see(void *context, struct tl_json *row)
     see_penalty(report, row);
     see_matrix(looking, row, placed);
     (void)tl_json_truth(tl_json_get(row, "charged_off"), &charged_off);
-    report->offered += number_of(row, "placements");
-    report->recalled += number_of(row, "recalls");
+    report->offered += tl_json_get_int(row, "placements");
+    report->recalled += tl_json_get_int(row, "recalls");
     report->standing += placed ? 1 : 0;
     report->eligible += strcmp(reporting, "none") != 0 ? 1 : 0;
     report->furnished += strcmp(reporting, "furnished") == 0 ? 1 : 0;
     report->charged_off += charged_off ? 1 : 0;
-    report->violations += number_of(row, "violations");
-    report->denials += number_of(row, "denials");
-    report->paid_minor += number_of(row, "paid_minor");
-    report->owed_minor += number_of(row, "owed_minor");
+    report->violations += tl_json_get_int(row, "violations");
+    report->denials += tl_json_get_int(row, "denials");
+    report->paid_minor += tl_json_get_int(row, "paid_minor");
+    report->owed_minor += tl_json_get_int(row, "owed_minor");
     if (placed && report->receipt_leaf < 0) {
-        report->receipt_leaf = number_of(row, "placed_leaf");
-        (void)snprintf(report->sample, sizeof report->sample, "%s", text_of(row, "case"));
+        report->receipt_leaf = tl_json_get_int(row, "placed_leaf");
+        (void)snprintf(report->sample, sizeof report->sample, "%s", tl_json_get_str(row, "case"));
     }
     tl_json_free(row);
 }
@@ -189,7 +175,7 @@ static void see(void *context, struct tl_json *row)
 static const struct tl_json *line_of(const struct tl_json *lines, const char *name)
 {
     for (size_t i = 0; i < tl_json_count(lines); i++)
-        if (strcmp(text_of(tl_json_at(lines, i), "name"), name) == 0)
+        if (strcmp(tl_json_get_str(tl_json_at(lines, i), "name"), name) == 0)
             return tl_json_at(lines, i);
     return NULL;
 }
@@ -211,8 +197,8 @@ static struct tl_json *stages_in_order(const struct tl_demo_report *report)
         now = line_of(report->stages, name);
         tl_json_set_str(line, "name", name);
         tl_json_set_int(line, "walked", report->walk.cases[stage]);
-        tl_json_set_int(line, "cases", number_of(now, "cases"));
-        tl_json_set_int(line, "owed_minor", number_of(now, "owed_minor"));
+        tl_json_set_int(line, "cases", tl_json_get_int(now, "cases"));
+        tl_json_set_int(line, "owed_minor", tl_json_get_int(now, "owed_minor"));
         tl_json_add(sorted, line);
     }
     return sorted;
@@ -269,8 +255,9 @@ static void print_findings(const struct tl_demo_report *report)
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         const struct tl_json *row = tl_json_at(rows, i);
 
-        (void)printf("  %8" PRId64 "  %s of %s: %s\n", number_of(row, "count"),
-                     text_of(row, "type"), text_of(row, "about"), text_of(row, "why"));
+        (void)printf("  %8" PRId64 "  %s of %s: %s\n", tl_json_get_int(row, "count"),
+                     tl_json_get_str(row, "type"), tl_json_get_str(row, "about"),
+                     tl_json_get_str(row, "why"));
     }
     tl_json_free(rows);
 }

@@ -92,13 +92,6 @@ const struct tl_json *tl_page_part(const struct tl_json *page, const struct tl_j
     return own != NULL ? own : tl_json_get(page, key);
 }
 
-bool tl_page_flag(const struct tl_json *object, const char *key)
-{
-    bool truth = false;
-
-    return tl_json_truth(tl_json_get(object, key), &truth) && truth;
-}
-
 /* The checks call each other as the tree nests.  Columns hold no columns, so the deepest path is
  * page, columns, table, row, cell, span. */
 struct checker {

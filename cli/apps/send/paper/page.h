@@ -100,8 +100,6 @@ struct tl_span tl_span_at(const struct tl_json *text, size_t index);
 /* tl_page_part gives a key of the part that `start` begins: a break, or NULL for the first part. */
 const struct tl_json *tl_page_part(const struct tl_json *page, const struct tl_json *start,
                                    const char *key);
-/* A flag that is absent is false. */
-bool tl_page_flag(const struct tl_json *object, const char *key);
 
 /* tl_page_check says whether a tree is as described above: TL_ERR_ENCODING if not.  The message
  * names the key and never quotes a text. */

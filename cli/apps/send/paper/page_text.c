@@ -84,8 +84,9 @@ static void put_tear_off(struct out *out, const struct tl_json *form)
     for (size_t i = 0; i < tl_json_count(choices); i++) {
         const struct tl_json *choice = tl_json_at(choices, i);
 
-        put_line(out, tl_page_flag(choice, "indent") ? "    [ ] " : "[ ] ",
-                 tl_json_get(choice, "text"), tl_page_flag(choice, "blank") ? " __________" : "");
+        put_line(out, tl_json_get_bool(choice, "indent") ? "    [ ] " : "[ ] ",
+                 tl_json_get(choice, "text"),
+                 tl_json_get_bool(choice, "blank") ? " __________" : "");
         put_line(out, "    ", tl_json_get(choice, "after"), "");
     }
     put_gap(out);

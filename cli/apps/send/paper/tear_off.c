@@ -43,12 +43,12 @@ static void put_blank(struct tl_flow *flow, const struct tl_lines *lines, double
 static void put_choice(struct tl_flow *flow, const struct tl_json *choice)
 {
     double step = flow->size * 1.5;
-    double indent = tl_page_flag(choice, "indent") ? 2 * step : step;
+    double indent = tl_json_get_bool(choice, "indent") ? 2 * step : step;
     double side = flow->size * 0.85;
     struct tl_lines lines =
         tl_flow_set(flow, tl_json_get(choice, "text"), flow->size, false, flow->width - indent);
 
-    flow->y += flow->size * (tl_page_flag(choice, "indent") ? 0.15 : 0.35);
+    flow->y += flow->size * (tl_json_get_bool(choice, "indent") ? 0.15 : 0.35);
     tl_flow_mark(flow, (struct tl_mark){.kind = TL_MARK_FRAME,
                                         .x = flow->x + indent - step,
                                         .y = flow->y + (lines.leading - side) / 2,
@@ -56,7 +56,7 @@ static void put_choice(struct tl_flow *flow, const struct tl_json *choice)
                                         .height = side});
     tl_flow_put(flow, &lines, flow->x + indent);
     flow->y += fmax(lines.height, lines.leading);
-    if (tl_page_flag(choice, "blank"))
+    if (tl_json_get_bool(choice, "blank"))
         put_blank(flow, &lines, flow->x + indent);
     put_text(flow, tl_json_get(choice, "after"), flow->size, false, indent);
 }

@@ -169,11 +169,11 @@ static enum tl_status child_failed(const struct tl_run_result *result, struct tl
 
 static void count_say(struct changing *c, const struct tl_json *counts)
 {
-    const int64_t waiting = tl_run_number(counts, "waiting");
+    const int64_t waiting = tl_json_get_int(counts, "waiting");
     size_t said = 0;
 
     for (size_t i = 0; i < TL_SENT_KINDS; i++) {
-        const int64_t count = tl_run_number(counts, tl_sent_kinds[i].key);
+        const int64_t count = tl_json_get_int(counts, tl_sent_kinds[i].key);
 
         if (count > 0)
             tl_run_append(c->outcome, "%s%" PRId64 " %s%s",
@@ -184,9 +184,9 @@ static void count_say(struct changing *c, const struct tl_json *counts)
     if (waiting > 0)
         tl_run_append(c->outcome, " %" PRId64 " due step%s would wait, or stay with your staff.",
                       waiting, tl_run_plural(waiting));
-    if (tl_run_text(counts, "held")[0] != '\0')
+    if (tl_json_get_str(counts, "held")[0] != '\0')
         tl_run_append(c->outcome, " Everything would be held for now: %s.",
-                      tl_run_text(counts, "held"));
+                      tl_json_get_str(counts, "held"));
 }
 
 static enum tl_status count(struct changing *c, struct tl_why *why)
@@ -218,10 +218,10 @@ static void move_see(void *host, const char *list, const struct tl_json *row)
     struct moves *m = host;
 
     if (strcmp(list, "versions") == 0)
-        m->moved += tl_run_number(row, "moved");
+        m->moved += tl_json_get_int(row, "moved");
     if (strcmp(list, "denials") == 0) {
-        m->denied += tl_run_number(row, "cases");
-        (void)snprintf(m->reason, sizeof m->reason, "%s", tl_run_text(row, "reason"));
+        m->denied += tl_json_get_int(row, "cases");
+        (void)snprintf(m->reason, sizeof m->reason, "%s", tl_json_get_str(row, "reason"));
     }
 }
 
@@ -316,7 +316,7 @@ static enum tl_status carry_out(struct changing *c, const struct tl_setting_chan
         return schedule_change(c, change->values, why);
     return change->setting == TL_SETTING_COUNT
                ? count(c, why)
-               : test_send(c, tl_setting_text(change->values, "to"), why);
+               : test_send(c, tl_json_get_str(change->values, "to"), why);
 }
 
 /* A schedule waits for a node that is down.  The changes after it go on: one may turn sending off.

@@ -63,7 +63,7 @@ bool tl_job_close(const struct tl_round *round)
 
 static void see_member(void *collects, const char *list, const struct tl_json *row)
 {
-    const char *roles = tl_run_text(row, "roles");
+    const char *roles = tl_json_get_str(row, "roles");
     bool self = false;
 
     if (strcmp(list, "members") == 0 && tl_json_truth(tl_json_get(row, "self"), &self) && self)
@@ -104,11 +104,12 @@ const struct tl_sent_kind tl_sent_kinds[TL_SENT_KINDS] = {{"sent emails", "email
 
 static void sent_count(const struct tl_round *round, const struct tl_json *counts)
 {
-    for (size_t i = 0; i < TL_SENT_KINDS && strcmp(tl_run_text(counts, "mode"), "live") == 0; i++) {
+    for (size_t i = 0; i < TL_SENT_KINDS && strcmp(tl_json_get_str(counts, "mode"), "live") == 0;
+         i++) {
         struct tl_routine_job sum;
 
         tl_routine_job_read(round->records, tl_sent_kinds[i].row, &sum);
-        sum.period += tl_run_number(counts, tl_sent_kinds[i].key);
+        sum.period += tl_json_get_int(counts, tl_sent_kinds[i].key);
         tl_routine_job_write(round->records, tl_sent_kinds[i].row, &sum);
     }
 }
@@ -137,7 +138,7 @@ static void pass(const struct tl_round *round, const char *hold)
     if (result->child.end == TL_CHILD_EXITED &&
         result->child.code == tl_status_exit(TL_ERR_PARTIAL)) {
         const char *error = tl_result_error(result, "text");
-        const char *cause = error != NULL ? error : tl_run_text(result->child.result, "held");
+        const char *cause = error != NULL ? error : tl_json_get_str(result->child.result, "held");
 
         job.state = TL_ROUTINE_PERSON;
         tl_run_append(job.text, "sending needs a person%s%s", cause[0] != '\0' ? ": " : "", cause);
@@ -168,7 +169,7 @@ struct debiting {
 static void see_debit(void *host, const char *list, const struct tl_json *row)
 {
     struct debiting *d = host;
-    const int64_t count = tl_run_number(row, "debits");
+    const int64_t count = tl_json_get_int(row, "debits");
     char key[TL_ROUTINE_TEXT] = "";
     char text[TL_ROUTINE_TEXT] = "";
     bool is_new = false;
@@ -176,10 +177,10 @@ static void see_debit(void *host, const char *list, const struct tl_json *row)
     d->waiting += strcmp(list, "waiting") == 0;
     if (strcmp(list, "files") != 0 || !tl_json_truth(tl_json_get(row, "new"), &is_new) || !is_new)
         return;
-    tl_run_append(key, "debits %s", tl_run_text(row, "file"));
+    tl_run_append(key, "debits %s", tl_json_get_str(row, "file"));
     tl_run_append(text, "%" PRId64 " debit%s of ", count, tl_run_plural(count));
     tl_run_append_money(text, row, "amount_minor");
-    tl_run_append(text, " in '%s'", tl_run_text(row, "path"));
+    tl_run_append(text, " in '%s'", tl_json_get_str(row, "path"));
     tl_round_tell(d->round, (struct tl_routine_event){.key = key,
                                                       .job = TL_JOB_DEBITS,
                                                       .topic = TL_ROUTINE_WENT_OUT,
@@ -236,7 +237,7 @@ static void backup_lacks(const struct tl_round *round, struct tl_run_result *res
     struct tl_routine_job job = {.period = round->today, .state = TL_ROUTINE_PERSON};
 
     tl_run_append(job.text, "the backup is incomplete: %s",
-                  tl_run_text(result->child.result, "incomplete"));
+                  tl_json_get_str(result->child.result, "incomplete"));
     tl_run_append(job.command, "%s", result->typed);
     tl_round_keep(round, TL_JOB_BACKUP, &job);
     tl_result_free(result);
@@ -266,8 +267,8 @@ void tl_job_backup(const struct tl_round *round)
     tl_run_option(&words, "for", plan->backup.key);
     tl_run_word(&words, "--keep=%u", plan->backup.keep);
     result = tl_round_call(round, &words, TL_RUN_NO_ROWS);
-    tl_run_append(text, "backup '%s'", tl_run_text(result->child.result, "file"));
-    if (tl_run_number(result->child.result, "kept_damaged") > 0)
+    tl_run_append(text, "backup '%s'", tl_json_get_str(result->child.result, "file"));
+    if (tl_json_get_int(result->child.result, "kept_damaged") > 0)
         tl_run_append(text, "; an earlier backup in that folder is damaged");
     if (tl_result_is_whole(result) && result->child.code != 0)
         backup_lacks(round, result);

@@ -67,15 +67,15 @@ static void see(void *host, const char *list, const struct tl_json *row)
     (void)list;
     if (tl_json_get(row, "check_history") != NULL)
         (void)fprintf(counts->notes, "case %s: check its payment history from %s on\n",
-                      tl_run_text(row, "case"), tl_run_text(row, "check_history"));
+                      tl_json_get_str(row, "case"), tl_json_get_str(row, "check_history"));
     if (tl_json_get(row, "left_out") == NULL) {
         counts->written++;
         return;
     }
     counts->left_out++;
-    counts->finished += strcmp(tl_run_text(row, "left_out"), TL_BUREAU_FINISHED) == 0;
-    (void)fprintf(counts->notes, "case %s is left out: %s\n", tl_run_text(row, "case"),
-                  tl_run_text(row, "left_out"));
+    counts->finished += strcmp(tl_json_get_str(row, "left_out"), TL_BUREAU_FINISHED) == 0;
+    (void)fprintf(counts->notes, "case %s is left out: %s\n", tl_json_get_str(row, "case"),
+                  tl_json_get_str(row, "left_out"));
 }
 
 static struct tl_run_words words_for(const struct tl_run_plan *plan, const char *file,

@@ -151,8 +151,8 @@ static void mail_edit(struct rewriting *w)
 static void edit(struct rewriting *w)
 {
     const enum tl_setting setting = w->change->setting;
-    const char *mode = tl_setting_text(w->change->values, "mode");
-    const char *to = tl_setting_text(w->change->values, "test_address");
+    const char *mode = tl_json_get_str(w->change->values, "mode");
+    const char *to = tl_json_get_str(w->change->values, "test_address");
     const bool test = strcmp(mode, "test") == 0 && to[0] != '\0';
 
     if (setting == TL_SETTING_SENDER)

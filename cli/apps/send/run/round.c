@@ -97,33 +97,19 @@ void tl_run_append_word(char out[TL_ROUTINE_TEXT], const char *word)
 void tl_run_append_money(char out[TL_ROUTINE_TEXT], const struct tl_json *row, const char *key)
 {
     const struct tl_currency *currency =
-        tl_currency_coded(tl_bytes_str(tl_run_text(row, "currency")));
+        tl_currency_coded(tl_bytes_str(tl_json_get_str(row, "currency")));
     char text[TL_MONEY_TEXT];
 
     tl_run_append(
         out, "%s",
-        tl_money_text(text, tl_run_number(row, key),
-                      currency != NULL ? currency->number : tl_run_number(row, "currency"),
+        tl_money_text(text, tl_json_get_int(row, key),
+                      currency != NULL ? currency->number : tl_json_get_int(row, "currency"),
                       TL_MONEY_FULL));
 }
 
 const char *tl_run_plural(int64_t count)
 {
     return count == 1 ? "" : "s";
-}
-
-int64_t tl_run_number(const struct tl_json *object, const char *key)
-{
-    int64_t value = 0;
-
-    return tl_json_number(tl_json_get(object, key), &value) ? value : 0;
-}
-
-const char *tl_run_text(const struct tl_json *object, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(object, key));
-
-    return text != NULL ? text : "";
 }
 
 /* ---- commands ---- */

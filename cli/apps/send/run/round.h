@@ -60,9 +60,6 @@ const char *tl_result_error(const struct tl_run_result *result, const char *part
 /* How it ended, in words that quote nothing. */
 void tl_result_cause(char *out, size_t cap, const struct tl_run_result *result);
 
-/* A missing value is 0, or "". */
-int64_t tl_run_number(const struct tl_json *object, const char *key);
-const char *tl_run_text(const struct tl_json *object, const char *key);
 /* tl_run_append adds to a text, and cuts it at a whole character. */
 void tl_run_append(char out[TL_ROUTINE_TEXT], const char *format, ...) TL_PRINTF(2, 3);
 /* tl_run_append_word adds a word of a command, quoted for the shell if it must be. */

@@ -36,13 +36,6 @@ static void add(struct writing *w, enum section section, const char *text, const
     tl_json_add(w->lines[section], line);
 }
 
-static bool is_true(const struct tl_json *row, const char *key)
-{
-    bool value = false;
-
-    return tl_json_truth(tl_json_get(row, key), &value) && value;
-}
-
 /* ---- from the records ---- */
 
 static bool fails_now(const struct writing *w, const char *name)
@@ -59,15 +52,15 @@ static void events_add(struct writing *w, enum tl_routine_topic topic, enum sect
 
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         const struct tl_json *row = tl_json_at(rows, i);
-        const time_t at_s = (time_t)tl_run_number(row, "at_s");
+        const time_t at_s = (time_t)tl_json_get_int(row, "at_s");
         char text[TL_ROUTINE_TEXT] = "";
         struct tm here;
 
-        if (section == PASSED && fails_now(w, tl_run_text(row, "job")))
+        if (section == PASSED && fails_now(w, tl_json_get_str(row, "job")))
             continue;
         if (section == PASSED && localtime_r(&at_s, &here) != NULL)
             (void)strftime(text, sizeof text, "%b %d, %H:%M: ", &here);
-        tl_run_append(text, "%s", tl_run_text(row, "text"));
+        tl_run_append(text, "%s", tl_json_get_str(row, "text"));
         add(w, section, text, NULL);
     }
     tl_json_free(rows);
@@ -100,9 +93,10 @@ static void problems_add(struct writing *w)
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         const struct tl_json *row = tl_json_at(rows, i);
 
-        if (is_true(row, "failed") || strcmp(tl_run_text(row, "job"), TL_JOB_SEND) != 0)
-            add(w, is_true(row, "failed") ? FAILED : PERSON, tl_run_text(row, "text"),
-                tl_run_text(row, "command"));
+        if (tl_json_get_bool(row, "failed") ||
+            strcmp(tl_json_get_str(row, "job"), TL_JOB_SEND) != 0)
+            add(w, tl_json_get_bool(row, "failed") ? FAILED : PERSON, tl_json_get_str(row, "text"),
+                tl_json_get_str(row, "command"));
     }
     tl_json_free(rows);
 }
@@ -157,7 +151,7 @@ struct kinds {
 static void count_kind(void *host, const char *list, const struct tl_json *row)
 {
     struct kinds *kinds = host;
-    const char *kind = tl_run_text(row, "kind");
+    const char *kind = tl_json_get_str(row, "kind");
     size_t at = 0;
 
     (void)list;
@@ -204,9 +198,9 @@ static void work_add(struct writing *w)
 
 static void see_sending(void *host, const char *list, const struct tl_json *row)
 {
-    const bool person = is_true(row, "needs_person");
-    const char *command = tl_run_text(row, "command");
-    const char *topic = tl_run_text(row, "topic");
+    const bool person = tl_json_get_bool(row, "needs_person");
+    const char *command = tl_json_get_str(row, "command");
+    const char *topic = tl_json_get_str(row, "topic");
 
     (void)list;
     /* The summary counts these since the last one, and not since midnight. */
@@ -217,7 +211,7 @@ static void see_sending(void *host, const char *list, const struct tl_json *row)
         strcmp(topic, "safety") == 0 ? SAFETY
         : person                     ? PERSON
                                      : WENT_OUT,
-        tl_run_text(row, "text"), person && command[0] == '\0' ? "tally send status" : command);
+        tl_json_get_str(row, "text"), person && command[0] == '\0' ? "tally send status" : command);
 }
 
 static void sending_add(struct writing *w)
@@ -235,14 +229,14 @@ static void sending_add(struct writing *w)
 static void node_add(struct writing *w)
 {
     struct tl_json *status = ask(w, tl_run_words_of("status"), TL_RUN_NO_ROWS);
-    const int64_t backup_s = tl_run_number(tl_json_get(status, "counters"), "backup_made_s");
-    const char *closed = tl_run_text(status, "business_date");
+    const int64_t backup_s = tl_json_get_int(tl_json_get(status, "counters"), "backup_made_s");
+    const char *closed = tl_json_get_str(status, "business_date");
     char text[TL_ROUTINE_TEXT] = "";
     int32_t day;
 
     w->node_up = status != NULL;
-    if (tl_run_text(status, "waiting_for")[0] != '\0') {
-        tl_run_append(text, "the ledger waits for %s", tl_run_text(status, "waiting_for"));
+    if (tl_json_get_str(status, "waiting_for")[0] != '\0') {
+        tl_run_append(text, "the ledger waits for %s", tl_json_get_str(status, "waiting_for"));
         add(w, FAILED, text, "tally status");
     }
     if (w->node_up && w->round->plan->backup.key == NULL &&
@@ -334,9 +328,9 @@ static void section_print(FILE *to, const char *title, const struct tl_json *lin
     for (size_t i = 0; i < count && i < LINES_MAX; i++) {
         const struct tl_json *line = tl_json_at(lines, i);
 
-        wrapped(to, tl_run_text(line, "text"));
-        if (tl_run_text(line, "command")[0] != '\0')
-            (void)fprintf(to, "      %s\n", tl_run_text(line, "command"));
+        wrapped(to, tl_json_get_str(line, "text"));
+        if (tl_json_get_str(line, "command")[0] != '\0')
+            (void)fprintf(to, "      %s\n", tl_json_get_str(line, "command"));
     }
     if (count > LINES_MAX)
         (void)fprintf(to, "- and %zu more\n", count - LINES_MAX);

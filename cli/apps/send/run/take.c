@@ -60,7 +60,7 @@ int32_t tl_take_list_day(const struct tl_round *round, const char *tree,
 
     tl_run_word(&words, "--dry-run");
     result = tl_round_call(round, &words, TL_RUN_NO_ROWS);
-    if (!tl_date_parse(tl_bytes_str(tl_run_text(result->child.result, "as_of")), &day))
+    if (!tl_date_parse(tl_bytes_str(tl_json_get_str(result->child.result, "as_of")), &day))
         day = 0;
     tl_result_free(result);
     return day;
@@ -92,7 +92,7 @@ static void note_row(struct seen *seen, const char *list, const struct tl_json *
 
 static void see_change(struct seen *seen, const struct tl_json *row)
 {
-    const char *change = tl_run_text(row, "change");
+    const char *change = tl_json_get_str(row, "change");
     bool blocked = false;
 
     if (tl_json_truth(tl_json_get(row, "blocked"), &blocked) && blocked) {
@@ -110,7 +110,7 @@ static void see_change(struct seen *seen, const struct tl_json *row)
 static void see_stop(struct seen *seen, const struct tl_json *row)
 {
     tl_run_append(seen->stops, "%s%s", seen->stops[0] != '\0' ? ", " : "",
-                  tl_run_text(row, "check"));
+                  tl_json_get_str(row, "check"));
 }
 
 static void see_money(struct seen *seen, const struct tl_json *row)
@@ -123,7 +123,7 @@ static void see_money(struct seen *seen, const struct tl_json *row)
     tl_run_append_money(seen->money, row, "posted_minor");
     tl_run_append(seen->money, " posted");
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
-        if (tl_run_number(row, parts[i][0]) == 0)
+        if (tl_json_get_int(row, parts[i][0]) == 0)
             continue;
         tl_run_append(seen->money, ", ");
         tl_run_append_money(seen->money, row, parts[i][0]);
@@ -141,9 +141,9 @@ static void see(void *host, const char *list, const struct tl_json *row)
         see_stop(seen, row);
     } else if (strcmp(list, "totals") == 0 && tl_json_get(row, "posted_minor") != NULL) {
         see_money(seen, row);
-    } else if (strcmp(list, "files") == 0 && strcmp(tl_run_text(row, "outcome"), "held") == 0) {
+    } else if (strcmp(list, "files") == 0 && strcmp(tl_json_get_str(row, "outcome"), "held") == 0) {
         seen->held = true;
-        (void)fprintf(seen->note, "held: %s\n", tl_run_text(row, "reason"));
+        (void)fprintf(seen->note, "held: %s\n", tl_json_get_str(row, "reason"));
     } else if (strcmp(list, "faults") == 0 || strcmp(list, "rejects") == 0 ||
                strcmp(list, "differences") == 0) {
         note_row(seen, list, row);
@@ -155,24 +155,24 @@ static void see(void *host, const char *list, const struct tl_json *row)
 static void describe(struct tl_taken *taken, enum tl_inbox_kind kind, const struct seen *seen,
                      const struct tl_json *all)
 {
-    const int64_t items = tl_run_number(all, "items");
-    const int64_t rows = tl_run_number(all, "rows");
+    const int64_t items = tl_json_get_int(all, "items");
+    const int64_t rows = tl_json_get_int(all, "rows");
 
     if (kind == TL_INBOX_LIST)
         tl_run_append(taken->text,
                       "%" PRId64 " open item%s as of %s: %" PRId64 " new, %" PRId64
                       " gone, %" PRId64 " changed",
-                      items, tl_run_plural(items), tl_run_text(all, "as_of"), seen->fresh,
+                      items, tl_run_plural(items), tl_json_get_str(all, "as_of"), seen->fresh,
                       seen->gone, seen->changed);
     else if (kind == TL_INBOX_BANK)
         tl_run_append(taken->text, "%s", seen->money[0] != '\0' ? seen->money : "no entries");
     else
         tl_run_append(taken->text, "%" PRId64 " row%s; entries recorded: %" PRId64, rows,
-                      tl_run_plural(rows), tl_run_number(all, "sent"));
+                      tl_run_plural(rows), tl_json_get_int(all, "sent"));
     if (seen->blocked > 0)
         tl_run_append(taken->text, ", %" PRId64 " blocked", seen->blocked);
-    if (tl_run_number(all, "rejected") > 0)
-        tl_run_append(taken->text, "; rows rejected: %" PRId64, tl_run_number(all, "rejected"));
+    if (tl_json_get_int(all, "rejected") > 0)
+        tl_run_append(taken->text, "; rows rejected: %" PRId64, tl_json_get_int(all, "rejected"));
 }
 
 /* The command's own sentence may quote a cell, so it goes only into the note. */
@@ -201,10 +201,10 @@ static void judge(struct tl_taken *taken, enum tl_inbox_kind kind, const struct 
                   const struct tl_run_result *result)
 {
     const struct tl_json *all = result->child.result;
-    const int64_t rejected = tl_run_number(all, "rejected");
+    const int64_t rejected = tl_json_get_int(all, "rejected");
 
     if (!tl_result_is_whole(result) || seen->held ||
-        (rejected > 0 && rejected >= tl_run_number(all, "rows"))) {
+        (rejected > 0 && rejected >= tl_json_get_int(all, "rows"))) {
         refuse(taken, seen, result);
         return;
     }

@@ -11,20 +11,6 @@
 
 #define REQUESTS_SHOWN 20u
 
-static const char *text_of(const struct tl_json *object, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(object, key));
-
-    return text != NULL ? text : "";
-}
-
-static bool holds(const struct tl_json *object, const char *key)
-{
-    bool truth = false;
-
-    return tl_json_truth(tl_json_get(object, key), &truth) && truth;
-}
-
 /* ---- what to do next ---- */
 
 static const struct next {
@@ -71,8 +57,8 @@ static bool may_prompt(const struct tl_json *debts, const char *case_id)
     for (size_t i = 0; i < tl_json_count(debts); i++) {
         const struct tl_json *debt = tl_json_at(debts, i);
 
-        if ((case_id[0] == '\0' || strcmp(text_of(debt, "case"), case_id) == 0) &&
-            holds(debt, "may_prompt") && !holds(debt, "paused"))
+        if ((case_id[0] == '\0' || strcmp(tl_json_get_str(debt, "case"), case_id) == 0) &&
+            tl_json_get_bool(debt, "may_prompt") && !tl_json_get_bool(debt, "paused"))
             return true;
     }
     return false;
@@ -80,7 +66,7 @@ static bool may_prompt(const struct tl_json *debts, const char *case_id)
 
 static struct tl_json *path_of(const struct next *next, const struct tl_json *link)
 {
-    const char *case_id = text_of(link, "case");
+    const char *case_id = tl_json_get_str(link, "case");
     const char *day = tl_json_chars(tl_json_get(link, "day"));
     char amount[TL_MONEY_TEXT];
     int64_t currency = 0;
@@ -111,8 +97,8 @@ static struct tl_json *buttons_of(struct tl_page *page, const struct tl_json *li
              next++) {
             struct tl_json *button;
 
-            if (strcmp(next->to, text_of(link, "to")) != 0 ||
-                (next->prompts && !may_prompt(debts, text_of(link, "case"))))
+            if (strcmp(next->to, tl_json_get_str(link, "to")) != 0 ||
+                (next->prompts && !may_prompt(debts, tl_json_get_str(link, "case"))))
                 continue;
             button = tl_json_object();
             tl_json_set(button, "path", path_of(next, link));
@@ -128,15 +114,15 @@ static struct tl_json *buttons_of(struct tl_page *page, const struct tl_json *li
 static struct tl_json *turn_of(struct tl_page *page, const struct tl_json *from)
 {
     struct tl_json *turn = tl_json_object();
-    const char *text = text_of(from, "text");
+    const char *text = tl_json_get_str(from, "text");
     size_t len = strlen(text);
 
     while (len > 0 && text[len - 1u] == '\n')
         len--;
-    tl_json_set(turn, text_of(from, "by"), tl_json_bool(true));
+    tl_json_set(turn, tl_json_get_str(from, "by"), tl_json_bool(true));
     tl_json_set(turn, "text", tl_json_text(tl_bytes(text, len)));
     tl_json_set(turn, "language", tl_json_keep(tl_json_get(from, "language")));
-    tl_json_set(turn, "safety", tl_json_bool(holds(from, "safety")));
+    tl_json_set(turn, "safety", tl_json_bool(tl_json_get_bool(from, "safety")));
     tl_json_set(turn, "answer_by", tl_portal_date(page, tl_json_get(from, "answer_by")));
     return turn;
 }
@@ -148,7 +134,7 @@ static void set_turns(struct tl_page *page, const struct tl_json *said, const st
     size_t latest = 0;
 
     for (size_t i = 0; i < count; i++)
-        latest = strcmp(text_of(tl_json_at(said, i), "by"), "debtor") == 0 ? i : latest;
+        latest = strcmp(tl_json_get_str(tl_json_at(said, i), "by"), "debtor") == 0 ? i : latest;
     for (size_t i = 0; i < count; i++) {
         const struct tl_json *from = tl_json_at(said, i);
         const struct tl_json *next = tl_json_at(said, i + 1u);
@@ -156,7 +142,8 @@ static void set_turns(struct tl_page *page, const struct tl_json *said, const st
 
         tl_json_set(turn, "latest", tl_json_bool(i == latest));
         /* The assistant's answer gives the day itself, or must not speak of one. */
-        tl_json_set(turn, "waits", tl_json_bool(strcmp(text_of(next, "by"), "assistant") != 0));
+        tl_json_set(turn, "waits",
+                    tl_json_bool(strcmp(tl_json_get_str(next, "by"), "assistant") != 0));
         tl_json_set(turn, "buttons",
                     buttons_of(page, next == NULL ? tl_json_get(from, "links") : NULL, debts));
         tl_json_add(turns, turn);

@@ -28,13 +28,6 @@ struct choice {
     bool failed;
 };
 
-static int64_t number_of(const struct tl_json *debt, const char *key)
-{
-    int64_t number = 0;
-
-    return tl_json_number(tl_json_get(debt, key), &number) ? number : 0;
-}
-
 static const char *hex_of(const struct tl_json *debt)
 {
     return tl_json_chars(tl_json_get(debt, "case"));
@@ -64,7 +57,7 @@ static bool find_settlements(struct choice *c)
         status = tl_arranged_of(c->page->ws, &id, plan, &why);
         for (uint32_t part = 0; status == TL_OK && part < plan->count; part++)
             left += plan->payment[part].open_minor;
-        c->settles[i] = left < number_of(c->debt[i], "payable_minor") ? left : 0;
+        c->settles[i] = left < tl_json_get_int(c->debt[i], "payable_minor") ? left : 0;
     }
     tl_mem_free(plan);
     return status == TL_OK || tl_page_fail(c->page, status, &why);
@@ -73,7 +66,8 @@ static bool find_settlements(struct choice *c)
 /* What it takes to be done with a debt. */
 static int64_t all_of(const struct choice *c, size_t debt)
 {
-    return c->settles[debt] > 0 ? c->settles[debt] : number_of(c->debt[debt], "payable_minor");
+    return c->settles[debt] > 0 ? c->settles[debt]
+                                : tl_json_get_int(c->debt[debt], "payable_minor");
 }
 
 /* False: nothing can be paid here, and the page says so. */
@@ -87,7 +81,7 @@ static bool begin(struct choice *c, struct tl_page *page)
     *c = (struct choice){.page = page};
     for (size_t i = 0; i < tl_json_count(all) && i < TL_DEBTOR_DEBTS_MAX; i++) {
         const struct tl_json *debt = tl_json_at(all, i);
-        const int64_t currency = number_of(debt, "currency");
+        const int64_t currency = tl_json_get_int(debt, "currency");
 
         if ((named != NULL && debt != named) || tl_json_get(debt, "payable_minor") == NULL)
             continue;
@@ -125,7 +119,7 @@ static int64_t next_of(struct choice *c, int32_t *due_on)
 
     if (tl_json_get(c->debt[0], "deal") != NULL &&
         tl_arranged_of(c->page->ws, &id, plan, &(struct tl_why){0}) == TL_OK &&
-        plan->next_minor < number_of(c->debt[0], "payable_minor")) {
+        plan->next_minor < tl_json_get_int(c->debt[0], "payable_minor")) {
         minor = plan->next_minor;
         *due_on = plan->next_on;
     }
@@ -236,7 +230,7 @@ static void add(struct choice *c, const struct tl_json *debt, int64_t minor)
 {
     if (c->failed)
         return;
-    if (minor > number_of(debt, "payable_minor")) {
+    if (minor > tl_json_get_int(debt, "payable_minor")) {
         c->wrong = debt;
         fail(c, "amount",
              tl_json_get(debt, "undisputed_minor") != NULL
@@ -285,7 +279,7 @@ static void read_one(struct choice *c, const char *pick)
     else if (typed != NULL)
         add_typed(c, c->debt[0], typed);
     else if (strcmp(pick, "all") == 0)
-        add(c, c->debt[0], number_of(c->debt[0], "payable_minor"));
+        add(c, c->debt[0], tl_json_get_int(c->debt[0], "payable_minor"));
     else if (strcmp(pick, "next") == 0)
         add(c, c->debt[0], next_of(c, &due_on));
 }
@@ -358,7 +352,7 @@ static bool add_reviewed(struct choice *c, const char *share)
         if (strncmp(share, hex_of(c->debt[i]), HEX) != 0 || share[HEX] != ':')
             continue;
         minor = strtoll(share + HEX + 1u, &end, 10);
-        if (*end != '\0' || minor <= 0 || minor > number_of(c->debt[i], "payable_minor"))
+        if (*end != '\0' || minor <= 0 || minor > tl_json_get_int(c->debt[i], "payable_minor"))
             return false;
         add(c, c->debt[i], minor);
         return !c->failed;

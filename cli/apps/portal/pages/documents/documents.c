@@ -11,13 +11,6 @@
 /* The node logs a read for each debt whose documents are listed. */
 #define LISTED_DEBTS_MAX 5u
 
-static const char *text_of(const struct tl_json *row, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(row, key));
-
-    return text != NULL ? text : "";
-}
-
 /* Of a message's step, or a document's kind. */
 static const char *title_of(const struct tl_page *page, const char *word)
 {
@@ -48,10 +41,11 @@ static struct tl_json *message_words(const struct tl_page *page, const struct tl
 {
     struct tl_json *words = tl_json_object();
 
-    tl_json_set_str(words, "id", text_of(message, "id"));
-    tl_json_set_str(words, "title", title_of(page, text_of(message, "step")));
+    tl_json_set_str(words, "id", tl_json_get_str(message, "id"));
+    tl_json_set_str(words, "title", title_of(page, tl_json_get_str(message, "step")));
     tl_json_set(words, "date", tl_portal_date(page, tl_json_get(message, "date")));
-    tl_json_set(words, "by_email", tl_json_bool(strcmp(text_of(message, "channel"), "email") == 0));
+    tl_json_set(words, "by_email",
+                tl_json_bool(strcmp(tl_json_get_str(message, "channel"), "email") == 0));
     return words;
 }
 
@@ -74,8 +68,8 @@ static void show_message(struct tl_page *page)
         const struct tl_json *message = tl_json_at(all, 0);
 
         tl_json_set(page->data, "message", message_words(page, message));
-        tl_json_set_str(page->data, "text", text_of(message, "text"));
-        tl_page_show(page, "documents/message", title_of(page, text_of(message, "step")));
+        tl_json_set_str(page->data, "text", tl_json_get_str(message, "text"));
+        tl_page_show(page, "documents/message", title_of(page, tl_json_get_str(message, "step")));
     }
     tl_json_free(all);
 }
@@ -86,13 +80,13 @@ static void give_message(struct tl_page *page)
 
     if (find_messages(page, tl_page_exact(page, "id"), &all)) {
         const struct tl_json *message = tl_json_at(all, 0);
-        const char *subject = text_of(message, "subject");
+        const char *subject = tl_json_get_str(message, "subject");
         char name[48];
 
-        (void)snprintf(name, sizeof name, "%s-%s.txt", text_of(message, "channel"),
-                       text_of(message, "date"));
+        (void)snprintf(name, sizeof name, "%s-%s.txt", tl_json_get_str(message, "channel"),
+                       tl_json_get_str(message, "date"));
         (void)fprintf(tl_page_file(page, "text/plain; charset=utf-8", name), "%s%s%s\n", subject,
-                      subject[0] != '\0' ? "\n\n" : "", text_of(message, "text"));
+                      subject[0] != '\0' ? "\n\n" : "", tl_json_get_str(message, "text"));
     }
     tl_json_free(all);
 }
@@ -101,7 +95,7 @@ static void give_message(struct tl_page *page)
 
 static bool is_shown(const struct tl_json *debt)
 {
-    return strcmp(text_of(debt, "state"), "moved") != 0;
+    return strcmp(tl_json_get_str(debt, "state"), "moved") != 0;
 }
 
 static int64_t number_of(const struct tl_json *row)
@@ -115,17 +109,19 @@ static enum tl_status add_documents(struct tl_page *page, const struct tl_json *
                                     struct tl_json *list, struct tl_why *why)
 {
     struct tl_json *rows = NULL;
-    const enum tl_status status = tl_papers_documents(page->ws, text_of(debt, "case"), &rows, why);
+    const enum tl_status status =
+        tl_papers_documents(page->ws, tl_json_get_str(debt, "case"), &rows, why);
 
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         const struct tl_json *row = tl_json_at(rows, i);
         struct tl_json *words = tl_json_object();
 
-        tl_json_set_str(words, "title", title_of(page, text_of(row, "kind")));
+        tl_json_set_str(words, "title", title_of(page, tl_json_get_str(row, "kind")));
         tl_json_set(words, "date", tl_portal_date(page, tl_json_get(row, "attached_on")));
         tl_json_set(words, "of", tl_portal_debt_words(page, debt));
-        tl_json_set(words, "path",
-                    tl_say("/debts/%s/documents/%" PRId64, text_of(debt, "case"), number_of(row)));
+        tl_json_set(
+            words, "path",
+            tl_say("/debts/%s/documents/%" PRId64, tl_json_get_str(debt, "case"), number_of(row)));
         tl_json_add(list, words);
     }
     tl_json_free(rows);
@@ -179,9 +175,9 @@ static void show_list(struct tl_page *page)
 /* The name that staff gave a file can be a note of theirs, so only its ending is used. */
 static void name_file(char out[64], const struct tl_json *row)
 {
-    const char *ending = strrchr(text_of(row, "name"), '.');
+    const char *ending = strrchr(tl_json_get_str(row, "name"), '.');
 
-    (void)snprintf(out, 64, "%.20s-%" PRId64 "%s", text_of(row, "kind"), number_of(row),
+    (void)snprintf(out, 64, "%.20s-%" PRId64 "%s", tl_json_get_str(row, "kind"), number_of(row),
                    ending != NULL && strlen(ending) <= 5 ? ending : "");
 }
 
@@ -193,14 +189,15 @@ static void give_document(struct tl_page *page)
     struct tl_why why = {0};
     char name[64];
     enum tl_status status =
-        is_shown(debt) ? tl_papers_documents(page->ws, text_of(debt, "case"), &rows, &why) : TL_OK;
+        is_shown(debt) ? tl_papers_documents(page->ws, tl_json_get_str(debt, "case"), &rows, &why)
+                       : TL_OK;
 
     for (size_t i = 0; i < tl_json_count(rows); i++)
         if (number_of(tl_json_at(rows, i)) == tl_page_number(page, "number", 0))
             row = tl_json_at(rows, i);
     if (row != NULL) {
         name_file(name, row);
-        status = tl_papers_document(page->ws, text_of(debt, "case"), row,
+        status = tl_papers_document(page->ws, tl_json_get_str(debt, "case"), row,
                                     tl_page_file(page, "application/octet-stream", name), &why);
     }
     if (row == NULL || status != TL_OK)

@@ -111,11 +111,6 @@ struct tl_json *tl_rights_typed(struct tl_page *page, const struct tl_rights_for
     return typed;
 }
 
-const char *tl_rights_text(const struct tl_json *typed, const char *field)
-{
-    return tl_json_chars(tl_json_get(typed, field));
-}
-
 /* ---- reading ---- */
 
 struct reader {
@@ -132,7 +127,7 @@ static void fail(struct reader *r, const char *field)
 /* Its place among the values, which end with NULL; -1: it is empty or wrong. */
 static int choice(struct reader *r, const char *field, const char *const *values)
 {
-    const char *text = tl_rights_text(r->typed, field);
+    const char *text = tl_json_get_chars(r->typed, field);
 
     for (int i = 0; text != NULL && values[i] != NULL; i++)
         if (strcmp(text, values[i]) == 0)
@@ -151,7 +146,7 @@ static uint32_t tick(struct reader *r, const char *field, uint32_t bit)
 /* A browser without a date picker sends what was typed. */
 static struct tl_day day(struct reader *r, const char *field)
 {
-    const char *text = tl_rights_text(r->typed, field);
+    const char *text = tl_json_get_chars(r->typed, field);
     struct tl_day out = {.given = text != NULL};
 
     if (out.given && tl_date_read(tl_bytes_str(text), "%Y-%m-%d", &out.days) != TL_OK)
@@ -161,7 +156,7 @@ static struct tl_day day(struct reader *r, const char *field)
 
 static uint32_t minute(struct reader *r, const char *field, uint32_t otherwise)
 {
-    const char *text = tl_rights_text(r->typed, field);
+    const char *text = tl_json_get_chars(r->typed, field);
     struct tl_clock_time time;
 
     if (text == NULL)
@@ -174,7 +169,7 @@ static uint32_t minute(struct reader *r, const char *field, uint32_t otherwise)
 
 static int64_t amount(struct reader *r, const struct tl_request_standing *now)
 {
-    const char *text = tl_rights_text(r->typed, "amount");
+    const char *text = tl_json_get_chars(r->typed, "amount");
     const struct tl_currency *currency = tl_currency_numbered(now->currency);
     int64_t minor = 0;
 
@@ -191,7 +186,7 @@ static int64_t amount(struct reader *r, const struct tl_request_standing *now)
 
 static void read_hours(struct reader *r, struct tl_debtor_request *q)
 {
-    if (tl_rights_text(r->typed, "from") != NULL || tl_rights_text(r->typed, "to") != NULL) {
+    if (tl_json_get_chars(r->typed, "from") != NULL || tl_json_get_chars(r->typed, "to") != NULL) {
         q->from_min = minute(r, "from", FROM_MIN);
         q->to_min = minute(r, "to", TO_MIN);
         if (q->from_min == q->to_min)
@@ -235,7 +230,7 @@ static void read_words(struct reader *r, struct tl_rights_reading *out)
         {"way", "Answer by: "},        {"words", ""}};
 
     for (size_t i = 0; i < sizeof labels / sizeof labels[0]; i++) {
-        const char *text = tl_rights_text(r->typed, labels[i][0]);
+        const char *text = tl_json_get_chars(r->typed, labels[i][0]);
         const size_t len = strlen(out->words);
 
         if (text != NULL &&
@@ -254,7 +249,7 @@ static const char *first_missing(const struct tl_rights_form *form, const struct
     bool required;
 
     for (const char *list = form->fields; next_field(&list, name, &required);)
-        if (required && tl_rights_text(typed, name) == NULL)
+        if (required && tl_json_get_chars(typed, name) == NULL)
             return name;
     return NULL;
 }
@@ -266,14 +261,14 @@ const char *tl_rights_read(const struct tl_rights_form *form, const struct tl_js
     struct tl_debtor_request *q = &out->request;
 
     q->kind = form->kind;
-    q->language = tl_rights_text(typed, "language");
-    q->street = tl_rights_text(typed, "street");
-    q->street2 = tl_rights_text(typed, "street2");
-    q->city = tl_rights_text(typed, "city");
-    q->state = tl_rights_text(typed, "state");
-    q->postcode = tl_rights_text(typed, "postcode");
-    q->email = tl_rights_text(typed, "email");
-    q->phone = tl_rights_text(typed, "phone");
+    q->language = tl_json_get_chars(typed, "language");
+    q->street = tl_json_get_chars(typed, "street");
+    q->street2 = tl_json_get_chars(typed, "street2");
+    q->city = tl_json_get_chars(typed, "city");
+    q->state = tl_json_get_chars(typed, "state");
+    q->postcode = tl_json_get_chars(typed, "postcode");
+    q->email = tl_json_get_chars(typed, "email");
+    q->phone = tl_json_get_chars(typed, "phone");
     read_choices(&r, now, q);
     read_words(&r, out);
     return r.fault;

@@ -29,8 +29,6 @@ const struct tl_rights_form *tl_rights_form_named(const char *word);
 
 /* The caller's object of what the page's request has for the form's fields. */
 struct tl_json *tl_rights_typed(struct tl_page *page, const struct tl_rights_form *form);
-/* NULL: it is empty. */
-const char *tl_rights_text(const struct tl_json *typed, const char *field);
 
 struct tl_rights_reading {
     struct tl_debtor_request request; /* borrows from `typed` and `words` */

@@ -48,10 +48,10 @@ static const struct tl_json *debt_for(struct tl_page *page, const char *named)
 
     for (size_t i = 0; i < tl_json_count(debts); i++) {
         const struct tl_json *debt = tl_json_at(debts, i);
-        const char *state = tl_rights_text(debt, "state");
+        const char *state = tl_json_get_chars(debt, "state");
 
         if (strcmp(state, "moved") == 0 ||
-            (named != NULL && strcmp(named, tl_rights_text(debt, "case")) != 0))
+            (named != NULL && strcmp(named, tl_json_get_chars(debt, "case")) != 0))
             continue;
         if (strcmp(state, "open") == 0)
             return debt;
@@ -68,7 +68,7 @@ static bool find_standing(struct tl_page *page, const char *named, struct tl_id 
     struct tl_why why = {0};
     enum tl_status status;
 
-    if (!is_visitors(page, tl_rights_text(debt, "case"), id)) {
+    if (!is_visitors(page, tl_json_get_chars(debt, "case"), id)) {
         tl_page_show(page, "rights/moved", TL_IN(page, "Please call or write", "Llame o escriba"));
         return false;
     }
@@ -86,7 +86,7 @@ static bool find_debt(struct step *s, bool sends)
     struct tl_page *page = s->page;
     struct tl_id *id = &s->reading.request.case_id;
     const char *named =
-        s->form->about_debt ? tl_page_value(page, "debt") : tl_rights_text(s->typed, "account");
+        s->form->about_debt ? tl_page_value(page, "debt") : tl_json_get_chars(s->typed, "account");
     struct tl_why why = {0};
     enum tl_status status =
         tl_portal_debts(page) != NULL ? TL_OK : tl_portal_read_debts(page, &why);
@@ -209,9 +209,9 @@ static void show_review(struct step *s)
 
 static void show_deed(struct tl_page *page, const struct tl_json *deed)
 {
-    const struct tl_rights_form *form = tl_rights_form_named(tl_rights_text(deed, "kind"));
+    const struct tl_rights_form *form = tl_rights_form_named(tl_json_get_chars(deed, "kind"));
     const struct tl_json *facts = tl_json_get(deed, "facts");
-    const char *title = tl_rights_text(tl_json_get(page->data, "receipt"), "title");
+    const char *title = tl_json_get_chars(tl_json_get(page->data, "receipt"), "title");
 
     if (facts != NULL) {
         tl_rights_view_typed(page, form, tl_json_get(facts, "typed"));

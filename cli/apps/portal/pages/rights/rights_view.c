@@ -63,7 +63,7 @@ static struct tl_json *shown_of(struct tl_page *page, const struct tl_rights_for
 void tl_rights_view_typed(struct tl_page *page, const struct tl_rights_form *form,
                           const struct tl_json *typed)
 {
-    const char *consent = tl_rights_text(typed, "consent");
+    const char *consent = tl_json_get_chars(typed, "consent");
     struct tl_json *is = tl_json_object();
     struct tl_json *on = tl_json_object();
 
@@ -133,21 +133,21 @@ static struct tl_json *hour_options(struct tl_page *page, const char *chosen, ui
 void tl_rights_view_choices(struct tl_page *page, const struct tl_json *typed)
 {
     const struct tl_json *debts = tl_portal_debts(page);
-    const char *account = tl_rights_text(typed, "account");
+    const char *account = tl_json_get_chars(typed, "account");
     struct tl_json *hours = tl_json_object();
     struct tl_json *rows = tl_json_array();
 
-    tl_json_set(hours, "from", hour_options(page, tl_rights_text(typed, "from"), FIRST_HOUR));
-    tl_json_set(hours, "to", hour_options(page, tl_rights_text(typed, "to"), FIRST_HOUR + 1u));
+    tl_json_set(hours, "from", hour_options(page, tl_json_get_chars(typed, "from"), FIRST_HOUR));
+    tl_json_set(hours, "to", hour_options(page, tl_json_get_chars(typed, "to"), FIRST_HOUR + 1u));
     for (size_t i = 0; i < tl_json_count(debts); i++) {
         const struct tl_json *debt = tl_json_at(debts, i);
         struct tl_json *row;
 
-        if (strcmp(tl_rights_text(debt, "state"), "moved") == 0)
+        if (strcmp(tl_json_get_chars(debt, "state"), "moved") == 0)
             continue;
         row = tl_portal_debt_words(page, debt);
         set_flag(row, "chosen",
-                 account != NULL && strcmp(account, tl_rights_text(debt, "case")) == 0);
+                 account != NULL && strcmp(account, tl_json_get_chars(debt, "case")) == 0);
         tl_json_add(rows, row);
     }
     tl_json_set(page->data, "hours", hours);

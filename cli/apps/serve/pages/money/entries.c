@@ -21,17 +21,17 @@ static void shares_set(struct tl_page *page, struct tl_json *to, const struct tl
     for (size_t i = 0; i < count && i < most; i++) {
         const struct tl_json *share = tl_json_at(shares, i);
         const char *name =
-            tl_money_word(share, tl_money_is(share, "name", "") ? "customer" : "name");
+            tl_json_get_str(share, tl_json_has_str(share, "name", "") ? "customer" : "name");
         struct tl_json *item = tl_money_add(to, "shares");
 
-        tl_page_saw(page, tl_money_word(share, "case"));
+        tl_page_saw(page, tl_json_get_str(share, "case"));
         tl_money_copy(item, share, "case");
         tl_money_copy(item, share, "number");
         tl_json_set(item, "after", tl_json_bool(i > 0));
         if (strcmp(name, before) != 0)
             tl_json_set_str(item, "customer", name);
         if (count > 1 ||
-            tl_money_number(share, "amount_minor") != tl_money_number(entry, "amount_minor"))
+            tl_json_get_int(share, "amount_minor") != tl_json_get_int(entry, "amount_minor"))
             tl_json_set(
                 item, "part",
                 tl_say_amount(tl_json_get(share, "amount_minor"), tl_json_get(entry, "currency")));
@@ -53,8 +53,9 @@ static void candidates_set(struct tl_page *page, struct tl_json *to, const struc
 
         tl_json_set_int(item, "place", (int64_t)i + 1);
         tl_money_copy(item, candidate, "stamp");
-        tl_json_set(item, "basis", tl_say_label(tl_money_word(candidate, "reason")));
-        tl_json_set_str(item, "verb", tl_money_wording(verbs, tl_money_word(candidate, "effect")));
+        tl_json_set(item, "basis", tl_say_label(tl_json_get_str(candidate, "reason")));
+        tl_json_set_str(item, "verb",
+                        tl_money_wording(verbs, tl_json_get_str(candidate, "effect")));
         shares_set(page, item, candidate, row);
     }
 }
@@ -66,10 +67,10 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
                                          "aside",   "Set aside",      "recorded", "Known already",
                                          NULL};
     static const char *const tones[] = {"waiting", "warn", "posted", "good", "aside", "", NULL};
-    const char *state = tl_money_word(row, "state");
-    const char *payer = tl_money_word(row, "payer");
-    const char *text = tl_money_word(row, "text");
-    const bool out = tl_money_number(row, "amount_minor") < 0;
+    const char *state = tl_json_get_str(row, "state");
+    const char *payer = tl_json_get_str(row, "payer");
+    const char *text = tl_json_get_str(row, "text");
+    const bool out = tl_json_get_int(row, "amount_minor") < 0;
 
     tl_page_saw(page, NULL);
     tl_money_copy(to, row, "id");
@@ -82,7 +83,7 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
                                       : "No text from the bank");
     if (payer[0] != '\0' && strcmp(payer, text) != 0)
         tl_json_set_str(to, "text", text);
-    if (strstr(text, tl_money_word(row, "reference")) == NULL)
+    if (strstr(text, tl_json_get_str(row, "reference")) == NULL)
         tl_money_copy(to, row, "reference");
     tl_money_copy(to, row, "code");
     tl_json_set(to, "names_payer", tl_json_bool(payer[0] != '\0'));
@@ -94,7 +95,7 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
                                                             : "info");
     tl_json_set(to, "waits", tl_json_bool(strcmp(state, "waiting") == 0));
     tl_json_set(to, "posted", tl_json_bool(strcmp(state, "posted") == 0));
-    tl_json_set(to, "reason", tl_say_label(tl_money_word(row, "reason")));
+    tl_json_set(to, "reason", tl_say_label(tl_json_get_str(row, "reason")));
     shares_set(page, to, row, row);
     if (strcmp(state, "waiting") == 0)
         candidates_set(page, to, row);
@@ -114,9 +115,9 @@ bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *
     for (size_t i = 0; i < tl_json_count(rows); i++)
         tl_money_entry(page, tl_money_add(page->data, "entries"), tl_json_at(rows, i));
     tl_json_set(page->data, "has_entries", tl_json_bool(tl_json_count(rows) > 0));
-    if (tl_money_number(found, "waiting") > 0)
-        tl_json_set(page->data, "waiting", tl_say_number(tl_money_number(found, "waiting")));
-    *more = tl_money_flag(found, "more");
+    if (tl_json_get_int(found, "waiting") > 0)
+        tl_json_set(page->data, "waiting", tl_say_number(tl_json_get_int(found, "waiting")));
+    *more = tl_json_get_bool(found, "more");
     tl_json_free(found);
     return true;
 }
@@ -162,7 +163,7 @@ void tl_money_entry_page(struct tl_page *page)
     tl_money_copy(page->data, row, "account");
     tl_money_copy(page->data, row, "other_entry");
     tl_json_set(page->data, "seen",
-                tl_say("%s %s", tl_money_word(row, "state"), tl_money_word(row, "invoices")));
+                tl_say("%s %s", tl_json_get_str(row, "state"), tl_json_get_str(row, "invoices")));
     tl_json_set_int(page->data, "page_number", 1);
     tl_json_free(found);
     tl_page_show(page, "money/entry", "Bank entry");
@@ -173,7 +174,7 @@ void tl_money_entry_page(struct tl_page *page)
 static const struct tl_json *own_row(struct tl_page *page, const struct tl_json *rows)
 {
     for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const char *id = tl_money_word(tl_json_at(rows, i), "entry");
+        const char *id = tl_json_get_str(tl_json_at(rows, i), "entry");
 
         if (strncmp(id, tl_page_exact(page, "entry"), strlen(id)) == 0)
             return tl_json_at(rows, i);
@@ -190,12 +191,12 @@ static void tell(struct tl_page *page, const struct tl_json *row)
         "waiting",  "is back in the inbox",
         "recorded", "counts as recorded already, so nothing was posted",
         NULL};
-    const int64_t minor = tl_money_number(row, "amount_minor");
+    const int64_t minor = tl_json_get_int(row, "amount_minor");
     struct tl_json *size = tl_json_int(minor < 0 ? -minor : minor);
     struct tl_json *amount = tl_say_amount(size, tl_json_get(row, "currency"));
 
     tl_page_notice(page, "the %s of %s %s", minor < 0 ? "return" : "receipt", tl_json_chars(amount),
-                   tl_money_wording(endings, tl_money_word(row, "state")));
+                   tl_money_wording(endings, tl_json_get_str(row, "state")));
     tl_json_free(size);
     tl_json_free(amount);
 }
@@ -217,8 +218,8 @@ static void decided(struct tl_page *page, enum tl_status status, struct tl_sink 
     } else {
         if (status == TL_OK)
             tell(page, row);
-        if (status != TL_OK || tl_money_is(row, "state", "waiting"))
-            tl_page_go(page, "/money/entries/%s", tl_money_word(row, "entry"));
+        if (status != TL_OK || tl_json_has_str(row, "state", "waiting"))
+            tl_page_go(page, "/money/entries/%s", tl_json_get_str(row, "entry"));
         else if (strcmp(from, "overview") == 0)
             tl_page_go(page, "/money");
         else if (tl_page_number(page, "page", 1) > 1)
@@ -317,7 +318,7 @@ static bool is_as_seen(struct tl_page *page)
     const enum tl_status status = tl_bank_page(page->ws, &request, &found, &why);
     const struct tl_json *row = tl_json_at(tl_json_get(found, "entries"), 0);
     struct tl_json *now =
-        tl_say("%s %s", tl_money_word(row, "state"), tl_money_word(row, "invoices"));
+        tl_say("%s %s", tl_json_get_str(row, "state"), tl_json_get_str(row, "invoices"));
     const bool same =
         status == TL_OK && strcmp(tl_json_chars(now), tl_page_exact(page, "seen")) == 0;
 

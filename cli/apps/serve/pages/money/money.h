@@ -7,11 +7,6 @@
 
 /* ---- rows.c ---- */
 
-/* "" and 0 stand for a missing value. */
-const char *tl_money_word(const struct tl_json *row, const char *key);
-int64_t tl_money_number(const struct tl_json *row, const char *key);
-bool tl_money_flag(const struct tl_json *row, const char *key);
-bool tl_money_is(const struct tl_json *row, const char *key, const char *word);
 /* Adds an object to the list of that name, and lends it. */
 struct tl_json *tl_money_add(struct tl_json *holder, const char *list);
 /* Sets the row's value under the same key. */

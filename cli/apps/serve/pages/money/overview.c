@@ -19,12 +19,12 @@ static void load_add(struct tl_page *page, const struct tl_json *run)
     tl_money_copy(item, run, "run");
     tl_money_copy(item, run, "file");
     tl_money_copy(item, run, "source");
-    tl_json_set_str(item, "kind", tl_money_wording(kinds, tl_money_word(run, "kind")));
+    tl_json_set_str(item, "kind", tl_money_wording(kinds, tl_json_get_str(run, "kind")));
     tl_json_set(item, "began", tl_say_date(tl_json_get(run, "began")));
     tl_json_set(item, "as_of", tl_say_date(tl_json_get(run, "as_of")));
-    tl_json_set(item, "state", tl_say_label(tl_money_word(run, "state")));
-    tl_json_set_str(item, "tone", tl_money_wording(tones, tl_money_word(run, "state")));
-    tl_json_set(item, "stands", tl_json_bool(!tl_money_is(run, "state", "undone")));
+    tl_json_set(item, "state", tl_say_label(tl_json_get_str(run, "state")));
+    tl_json_set_str(item, "tone", tl_money_wording(tones, tl_json_get_str(run, "state")));
+    tl_json_set(item, "stands", tl_json_bool(!tl_json_has_str(run, "state", "undone")));
 }
 
 static bool loads_set(struct tl_page *page, uint32_t limit, bool *more)
@@ -40,7 +40,7 @@ static bool loads_set(struct tl_page *page, uint32_t limit, bool *more)
     for (size_t i = 0; i < tl_json_count(runs); i++)
         load_add(page, tl_json_at(runs, i));
     tl_json_set(page->data, "has_loads", tl_json_bool(tl_json_count(runs) > 0));
-    *more = tl_money_flag(found, "more");
+    *more = tl_json_get_bool(found, "more");
     tl_json_free(found);
     return true;
 }
@@ -58,11 +58,11 @@ static void pending_set(struct tl_page *page)
 
         tl_money_copy(item, upload, "id");
         tl_json_set(item, "name",
-                    tl_money_is(upload, "kind", "undo")
-                        ? tl_say("Undo of load %lld", (long long)tl_money_number(upload, "run"))
-                        : tl_json_str(tl_money_word(upload, "file")));
-        tl_json_set(item, "began", tl_say_time(tl_money_number(upload, "began_s")));
-        tl_json_set_str(item, "state", tl_money_wording(states, tl_money_word(upload, "state")));
+                    tl_json_has_str(upload, "kind", "undo")
+                        ? tl_say("Undo of load %lld", (long long)tl_json_get_int(upload, "run"))
+                        : tl_json_str(tl_json_get_str(upload, "file")));
+        tl_json_set(item, "began", tl_say_time(tl_json_get_int(upload, "began_s")));
+        tl_json_set_str(item, "state", tl_money_wording(states, tl_json_get_str(upload, "state")));
     }
     tl_json_set(page->data, "has_pending", tl_json_bool(tl_json_count(uploads) > 0));
     tl_json_free(uploads);

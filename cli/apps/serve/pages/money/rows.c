@@ -5,32 +5,6 @@
 
 #define PAGE_MAX 1000000
 
-const char *tl_money_word(const struct tl_json *row, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(row, key));
-
-    return text != NULL ? text : "";
-}
-
-int64_t tl_money_number(const struct tl_json *row, const char *key)
-{
-    int64_t number = 0;
-
-    return tl_json_number(tl_json_get(row, key), &number) ? number : 0;
-}
-
-bool tl_money_flag(const struct tl_json *row, const char *key)
-{
-    bool truth = false;
-
-    return tl_json_truth(tl_json_get(row, key), &truth) && truth;
-}
-
-bool tl_money_is(const struct tl_json *row, const char *key, const char *word)
-{
-    return strcmp(tl_money_word(row, key), word) == 0;
-}
-
 struct tl_json *tl_money_add(struct tl_json *holder, const char *list)
 {
     struct tl_json *items = tl_json_keep(tl_json_get(holder, list));

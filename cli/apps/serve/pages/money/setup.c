@@ -57,9 +57,9 @@ static void times_set(struct tl_json *data, const struct tl_json *steps)
 {
     struct tl_json *times = tl_json_object();
 
-    tl_json_set(times, "days", days_say(tl_money_number(steps, "weekdays")));
-    tl_json_set(times, "begin", tl_say_minute((int32_t)tl_money_number(steps, "from_min")));
-    tl_json_set(times, "end", tl_say_minute((int32_t)tl_money_number(steps, "to_min")));
+    tl_json_set(times, "days", days_say(tl_json_get_int(steps, "weekdays")));
+    tl_json_set(times, "begin", tl_say_minute((int32_t)tl_json_get_int(steps, "from_min")));
+    tl_json_set(times, "end", tl_say_minute((int32_t)tl_json_get_int(steps, "to_min")));
     tl_money_copy(times, steps, "sends_today");
     tl_json_set(data, "times", times);
 }
@@ -69,14 +69,15 @@ static void steps_set(struct tl_json *data, const struct tl_json *steps)
     static const char *const copied[] = {"paused",    "has_sender", "has_debts", "has_channel",
                                          "runs",      "name",       "from",      "letters",
                                          "list_days", "bank_days"};
-    const bool sender = tl_money_flag(steps, "has_sender") && tl_money_flag(steps, "has_channel");
-    const bool debts = tl_money_flag(steps, "has_debts");
-    const bool live = tl_money_is(steps, "mode", "live");
+    const bool sender =
+        tl_json_get_bool(steps, "has_sender") && tl_json_get_bool(steps, "has_channel");
+    const bool debts = tl_json_get_bool(steps, "has_debts");
+    const bool live = tl_json_has_str(steps, "mode", "live");
 
     for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++)
         tl_money_copy(data, steps, copied[i]);
-    if (!tl_money_is(steps, "problem", ""))
-        tl_json_set(data, "problem", tl_say_sentence(tl_money_word(steps, "problem")));
+    if (!tl_json_has_str(steps, "problem", ""))
+        tl_json_set(data, "problem", tl_say_sentence(tl_json_get_str(steps, "problem")));
     if (tl_json_get(steps, "weekdays") != NULL)
         times_set(data, steps);
     tl_json_set(data, "sender_done", tl_json_bool(sender));
@@ -84,9 +85,10 @@ static void steps_set(struct tl_json *data, const struct tl_json *steps)
     tl_json_set(data, "ready", tl_json_bool(sender && debts));
     tl_json_set(data, "seen", tl_json_bool(sender && debts && live));
     tl_json_set(data, "live", tl_json_bool(live));
-    tl_json_set(data, "test", tl_json_bool(tl_money_is(steps, "mode", "test")));
-    tl_json_set(data, "asked",
-                tl_json_bool(!live && tl_money_is(tl_json_get(steps, "asked"), "mode", "live")));
+    tl_json_set(data, "test", tl_json_bool(tl_json_has_str(steps, "mode", "test")));
+    tl_json_set(
+        data, "asked",
+        tl_json_bool(!live && tl_json_has_str(tl_json_get(steps, "asked"), "mode", "live")));
 }
 
 static bool steps_read(struct tl_page *page)
@@ -122,20 +124,20 @@ static void message_add(struct tl_page *page, const struct tl_json *row)
     struct tl_json *item = tl_money_add(page->data, "messages");
     char path[64];
 
-    (void)snprintf(path, sizeof path, "/setup/messages/%s", tl_money_word(row, "case"));
+    (void)snprintf(path, sizeof path, "/setup/messages/%s", tl_json_get_str(row, "case"));
     tl_money_copy(item, row, "case");
     tl_money_copy(item, row, "number");
     tl_json_set(
         item, "link",
-        TL_LINK(path, "by", tl_money_word(row, "channel"), "step", tl_money_word(row, "step")));
-    tl_json_set_str(item, "channel", tl_money_wording(channels, tl_money_word(row, "channel")));
-    tl_json_set_str(item, "what", tl_money_wording(steps_words, tl_money_word(row, "step")));
+        TL_LINK(path, "by", tl_json_get_str(row, "channel"), "step", tl_json_get_str(row, "step")));
+    tl_json_set_str(item, "channel", tl_money_wording(channels, tl_json_get_str(row, "channel")));
+    tl_json_set_str(item, "what", tl_money_wording(steps_words, tl_json_get_str(row, "step")));
     tl_json_set(item, "formal",
-                tl_json_bool(strstr(tl_money_word(row, "step"), "reminder") == NULL));
+                tl_json_bool(strstr(tl_json_get_str(row, "step"), "reminder") == NULL));
     tl_json_set(item, "total", tl_money_amount(row, "total_minor"));
-    if (tl_money_number(row, "debts") > 1)
-        tl_json_set(item, "others", tl_say_number(tl_money_number(row, "debts") - 1));
-    tl_page_saw(page, tl_money_word(row, "case"));
+    if (tl_json_get_int(row, "debts") > 1)
+        tl_json_set(item, "others", tl_say_number(tl_json_get_int(row, "debts") - 1));
+    tl_page_saw(page, tl_json_get_str(row, "case"));
 }
 
 static void skipped_add(struct tl_page *page, const struct tl_json *row)
@@ -143,9 +145,9 @@ static void skipped_add(struct tl_page *page, const struct tl_json *row)
     struct tl_json *item = tl_money_add(page->data, "skipped");
 
     tl_money_copy(item, row, "case");
-    tl_json_set(item, "reason", tl_desk_cause(tl_money_word(row, "reason")));
-    tl_json_set(item, "count", tl_say_number(tl_money_number(row, "steps")));
-    tl_page_saw(page, tl_money_word(row, "case"));
+    tl_json_set(item, "reason", tl_desk_cause(tl_json_get_str(row, "reason")));
+    tl_json_set(item, "count", tl_say_number(tl_json_get_int(row, "steps")));
+    tl_page_saw(page, tl_json_get_str(row, "case"));
 }
 
 static bool names_add(struct tl_page *page, const char *list)
@@ -164,25 +166,25 @@ static bool rehearsal_set(struct tl_page *page, const struct tl_json *day)
     const struct tl_json *messages = tl_json_get(day, "messages");
     const struct tl_json *skipped = tl_json_get(day, "skipped");
     const uint64_t offset = tl_money_offset(page);
-    const int64_t spoken = tl_money_number(day, "texts") + tl_money_number(day, "calls");
-    const int64_t all = spoken + tl_money_number(day, "emails") + tl_money_number(day, "letters");
+    const int64_t spoken = tl_json_get_int(day, "texts") + tl_json_get_int(day, "calls");
+    const int64_t all = spoken + tl_json_get_int(day, "emails") + tl_json_get_int(day, "letters");
     struct tl_json *counts = tl_json_object();
 
     for (size_t i = offset; i < tl_json_count(messages) && i < offset + TL_PAGE_ROWS; i++)
         message_add(page, tl_json_at(messages, i));
     for (size_t i = 0; i < tl_json_count(skipped); i++)
         skipped_add(page, tl_json_at(skipped, i));
-    tl_json_set(counts, "emails", tl_say_number(tl_money_number(day, "emails")));
-    tl_json_set(counts, "letters", tl_say_number(tl_money_number(day, "letters")));
+    tl_json_set(counts, "emails", tl_say_number(tl_json_get_int(day, "emails")));
+    tl_json_set(counts, "letters", tl_say_number(tl_json_get_int(day, "letters")));
     tl_json_set(counts, "others", tl_say_number(spoken));
-    tl_json_set(counts, "skipped", tl_say_number(tl_money_number(day, "steps_skipped")));
+    tl_json_set(counts, "skipped", tl_say_number(tl_json_get_int(day, "steps_skipped")));
     tl_json_set(page->data, "counts", counts);
     tl_json_set(page->data, "has_messages", tl_json_bool(offset < tl_json_count(messages)));
     tl_json_set(page->data, "has_skipped", tl_json_bool(tl_json_count(skipped) > 0));
     if (all > (int64_t)tl_json_count(messages))
         tl_json_set(page->data, "first_only", tl_say_number((int64_t)tl_json_count(messages)));
-    if (!tl_money_is(day, "held", ""))
-        tl_json_set_str(page->data, "held", tl_money_word(day, "held"));
+    if (!tl_json_has_str(day, "held", ""))
+        tl_json_set_str(page->data, "held", tl_json_get_str(day, "held"));
     tl_money_pager(page, "/setup/messages", NULL, offset + TL_PAGE_ROWS < tl_json_count(messages));
     return names_add(page, "messages") && names_add(page, "skipped");
 }
@@ -194,7 +196,7 @@ void tl_setup_messages(struct tl_page *page)
 
     if (!steps_read(page))
         return;
-    if (!tl_money_flag(page->data, "ready")) {
+    if (!tl_json_get_bool(page->data, "ready")) {
         tl_page_go(page, "/setup");
         return;
     }
@@ -244,7 +246,7 @@ void tl_setup_switch_on(struct tl_page *page)
     const bool read = steps_read(page);
 
     tl_json_set_str(values, "mode", "live");
-    if (read && !tl_money_flag(page->data, "ready"))
+    if (read && !tl_json_get_bool(page->data, "ready"))
         status = tl_why_set(&why, TL_ERR_USAGE, "finish the first two steps before you go live");
     else if (read)
         status = tl_setting_ask(page->ws, &request, &change, &why);
@@ -253,7 +255,7 @@ void tl_setup_switch_on(struct tl_page *page)
         tl_page_show(page, "setup/steps", "First steps");
     } else if (read) {
         tl_page_notice(page, "%s",
-                       tl_money_flag(change, "waiting")
+                       tl_json_get_bool(change, "waiting")
                            ? "you will go live as soon as the daily routine takes your request"
                            : "sending is on");
         tl_page_go(page, "/setup");

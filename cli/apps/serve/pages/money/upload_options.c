@@ -90,14 +90,14 @@ static void layout_find(char out[128], const char *layout, const char *key)
 static void field_add(struct tl_page *page, const struct tl_json *view, const struct option *option)
 {
     const struct tl_json *result = tl_json_get(view, "result");
-    const char *value = tl_money_word(tl_json_get(view, "options"), option->name);
+    const char *value = tl_json_get_str(tl_json_get(view, "options"), option->name);
     struct tl_json *field = tl_money_add(page->data, "options");
     char found[128] = "";
 
     if (option->found != NULL)
-        (void)snprintf(found, sizeof found, "%s", tl_money_word(result, option->found));
+        (void)snprintf(found, sizeof found, "%s", tl_json_get_str(result, option->found));
     else if (strncmp(option->name, LAYOUT, strlen(LAYOUT)) == 0)
-        layout_find(found, tl_money_word(result, "layout"), option->name + strlen(LAYOUT));
+        layout_find(found, tl_json_get_str(result, "layout"), option->name + strlen(LAYOUT));
     tl_json_set_int(field, "place", option - options);
     tl_json_set_str(field, "name", option->name);
     tl_json_set_str(field, "label", option->label);
@@ -119,7 +119,7 @@ static void field_add(struct tl_page *page, const struct tl_json *view, const st
 void tl_money_options(struct tl_page *page, const struct tl_json *view)
 {
     for (size_t i = 0; i < OPTIONS; i++)
-        if (strstr(options[i].kinds, tl_money_word(view, "kind")) != NULL)
+        if (strstr(options[i].kinds, tl_json_get_str(view, "kind")) != NULL)
             field_add(page, view, &options[i]);
     tl_json_set(page->data, "has_options",
                 tl_json_bool(tl_json_get(page->data, "options") != NULL));
@@ -159,7 +159,7 @@ static void choice_add(struct tl_json *to, const struct option *option,
     tl_money_copy(item, choice, "value");
     tl_json_set_str(
         item, "label",
-        tl_money_wording(worded ? option->choices : words, tl_money_word(choice, "value")));
+        tl_money_wording(worded ? option->choices : words, tl_json_get_str(choice, "value")));
     if (!worded)
         tl_money_copy(item, choice, "example");
 }
@@ -177,13 +177,13 @@ void tl_money_question(struct tl_page *page, const struct tl_json *view)
 {
     const struct tl_json *asked = tl_json_get(view, "question");
     const struct tl_json *choices = tl_json_get(asked, "choices");
-    const struct option *option = option_named(tl_money_word(asked, "option"));
+    const struct option *option = option_named(tl_json_get_str(asked, "option"));
     struct tl_json *question = tl_json_object();
 
     tl_money_copy(question, asked, "option");
-    tl_json_set(question, "text", tl_say_sentence(cause_of(tl_money_word(asked, "text"))));
+    tl_json_set(question, "text", tl_say_sentence(cause_of(tl_json_get_str(asked, "text"))));
     tl_json_set_str(question, "label", option != NULL ? option->label : "Your answer");
-    tl_json_set(question, "is_day", tl_json_bool(tl_money_is(asked, "option", "as_of")));
+    tl_json_set(question, "is_day", tl_json_bool(tl_json_has_str(asked, "option", "as_of")));
     tl_json_set(question, "has_choices", tl_json_bool(tl_json_count(choices) > 0));
     for (size_t i = 0; i < tl_json_count(choices); i++)
         choice_add(question, option, tl_json_at(choices, i));

@@ -68,15 +68,15 @@ static void messages_set(struct tl_page *page, const struct tl_json *view)
 {
     static const char stopped[] = "stopped: ";
     const struct tl_json *messages = tl_json_get(view, "messages");
-    const bool ready = tl_money_is(view, "state", "ready");
-    const int64_t blocked = tl_money_number(view, "blocked");
+    const bool ready = tl_json_has_str(view, "state", "ready");
+    const int64_t blocked = tl_json_get_int(view, "blocked");
 
     for (size_t i = 0; i < tl_json_count(messages); i++) {
         const struct tl_json *message = tl_json_at(messages, i);
-        const char *text = tl_money_word(message, "text");
-        const size_t check = check_find(tl_money_word(message, "field"));
+        const char *text = tl_json_get_str(message, "text");
+        const size_t check = check_find(tl_json_get_str(message, "field"));
 
-        if (!tl_money_flag(message, "warning"))
+        if (!tl_json_get_bool(message, "warning"))
             continue;
         text += strncmp(text, stopped, strlen(stopped)) == 0 ? strlen(stopped) : 0;
         if (ready && check < CHECKS)
@@ -98,8 +98,8 @@ static void busy_set(struct tl_page *page, const struct tl_json *view)
     const struct tl_json *progress = tl_json_get(view, "progress");
     struct tl_json *busy = tl_json_object();
 
-    tl_json_set(busy, "recording", tl_json_bool(tl_money_is(view, "state", "recording")));
-    if (tl_money_number(progress, "total") > 0) {
+    tl_json_set(busy, "recording", tl_json_bool(tl_json_has_str(view, "state", "recording")));
+    if (tl_json_get_int(progress, "total") > 0) {
         tl_money_copy(busy, progress, "done");
         tl_money_copy(busy, progress, "total");
     }
@@ -111,35 +111,35 @@ static void failure_set(struct tl_page *page, const struct tl_json *view)
     const struct tl_json *error = tl_json_get(view, "error");
     struct tl_json *failure;
 
-    if (tl_json_get(view, "question") != NULL && !tl_money_flag(error, "recording")) {
+    if (tl_json_get(view, "question") != NULL && !tl_json_get_bool(error, "recording")) {
         tl_money_question(page, view);
         return;
     }
     failure = tl_json_object();
-    tl_json_set(failure, "text", tl_say_sentence(tl_money_word(error, "text")));
+    tl_json_set(failure, "text", tl_say_sentence(tl_json_get_str(error, "text")));
     tl_money_copy(failure, error, "recording");
-    tl_json_set(failure, "bank_file", tl_json_bool(tl_money_is(error, "field", "bank_file")));
+    tl_json_set(failure, "bank_file", tl_json_bool(tl_json_has_str(error, "field", "bank_file")));
     tl_json_set(page->data, "failure", failure);
 }
 
 static const char *state_set(struct tl_page *page, const struct tl_json *view, size_t kind)
 {
-    if (tl_money_is(view, "state", "reading") || tl_money_is(view, "state", "recording")) {
+    if (tl_json_has_str(view, "state", "reading") || tl_json_has_str(view, "state", "recording")) {
         busy_set(page, view);
-        return tl_money_is(view, "state", "reading") ? "Working out what would change"
-                                                     : "Recording";
+        return tl_json_has_str(view, "state", "reading") ? "Working out what would change"
+                                                         : "Recording";
     }
     messages_set(page, view);
-    if (!tl_money_is(view, "state", "recorded"))
+    if (!tl_json_has_str(view, "state", "recorded"))
         tl_money_options(page, view);
-    if (tl_money_is(view, "state", "failed")) {
+    if (tl_json_has_str(view, "state", "failed")) {
         failure_set(page, view);
         return tl_json_get(page->data, "question") != NULL ? "A question about your file"
                                                            : "This did not work";
     }
     tl_money_result(page, view);
-    tl_json_set(page->data, tl_money_word(view, "state"), tl_json_bool(true));
-    if (!tl_money_is(view, "state", "recorded"))
+    tl_json_set(page->data, tl_json_get_str(view, "state"), tl_json_bool(true));
+    if (!tl_json_has_str(view, "state", "recorded"))
         return kinds[kind].title;
     return tl_json_get(page->data, "problems") != NULL ? "Recorded, with exceptions"
                                                        : kinds[kind].done;
@@ -153,7 +153,7 @@ static void view_show(struct tl_page *page, const struct tl_json *view)
     size_t kind = 0;
 
     while (kind + 1u < sizeof kinds / sizeof kinds[0] &&
-           !tl_money_is(view, "kind", kinds[kind].kind))
+           !tl_json_has_str(view, "kind", kinds[kind].kind))
         kind++;
     for (size_t i = 0; i < sizeof copied / sizeof copied[0]; i++)
         tl_money_copy(page->data, view, copied[i]);

@@ -35,9 +35,9 @@ static int64_t group_rows(const struct tl_json *view, const char *group)
     int64_t rows = 0;
 
     for (size_t i = 0; i < tl_json_count(groups); i++)
-        if (group != NULL ? tl_money_is(tl_json_at(groups, i), "group", group)
-                          : !tl_money_is(tl_json_at(groups, i), "group", TL_UPLOAD_PROBLEMS))
-            rows += tl_money_number(tl_json_at(groups, i), "rows");
+        if (group != NULL ? tl_json_has_str(tl_json_at(groups, i), "group", group)
+                          : !tl_json_has_str(tl_json_at(groups, i), "group", TL_UPLOAD_PROBLEMS))
+            rows += tl_json_get_int(tl_json_at(groups, i), "rows");
     return rows;
 }
 
@@ -56,29 +56,30 @@ static struct tl_json *sum_add(struct tl_page *page, const char *label, const st
 static void change_add(struct tl_page *page, const struct tl_json *view, const struct tl_json *row)
 {
     static const char blocked[] = "blocked: ";
-    const char *note = tl_money_word(row, "note");
-    const bool is_new = tl_money_is(row, "change", "new");
-    const bool bad = tl_money_flag(row, "blocked") || tl_money_is(row, "change", "not recorded");
+    const char *note = tl_json_get_str(row, "note");
+    const bool is_new = tl_json_has_str(row, "change", "new");
+    const bool bad =
+        tl_json_get_bool(row, "blocked") || tl_json_has_str(row, "change", "not recorded");
     struct tl_json *item = tl_money_add(page->data, "changes");
 
-    tl_page_saw(page, tl_money_word(row, "case"));
-    if (tl_json_get(row, "ledger_minor") != NULL ? !tl_money_is(row, "change", "not recorded")
-                                                 : tl_money_is(view, "state", "recorded"))
+    tl_page_saw(page, tl_json_get_str(row, "case"));
+    if (tl_json_get(row, "ledger_minor") != NULL ? !tl_json_has_str(row, "change", "not recorded")
+                                                 : tl_json_has_str(view, "state", "recorded"))
         tl_money_copy(item, row, "case");
-    tl_json_set(item, "number", tl_page_account(tl_money_word(row, "number")));
+    tl_json_set(item, "number", tl_page_account(tl_json_get_str(row, "number")));
     tl_money_copy(item, row, "name");
-    tl_json_set_str(item, "change", tl_money_wording(words, tl_money_word(row, "change")));
+    tl_json_set_str(item, "change", tl_money_wording(words, tl_json_get_str(row, "change")));
     tl_json_set_str(item, "tone",
-                    bad                                    ? "bad"
-                    : is_new                               ? "info"
-                    : tl_money_is(row, "change", "higher") ? "warn"
-                                                           : "");
+                    bad                                        ? "bad"
+                    : is_new                                   ? "info"
+                    : tl_json_has_str(row, "change", "higher") ? "warn"
+                                                               : "");
     tl_json_set(item, "before", tl_money_amount(row, "ledger_minor"));
     tl_json_set(item, "listed", tl_money_amount(row, "list_minor"));
     tl_json_set(item, "due", tl_say_date(tl_json_get(row, "due_on")));
-    if (tl_money_flag(row, "blocked"))
+    if (tl_json_get_bool(row, "blocked"))
         tl_json_set_str(item, "change", "Blocked");
-    if (!tl_money_is(row, "note", ""))
+    if (!tl_json_has_str(row, "note", ""))
         tl_json_set(
             item, "note",
             tl_say_sentence(note +
@@ -95,12 +96,12 @@ static struct tl_json *bridge_set(struct tl_page *page, const struct tl_json *br
 
     for (size_t i = 0; i < tl_json_count(bridge); i++) {
         const struct tl_json *step = tl_json_at(bridge, i);
-        struct tl_json *sum = sum_add(page, tl_money_wording(words, tl_money_word(step, "step")),
+        struct tl_json *sum = sum_add(page, tl_money_wording(words, tl_json_get_str(step, "step")),
                                       step, "amount_minor");
 
-        tl_json_set(sum, "count", tl_say_number(tl_money_number(step, "items")));
-        tl_json_set(sum, "total", tl_json_bool(tl_money_is(step, "step", "list")));
-        if (tl_money_is(step, "step", "list") && totals++ == 0)
+        tl_json_set(sum, "count", tl_say_number(tl_json_get_int(step, "items")));
+        tl_json_set(sum, "total", tl_json_bool(tl_json_has_str(step, "step", "list")));
+        if (tl_json_has_str(step, "step", "list") && totals++ == 0)
             total = step;
     }
     if (totals == 1)
@@ -115,8 +116,8 @@ static void skipped_set(struct tl_page *page, const struct tl_json *skipped)
         const struct tl_json *row = tl_json_at(skipped, i);
         struct tl_json *item = tl_money_add(page->data, "skipped");
 
-        tl_json_set(item, "label", tl_say_label(tl_money_word(row, "reason")));
-        tl_json_set(item, "count", tl_say_count(tl_money_number(row, "rows"), "row", "rows"));
+        tl_json_set(item, "label", tl_say_label(tl_json_get_str(row, "reason")));
+        tl_json_set(item, "count", tl_say_count(tl_json_get_int(row, "rows"), "row", "rows"));
         tl_json_set(item, "amount", tl_money_amount(row, "sum_minor"));
         tl_money_copy(item, row, "line");
     }
@@ -136,19 +137,19 @@ static void list_set(struct tl_page *page, const struct tl_json *view, const str
     for (size_t i = 0; i < tl_json_count(rows); i++)
         change_add(page, view, tl_json_at(rows, i));
     figure_add(page, "Total of the list", bridge_set(page, tl_json_get(result, "bridge")),
-               tl_json_str(tl_money_wording(ties, tl_money_word(result, "totals"))));
-    figure_add(page, "Open items", tl_say_number(tl_money_number(result, "items")),
-               tl_say_count(tl_money_number(result, "customers"), "customer", "customers"));
+               tl_json_str(tl_money_wording(ties, tl_json_get_str(result, "totals"))));
+    figure_add(page, "Open items", tl_say_number(tl_json_get_int(result, "items")),
+               tl_say_count(tl_json_get_int(result, "customers"), "customer", "customers"));
     figure_add(page, "Changes", tl_say_number(changes),
                tl_say_count(group_rows(view, "new"), "is new", "are new"));
-    figure_add(page, "Names and addresses", tl_say_number(tl_money_number(result, "people")),
+    figure_add(page, "Names and addresses", tl_say_number(tl_json_get_int(result, "people")),
                tl_json_str("Counted once for each invoice"));
     skipped_set(page, tl_json_get(result, "skipped"));
     tl_json_set(page->data, "as_of", tl_say_date(tl_json_get(result, "as_of")));
     tl_money_copy(page->data, result, "source");
-    if (tl_money_number(result, "outside") > 0)
+    if (tl_json_get_int(result, "outside") > 0)
         tl_json_set(page->data, "outside",
-                    tl_say_count(tl_money_number(result, "outside"), "other open debt is",
+                    tl_say_count(tl_json_get_int(result, "outside"), "other open debt is",
                                  "other open debts are"));
 }
 
@@ -166,15 +167,15 @@ static void bank_sums_set(struct tl_page *page, const struct tl_json *total)
                                             {"debits_minor", "Money out"}};
 
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
-        if (i < 2 || tl_money_number(total, parts[i][0]) != 0)
+        if (i < 2 || tl_json_get_int(total, parts[i][0]) != 0)
             (void)sum_add(page, parts[i][1], total, parts[i][0]);
     tl_json_set(sum_add(page, "Money in", total, "credits_minor"), "total", tl_json_bool(true));
     for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-        if (tl_money_number(total, others[i][0]) != 0)
+        if (tl_json_get_int(total, others[i][0]) != 0)
             (void)sum_add(page, others[i][1], total, others[i][0]);
-    if (tl_money_number(total, "not_booked") > 0)
+    if (tl_json_get_int(total, "not_booked") > 0)
         tl_json_set(tl_money_add(page->data, "pending"), "count",
-                    tl_say_count(tl_money_number(total, "not_booked"), "entry is", "entries are"));
+                    tl_say_count(tl_json_get_int(total, "not_booked"), "entry is", "entries are"));
 }
 
 static void bank_set(struct tl_page *page, const struct tl_json *view, const struct tl_json *result)
@@ -191,11 +192,11 @@ static void bank_set(struct tl_page *page, const struct tl_json *view, const str
         struct tl_json *item = tl_money_add(page->data, "entries");
 
         tl_money_entry(page, item, row);
-        if (tl_money_is(view, "state", "recorded"))
+        if (tl_json_has_str(view, "state", "recorded"))
             tl_json_set(item, "id", tl_json_keep(tl_json_get(row, "entry")));
-        else if (tl_money_is(row, "state", "posted"))
+        else if (tl_json_has_str(row, "state", "posted"))
             tl_json_set_str(item, "state",
-                            tl_money_number(row, "amount_minor") < 0 ? "Reverses a payment"
+                            tl_json_get_int(row, "amount_minor") < 0 ? "Reverses a payment"
                                                                      : "Matched");
     }
     for (size_t i = 0; i < tl_json_count(totals); i++)
@@ -206,7 +207,7 @@ static void bank_set(struct tl_page *page, const struct tl_json *view, const str
     figure_add(
         page, "Money in", tl_money_amount(total, "credits_minor"),
         tl_json_str(tl_money_wording(
-            checks, tl_money_word(tl_json_at(tl_json_get(result, "files"), 0), "balances"))));
+            checks, tl_json_get_str(tl_json_at(tl_json_get(result, "files"), 0), "balances"))));
     figure_add(page, "Matched", tl_money_amount(total, "posted_minor"),
                tl_json_str("The invoice is certain"));
     figure_add(page, "Needs a person", tl_money_amount(total, "waiting_minor"),
@@ -226,21 +227,22 @@ static void undo_set(struct tl_page *page, const struct tl_json *view, const str
         const struct tl_json *row = tl_json_at(rows, i);
         struct tl_json *item = tl_money_add(page->data, "steps");
 
-        tl_page_saw(page, tl_money_word(row, "case"));
+        tl_page_saw(page, tl_json_get_str(row, "case"));
         tl_money_copy(item, row, "case");
         tl_json_set(item, "number",
-                    tl_money_is(row, "number", "") ? tl_json_str("Without a number")
-                                                   : tl_page_account(tl_money_word(row, "number")));
+                    tl_json_has_str(row, "number", "")
+                        ? tl_json_str("Without a number")
+                        : tl_page_account(tl_json_get_str(row, "number")));
         tl_money_copy(item, row, "customer");
         tl_money_copy(item, row, "stays");
-        tl_json_set(
-            item, "effect",
-            tl_say_sentence(tl_money_word(row, tl_money_flag(row, "stays") ? "reason" : "effect")));
+        tl_json_set(item, "effect",
+                    tl_say_sentence(tl_json_get_str(
+                        row, tl_json_get_bool(row, "stays") ? "reason" : "effect")));
     }
     tl_money_copy(page->data, run, "file");
     tl_json_set(page->data, "as_of", tl_say_date(tl_json_get(run, "as_of")));
-    tl_json_set(page->data, "reversed", tl_say_number(tl_money_number(result, "reversed")));
-    tl_json_set(page->data, "staying", tl_say_number(tl_money_number(result, "staying")));
+    tl_json_set(page->data, "reversed", tl_say_number(tl_json_get_int(result, "reversed")));
+    tl_json_set(page->data, "staying", tl_say_number(tl_json_get_int(result, "staying")));
 }
 
 /* ---- all three ---- */
@@ -263,18 +265,20 @@ void tl_money_result(struct tl_page *page, const struct tl_json *view)
     const struct tl_json *result = tl_json_get(view, "result");
     const struct tl_json *groups = tl_json_get(view, "groups");
     const int64_t problems = group_rows(view, TL_UPLOAD_PROBLEMS);
-    const bool undo = tl_money_is(view, "kind", "undo");
+    const bool undo = tl_json_has_str(view, "kind", "undo");
     char path[64];
 
-    (void)snprintf(path, sizeof path, "/money/uploads/%s", tl_money_word(view, "id"));
-    (undo ? undo_set : tl_money_is(view, "kind", "list") ? list_set : bank_set)(page, view, result);
+    (void)snprintf(path, sizeof path, "/money/uploads/%s", tl_json_get_str(view, "id"));
+    (undo                                    ? undo_set
+     : tl_json_has_str(view, "kind", "list") ? list_set
+                                             : bank_set)(page, view, result);
     if (tl_json_count(groups) > (undo ? 0u : 1u))
         filter_add(page, path, NULL,
-                   undo ? tl_money_number(result, "reversed") + tl_money_number(result, "staying")
+                   undo ? tl_json_get_int(result, "reversed") + tl_json_get_int(result, "staying")
                         : group_rows(view, NULL));
     for (size_t i = 0; i < tl_json_count(groups) && tl_json_get(page->data, "filters") != NULL; i++)
-        filter_add(page, path, tl_money_word(tl_json_at(groups, i), "group"),
-                   tl_money_number(tl_json_at(groups, i), "rows"));
+        filter_add(page, path, tl_json_get_str(tl_json_at(groups, i), "group"),
+                   tl_json_get_int(tl_json_at(groups, i), "rows"));
     if (problems > 0)
         tl_json_set(page->data, "problems", tl_say_count(problems, "row", "rows"));
     tl_json_set(page->data, "has_filters",
@@ -284,6 +288,6 @@ void tl_money_result(struct tl_page *page, const struct tl_json *view)
     tl_json_set(page->data, "has_rows", tl_json_bool(tl_json_count(tl_json_get(view, "rows")) > 0));
     tl_json_set(page->data, "has_result", tl_json_bool(true));
     tl_money_pager(page, path, tl_page_value(page, "show"),
-                   (uint64_t)tl_money_number(view, "row_count") >
+                   (uint64_t)tl_json_get_int(view, "row_count") >
                        tl_money_offset(page) + TL_PAGE_ROWS);
 }

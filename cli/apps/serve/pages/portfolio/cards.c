@@ -42,12 +42,12 @@ static struct tl_json *bar_of(const struct tl_shown *shown, const struct tl_json
 
 static const char *money(struct tl_json *texts, const struct tl_json *row, const char *key)
 {
-    return hold(texts, tl_say_money(tl_shown_value(row, key), tl_counts_currency_of(row)));
+    return hold(texts, tl_say_money(tl_json_get_int(row, key), tl_counts_currency_of(row)));
 }
 
 static const char *rate(struct tl_json *texts, const struct tl_json *row, const char *key)
 {
-    return hold(texts, tl_say_rate(tl_shown_value(row, key)));
+    return hold(texts, tl_say_rate(tl_json_get_int(row, key)));
 }
 
 /* ---- collected ---- */
@@ -96,9 +96,9 @@ static struct tl_json *collected_chart(const struct tl_shown *shown, size_t band
 
     for (size_t i = 0; i < chart.points; i++)
         point[i] = point_of(shown, tl_shown_row(shown, i), texts);
-    for (size_t s = tl_shown_value(shown->total, keys[0]) != 0 ? 0 : 1; s < 3; s++) {
+    for (size_t s = tl_json_get_int(shown->total, keys[0]) != 0 ? 0 : 1; s < 3; s++) {
         for (size_t i = 0; i < chart.points; i++)
-            value[s][i] = tl_shown_value(tl_shown_row(shown, i), keys[s]);
+            value[s][i] = tl_json_get_int(tl_shown_row(shown, i), keys[s]);
         chart.series[s] =
             (struct tl_chart_series){.name = tl_view_column(shown->view, keys[s])->label,
                                      .color = colors[s],
@@ -128,7 +128,7 @@ struct tl_json *tl_card_collected(const struct tl_counts *counts)
     for (size_t i = 0; fits && i < tl_json_count(months); i++)
         if (tl_counts_currency_of(tl_json_at(months, i)) == counts->currency)
             fits = !__builtin_add_overflow(
-                unexplained, tl_shown_value(tl_json_at(months, i), "unexplained_decrease_minor"),
+                unexplained, tl_json_get_int(tl_json_at(months, i), "unexplained_decrease_minor"),
                 &unexplained);
     /* An agency's database also has its creditors' lists. */
     if (fits && unexplained != 0 && tl_counts_last(counts, "creditor") == NULL)
@@ -144,18 +144,18 @@ struct tl_json *tl_card_collected(const struct tl_counts *counts)
 struct tl_json *tl_card_owed(const struct tl_counts *counts)
 {
     const struct tl_shown shown = tl_counts_figure(counts, TL_REPORT_BY_AGE);
-    const int64_t whole = tl_shown_value(shown.total, "owed_minor");
+    const int64_t whole = tl_json_get_int(shown.total, "owed_minor");
     struct tl_json *card = card_of(&shown);
     struct tl_json *bars = tl_json_array();
 
     for (size_t i = 0; i < shown.count; i++) {
         const struct tl_json *row = tl_shown_row(&shown, i);
         const struct tl_chart_part part = {
-            tl_shown_value(row, "owed_minor"),
-            tl_shown_value(row, "past_due_minor") != 0 ? TL_CHART_BLUE : TL_CHART_GRAY};
+            tl_json_get_int(row, "owed_minor"),
+            tl_json_get_int(row, "past_due_minor") != 0 ? TL_CHART_BLUE : TL_CHART_GRAY};
         struct tl_json *bar = bar_of(&shown, row, "owed_minor", tl_chart_meter(&part, 1, whole));
 
-        tl_json_set(bar, "share", tl_say_rate(tl_shown_value(row, "share_bp")));
+        tl_json_set(bar, "share", tl_say_rate(tl_json_get_int(row, "share_bp")));
         tl_json_add(bars, bar);
     }
     tl_json_set(card, "bars", bars);
@@ -171,12 +171,12 @@ struct tl_json *tl_card_moves(const struct tl_counts *counts)
 
     for (size_t i = 0; i < shown.count; i++) {
         const struct tl_json *row = tl_shown_row(&shown, i);
-        const int64_t cases = tl_shown_value(row, "cases");
+        const int64_t cases = tl_json_get_int(row, "cases");
         const struct tl_chart_part parts[] = {
-            {tl_shown_value(row, "paid"), TL_CHART_GREEN},
-            {tl_shown_value(row, "better"), TL_CHART_BLUE},
-            {tl_shown_value(row, "same") + tl_shown_value(row, "ended"), TL_CHART_GRAY},
-            {tl_shown_value(row, "worse"), TL_CHART_AMBER}};
+            {tl_json_get_int(row, "paid"), TL_CHART_GREEN},
+            {tl_json_get_int(row, "better"), TL_CHART_BLUE},
+            {tl_json_get_int(row, "same") + tl_json_get_int(row, "ended"), TL_CHART_GRAY},
+            {tl_json_get_int(row, "worse"), TL_CHART_AMBER}};
         struct tl_json *bar = bar_of(&shown, row, "roll_bp", tl_chart_meter(parts, 4, cases));
 
         tl_json_set_str(bar, "share", "worse");
@@ -209,9 +209,9 @@ static size_t curve_of(const struct tl_json *row, int64_t value[AGES])
         (void)snprintf(base, sizeof base, "base_%d_minor", (int)count * 30);
         (void)snprintf(share, sizeof share, "recovery_%d_bp", (int)count * 30);
         if (tl_json_get(row, share) == NULL ||
-            tl_shown_value(row, base) != tl_shown_value(row, "placed_minor"))
+            tl_json_get_int(row, base) != tl_json_get_int(row, "placed_minor"))
             break;
-        value[count] = tl_shown_value(row, share);
+        value[count] = tl_json_get_int(row, share);
     }
     return count;
 }
@@ -294,7 +294,7 @@ static struct ranking ranked(const struct tl_shown *shown, const char *key)
 
         if (tl_json_get(row, key) == NULL)
             continue;
-        for (; at > 0 && tl_shown_value(r.row[at - 1], key) < tl_shown_value(row, key); at--)
+        for (; at > 0 && tl_json_get_int(r.row[at - 1], key) < tl_json_get_int(row, key); at--)
             r.row[at] = r.row[at - 1];
         r.row[at] = row;
         r.count += r.count < RANKED_MAX;
@@ -305,7 +305,7 @@ static struct ranking ranked(const struct tl_shown *shown, const char *key)
 /* Two rates that the page shows alike are a tie. */
 static bool is_tie(const struct ranking *r, const char *key)
 {
-    return tl_shown_value(r->row[0], key) / 10 == tl_shown_value(r->row[1], key) / 10;
+    return tl_json_get_int(r->row[0], key) / 10 == tl_json_get_int(r->row[1], key) / 10;
 }
 
 static struct tl_json *verdict_of(const struct tl_shown *shown, const struct ranking *r,
@@ -370,15 +370,16 @@ struct tl_json *tl_card_ranking(const struct tl_counts *counts)
     texts = tl_json_array();
     tl_json_set_str(card, "heading", agencies ? "Recovery by agency" : "Recovery by creditor");
     for (size_t i = 0; i < r.count; i++) {
-        const struct tl_chart_part part = {tl_shown_value(r.row[i], "recovery_bp"), TL_CHART_GREEN};
+        const struct tl_chart_part part = {tl_json_get_int(r.row[i], "recovery_bp"),
+                                           TL_CHART_GREEN};
         struct tl_json *bar =
             bar_of(&shown, r.row[i], "recovery_bp",
-                   tl_chart_meter(&part, 1, track_for(tl_shown_value(r.row[0], "recovery_bp"))));
+                   tl_chart_meter(&part, 1, track_for(tl_json_get_int(r.row[0], "recovery_bp"))));
 
         tl_json_set(bar, "note",
                     tl_say("%s of %s, on %s", money(texts, r.row[i], "recovered_minor"),
                            money(texts, r.row[i], "worked_minor"),
-                           hold(texts, tl_say_count(tl_shown_value(r.row[i], "worked"), "account",
+                           hold(texts, tl_say_count(tl_json_get_int(r.row[i], "worked"), "account",
                                                     "accounts"))));
         tl_json_add(bars, bar);
     }

@@ -16,11 +16,6 @@
 
 static const char *const asked[] = {"figure", "column", "row", "since", "until", "currency"};
 
-static const char *text_in(const struct tl_json *row, const char *key)
-{
-    return tl_json_chars(tl_json_get(row, key));
-}
-
 /* ---- the request ---- */
 
 static bool read_day(const char *text, bool *given, int32_t *day)
@@ -32,10 +27,10 @@ static bool read_day(const char *text, bool *given, int32_t *day)
 /* The request borrows from `args`. */
 static bool request_of(const struct tl_json *args, struct tl_portfolio_cases_request *request)
 {
-    const struct tl_view *view = tl_view_named(text_in(args, "figure"));
+    const struct tl_view *view = tl_view_named(tl_json_get_chars(args, "figure"));
     const struct tl_view_column *column =
-        view != NULL ? tl_view_column(view, text_in(args, "column")) : NULL;
-    const char *currency = text_in(args, "currency");
+        view != NULL ? tl_view_column(view, tl_json_get_chars(args, "column")) : NULL;
+    const char *currency = tl_json_get_chars(args, "currency");
     struct tl_report_request *report = &request->report;
 
     if (column == NULL || column->behind != NULL || currency == NULL || strlen(currency) != 3 ||
@@ -44,11 +39,11 @@ static bool request_of(const struct tl_json *args, struct tl_portfolio_cases_req
     *request = (struct tl_portfolio_cases_request){
         .report = {.report = TL_REPORT_PORTFOLIO, .by = view->by, .book = true},
         .currency = (uint16_t)tl_counts_currency_of(args),
-        .row = text_in(args, "row"),
+        .row = tl_json_get_chars(args, "row"),
         .column = column->key};
     return (request->row == NULL || strlen(request->row) <= ROW_MAX) &&
-           read_day(text_in(args, "since"), &report->has_since, &report->since) &&
-           read_day(text_in(args, "until"), &report->has_until, &report->until);
+           read_day(tl_json_get_chars(args, "since"), &report->has_since, &report->since) &&
+           read_day(tl_json_get_chars(args, "until"), &report->has_until, &report->until);
 }
 
 /* NULL: the page has refused. */
@@ -111,17 +106,17 @@ static struct tl_json *link_to(const struct list *l, const char *path, size_t fr
 
 static struct tl_json *part_of(const struct list *l, const struct tl_json *row)
 {
-    return l->money ? tl_say_money(tl_shown_value(row, "amount_minor"), l->request.currency)
-                    : tl_say_number(tl_shown_value(row, "count"));
+    return l->money ? tl_say_money(tl_json_get_int(row, "amount_minor"), l->request.currency)
+                    : tl_say_number(tl_json_get_int(row, "count"));
 }
 
 /* Without a row, the cells are headings, or empty but for the figure's own. */
 static struct tl_json *cells_of(const struct list *l, const struct tl_json *row,
                                 struct tl_json *part)
 {
-    const bool ours = text_in(row, "stage") != NULL;
+    const bool ours = tl_json_get_chars(row, "stage") != NULL;
     const bool late =
-        tl_shown_value(row, "days_past_due") > 0 && tl_shown_value(row, "owed_minor") > 0;
+        tl_json_get_int(row, "days_past_due") > 0 && tl_json_get_int(row, "owed_minor") > 0;
     struct tl_json *cells = tl_json_array();
     struct tl_json *owed =
         tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency"));
@@ -130,14 +125,14 @@ static struct tl_json *cells_of(const struct list *l, const struct tl_json *row,
         tl_json_add(cells,
                     tl_portfolio_cell("Name", false, tl_json_keep(tl_json_get(row, "name")), NULL));
     tl_json_add(cells, tl_portfolio_cell("Stage", false,
-                                         ours || row == NULL
-                                             ? tl_say_label(tl_stage_title(text_in(row, "stage")))
-                                             : tl_say("No longer with you"),
+                                         ours || row == NULL ? tl_say_label(tl_stage_title(
+                                                                   tl_json_get_chars(row, "stage")))
+                                                             : tl_say("No longer with you"),
                                          NULL));
-    tl_json_add(cells,
-                tl_portfolio_cell("Days past due at last close", true,
-                                  late ? tl_say_number(tl_shown_value(row, "days_past_due")) : NULL,
-                                  NULL));
+    tl_json_add(
+        cells, tl_portfolio_cell("Days past due at last close", true,
+                                 late ? tl_say_number(tl_json_get_int(row, "days_past_due")) : NULL,
+                                 NULL));
     if (l->own_column)
         tl_json_add(cells, tl_portfolio_cell("Owed now", true, tl_json_keep(owed), NULL));
     tl_json_add(cells, tl_portfolio_cell(l->label, true, part, NULL));
@@ -156,14 +151,14 @@ static struct tl_json *row_of(struct tl_json *head, struct tl_json *cells)
 
 static struct tl_json *case_row(const struct list *l, const struct tl_json *row)
 {
-    const char *id = text_in(row, "case");
-    const char *number = text_in(row, "number");
+    const char *id = tl_json_get_chars(row, "case");
+    const char *number = tl_json_get_chars(row, "number");
 
     if (tl_json_get(row, "name") != NULL)
         tl_page_saw(l->page, id);
-    return row_of(tl_portfolio_cell("Case", false,
-                                    number != NULL ? tl_page_account(number) : tl_say("%.8s", id),
-                                    text_in(row, "stage") != NULL ? tl_say("/cases/%s", id) : NULL),
+    return row_of(tl_portfolio_cell(
+                      "Case", false, number != NULL ? tl_page_account(number) : tl_say("%.8s", id),
+                      tl_json_get_chars(row, "stage") != NULL ? tl_say("/cases/%s", id) : NULL),
                   cells_of(l, row, part_of(l, row)));
 }
 
@@ -204,7 +199,7 @@ static void set_pager(const struct list *l, size_t from, size_t to)
         tl_json_set(pager, "previous", link_to(l, "/portfolio/cases", from - TL_PAGE_ROWS));
     if (to < count)
         tl_json_set(pager, "next", link_to(l, "/portfolio/cases", to));
-    if (tl_shown_value(l->sums, "unlisted_cases") > 0)
+    if (tl_json_get_int(l->sums, "unlisted_cases") > 0)
         tl_json_set_str(pager, "beyond",
                         "These pages list the 1,000 largest. The CSV file has all.");
     tl_json_set(l->page->data, "pager", pager);
@@ -277,8 +272,8 @@ static bool has_period(const struct list *l)
 
 static void set_about(const struct list *l)
 {
-    const int64_t cases = tl_shown_value(l->sums, "cases");
-    const bool plain = !l->money && tl_shown_value(l->sums, "count") == cases;
+    const int64_t cases = tl_json_get_int(l->sums, "cases");
+    const bool plain = !l->money && tl_json_get_int(l->sums, "count") == cases;
     const bool dated = has_period(l);
     struct tl_json *text[] = {part_of(l, l->sums), tl_say_count(cases, "case", "cases"),
                               tl_say_day(l->request.report.since),

@@ -23,14 +23,14 @@ static const struct {
 static struct tl_json *figure_of(const struct tl_json *row, size_t i)
 {
     return tl_portfolio_cell(figures[i].heading, true,
-                             tl_say_number(tl_shown_value(row, figures[i].key)), NULL);
+                             tl_say_number(tl_json_get_int(row, figures[i].key)), NULL);
 }
 
 static struct tl_json *share_of(const struct tl_json *total, const char *key)
 {
-    const int64_t all = tl_shown_value(total, "customers");
+    const int64_t all = tl_json_get_int(total, "customers");
 
-    return tl_say_rate(all > 0 ? (tl_shown_value(total, key) * 10000 + all / 2) / all : 0);
+    return tl_say_rate(all > 0 ? (tl_json_get_int(total, key) * 10000 + all / 2) / all : 0);
 }
 
 static struct tl_json *name_of(const struct tl_json *row)
@@ -85,13 +85,13 @@ static struct tl_json *table_of(const struct tl_json *all, const char *period)
 
 static struct tl_json *bar_of(const struct tl_json *total, size_t i)
 {
-    const struct tl_chart_part part = {tl_shown_value(total, figures[i].key), TL_CHART_GREEN};
+    const struct tl_chart_part part = {tl_json_get_int(total, figures[i].key), TL_CHART_GREEN};
     struct tl_json *bar = tl_json_object();
 
     tl_json_set_str(bar, "name", figures[i].bar);
     tl_json_set(bar, "value", figure_of(total, i));
     tl_json_set(bar, "share", share_of(total, figures[i].key));
-    tl_json_set(bar, "meter", tl_chart_meter(&part, 1, tl_shown_value(total, "customers")));
+    tl_json_set(bar, "meter", tl_chart_meter(&part, 1, tl_json_get_int(total, "customers")));
     return bar;
 }
 

@@ -57,7 +57,7 @@ static struct tl_json *amount(const char *term, const struct tl_shown *shown, co
 {
     struct tl_json *cell = tl_shown_cell(shown, shown->total, key);
 
-    tl_json_set(cell, "text", say_briefly(tl_shown_value(shown->total, key), shown->currency));
+    tl_json_set(cell, "text", say_briefly(tl_json_get_int(shown->total, key), shown->currency));
     return headline(term, cell);
 }
 
@@ -86,26 +86,27 @@ static void set_change(struct tl_json *item, int64_t now, int64_t before)
 static struct tl_json *owed(const struct tl_counts *counts)
 {
     const struct tl_shown shown = tl_counts_figure(counts, TL_REPORT_BY_AGE);
-    const int64_t late = tl_shown_value(shown.total, "past_due_minor");
+    const int64_t late = tl_json_get_int(shown.total, "past_due_minor");
     struct tl_json *item = amount("Owed", &shown, "owed_minor");
 
-    set_note(item, tl_say_count(tl_shown_value(shown.total, "cases"), "open case", "open cases"),
+    set_note(item, tl_say_count(tl_json_get_int(shown.total, "cases"), "open case", "open cases"),
              ", ", say_briefly(late, shown.currency), " past due");
-    set_meter(item, late, tl_shown_value(shown.total, "owed_minor"), TL_CHART_BLUE);
+    set_meter(item, late, tl_json_get_int(shown.total, "owed_minor"), TL_CHART_BLUE);
     return item;
 }
 
 static struct tl_json *collected(const struct tl_counts *counts)
 {
     const struct tl_shown shown = tl_counts_over_time(counts);
-    const int64_t now = tl_shown_value(shown.total, "collected_minor");
-    const int64_t before = tl_shown_value(tl_counts_last(counts, "before"), "collected_minor");
+    const int64_t now = tl_json_get_int(shown.total, "collected_minor");
+    const int64_t before = tl_json_get_int(tl_counts_last(counts, "before"), "collected_minor");
     struct tl_json *item = amount("Collected", &shown, "collected_minor");
     int64_t value[PERIODS_MAX];
     struct tl_chart_series series = {.value = value};
 
     for (; series.count < shown.count && series.count < PERIODS_MAX; series.count++)
-        value[series.count] = tl_shown_value(tl_shown_row(&shown, series.count), "collected_minor");
+        value[series.count] =
+            tl_json_get_int(tl_shown_row(&shown, series.count), "collected_minor");
     set_change(item, now, before);
     set_note(item, NULL,
              now != before ? "from " : "As before: ", say_briefly(before, shown.currency), "");
@@ -116,8 +117,8 @@ static struct tl_json *collected(const struct tl_counts *counts)
 static struct tl_json *without_staff(const struct tl_counts *counts)
 {
     const struct tl_shown shown = tl_counts_over_time(counts);
-    const int64_t alone = tl_shown_value(shown.total, "resolved_without_staff");
-    const int64_t all = tl_shown_value(shown.total, "resolved");
+    const int64_t alone = tl_json_get_int(shown.total, "resolved_without_staff");
+    const int64_t all = tl_json_get_int(shown.total, "resolved");
     struct tl_json *item =
         headline("Resolved without staff", tl_shown_cell(&shown, shown.total, "without_staff_bp"));
 
@@ -140,9 +141,9 @@ static struct tl_json *promises(const struct tl_counts *counts)
         set_note(item, NULL, "No promise came due", NULL, "");
         return item;
     }
-    set_note(item, tl_say_number(tl_shown_value(shown.total, "kept")), " kept, ",
-             tl_say_number(tl_shown_value(shown.total, "broken")), " broken");
-    set_meter(item, tl_shown_value(shown.total, "kept_bp"), 10000, TL_CHART_AMBER);
+    set_note(item, tl_say_number(tl_json_get_int(shown.total, "kept")), " kept, ",
+             tl_say_number(tl_json_get_int(shown.total, "broken")), " broken");
+    set_meter(item, tl_json_get_int(shown.total, "kept_bp"), 10000, TL_CHART_AMBER);
     return item;
 }
 
@@ -152,12 +153,12 @@ static struct tl_json *days_of_sales(const struct tl_json *dso, int64_t currency
         (can & TL_CAN_PERSONAL) == 0
             ? NULL
             : TL_LINK("/portfolio/invoices.csv", "until", tl_json_chars(tl_json_get(dso, "until")));
-    struct tl_json *item =
-        headline("Days sales outstanding",
-                 tl_portfolio_cell(
-                     "", true, tl_say_count(tl_shown_value(dso, "dso_days"), "day", "days"), link));
+    struct tl_json *item = headline(
+        "Days sales outstanding",
+        tl_portfolio_cell("", true, tl_say_count(tl_json_get_int(dso, "dso_days"), "day", "days"),
+                          link));
 
-    set_note(item, say_briefly(tl_shown_value(dso, "sales_minor"), currency),
+    set_note(item, say_briefly(tl_json_get_int(dso, "sales_minor"), currency),
              " of sales in 90 days", NULL, "");
     return item;
 }

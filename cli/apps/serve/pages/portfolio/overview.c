@@ -56,7 +56,7 @@ static void weigh(const struct tl_counts *counts, int64_t weight[CURRENCIES])
             int64_t *of = &weight[tl_counts_currency_of(tl_json_at(rows, i))];
 
             if (f == 0 || *of == 0)
-                *of = 1 + (f == 0 ? tl_shown_value(tl_json_at(rows, i), "cases") : 0);
+                *of = 1 + (f == 0 ? tl_json_get_int(tl_json_at(rows, i), "cases") : 0);
         }
     }
 }
@@ -83,8 +83,8 @@ static bool choose_currency(struct tl_page *page, struct tl_counts *counts)
 static void set_heading(struct tl_page *page, const struct tl_counts *counts)
 {
     struct tl_json *choices = tl_json_array();
-    struct tl_json *since = tl_say_day((int32_t)tl_shown_value(counts->then, "since"));
-    struct tl_json *until = tl_say_day((int32_t)tl_shown_value(counts->then, "until"));
+    struct tl_json *since = tl_say_day((int32_t)tl_json_get_int(counts->then, "since"));
+    struct tl_json *until = tl_say_day((int32_t)tl_json_get_int(counts->then, "until"));
     struct tl_json *currency = currency_name(counts->currency);
 
     for (size_t i = 0; i < TL_PERIODS; i++)

@@ -43,8 +43,6 @@ struct tl_shown {
     const struct tl_json *total; /* NULL: it has no rows */
 };
 const struct tl_json *tl_shown_row(const struct tl_shown *shown, size_t index);
-/* 0 if the row or the value is missing. */
-int64_t tl_shown_value(const struct tl_json *row, const char *key);
 /* These give the caller a part of a template's tree.  A cell links to the cases behind it. */
 struct tl_json *tl_shown_name(const struct tl_shown *shown, const struct tl_json *row);
 struct tl_json *tl_shown_cell(const struct tl_shown *shown, const struct tl_json *row,

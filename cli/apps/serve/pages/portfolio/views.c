@@ -115,20 +115,15 @@ struct tl_json *tl_view_row_name(const struct tl_view *view, const struct tl_jso
     return date;
 }
 
-static const char *text_in(const struct tl_json *row, const char *key)
-{
-    return tl_json_chars(tl_json_get(row, key));
-}
-
 static const char *first_value(const struct tl_shown *shown, const struct tl_json *row)
 {
-    return text_in(row,
-                   tl_report_shape(TL_REPORT_PORTFOLIO, shown->view->by)->section[0].columns->key);
+    return tl_json_get_chars(
+        row, tl_report_shape(TL_REPORT_PORTFOLIO, shown->view->by)->section[0].columns->key);
 }
 
 struct tl_json *tl_shown_name(const struct tl_shown *shown, const struct tl_json *row)
 {
-    const char *person = text_in(row, "collector");
+    const char *person = tl_json_get_chars(row, "collector");
 
     if (row == shown->total)
         return tl_say("All");
@@ -141,13 +136,6 @@ struct tl_json *tl_shown_name(const struct tl_shown *shown, const struct tl_json
 const struct tl_json *tl_shown_row(const struct tl_shown *shown, size_t index)
 {
     return tl_json_at(shown->all, shown->first + index);
-}
-
-int64_t tl_shown_value(const struct tl_json *row, const char *key)
-{
-    int64_t value = 0;
-
-    return tl_json_number(tl_json_get(row, key), &value) ? value : 0;
 }
 
 struct tl_json *tl_portfolio_cell(const char *label, bool figure, struct tl_json *text,
@@ -172,15 +160,15 @@ static struct tl_json *link_of(const struct tl_shown *shown, const struct tl_jso
 
     return TL_LINK("/portfolio/cases", "figure", tl_name_of(&tl_report_by_words, by), "column",
                    column, "row", whole ? NULL : first_value(shown, row), "since",
-                   dated ? text_in(row, "since") : NULL, "until",
-                   dated ? text_in(row, "until") : NULL, "currency", text_in(row, "currency"),
-                   "period", shown->period);
+                   dated ? tl_json_get_chars(row, "since") : NULL, "until",
+                   dated ? tl_json_get_chars(row, "until") : NULL, "currency",
+                   tl_json_get_chars(row, "currency"), "period", shown->period);
 }
 
 static struct tl_json *words_of(const struct tl_shown *shown, const struct tl_json *row,
                                 const struct tl_view_column *column)
 {
-    const int64_t value = tl_shown_value(row, column->key);
+    const int64_t value = tl_json_get_int(row, column->key);
 
     if (column->behind != NULL)
         return tl_json_get(row, column->key) != NULL ? tl_say_rate(value) : tl_say("–");
@@ -195,7 +183,8 @@ struct tl_json *tl_shown_cell(const struct tl_shown *shown, const struct tl_json
     const char *behind = column->behind != NULL ? column->behind : key;
 
     return tl_portfolio_cell(column->label, true, words_of(shown, row, column),
-                             tl_shown_value(row, behind) != 0 ? link_of(shown, row, behind) : NULL);
+                             tl_json_get_int(row, behind) != 0 ? link_of(shown, row, behind)
+                                                               : NULL);
 }
 
 /* ---- the table ---- */
@@ -204,7 +193,7 @@ struct tl_json *tl_shown_cell(const struct tl_shown *shown, const struct tl_json
 static bool is_shown(const struct tl_shown *shown, const struct tl_view_column *column)
 {
     if (strcmp(column->key, "by_agencies_minor") == 0)
-        return tl_shown_value(shown->total, column->key) != 0;
+        return tl_json_get_int(shown->total, column->key) != 0;
     if (shown->view->by == TL_REPORT_BY_PLACEMENT && tl_json_get(shown->total, column->key) == NULL)
         return false;
     return !column->hidden;

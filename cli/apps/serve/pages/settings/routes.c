@@ -19,7 +19,7 @@ static void overview(struct tl_page *page)
         tl_json_add(rows, tl_change_words(tl_json_at(changes, i)));
     tl_json_set(page->data, "changes", rows);
     tl_json_set(page->data, "any", tl_json_bool(tl_json_count(changes) > 0));
-    tl_json_set(page->data, tl_settings_word(shown, "mode"), tl_json_bool(true));
+    tl_json_set(page->data, tl_json_get_str(shown, "mode"), tl_json_bool(true));
     if (status == TL_OK)
         tl_page_show(page, "settings/overview", "Settings");
     else

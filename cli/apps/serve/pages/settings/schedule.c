@@ -10,14 +10,6 @@
 
 /* ---- words ---- */
 
-static int64_t number_of(const struct tl_json *row, const char *key)
-{
-    int64_t number = 0;
-
-    (void)tl_json_number(tl_json_get(row, key), &number);
-    return number;
-}
-
 static struct tl_json *course_words(const struct tl_json *shown)
 {
     const struct tl_json *steps = tl_json_get(shown, "course");
@@ -40,7 +32,7 @@ static struct tl_json *course_words(const struct tl_json *shown)
 
 static struct tl_json *day_words(const struct tl_json *row, const char *key)
 {
-    const int64_t day = number_of(row, key);
+    const int64_t day = tl_json_get_int(row, key);
 
     if (tl_json_get(row, key) == NULL)
         return tl_json_str("None");
@@ -60,14 +52,15 @@ static struct tl_json *effect_words(const struct tl_json *effect)
         tl_json_set(row, "dropped", tl_json_keep(tl_json_get(from, "dropped")));
         tl_json_set(row, "was", day_words(from, "was"));
         tl_json_set(row, "now", day_words(from, "now"));
-        if (number_of(from, "earlier") > 0)
-            tl_json_set(row, "earlier", tl_say_count(number_of(from, "earlier"), "day", "days"));
-        if (number_of(from, "later") > 0)
-            tl_json_set(row, "later", tl_say_count(number_of(from, "later"), "day", "days"));
-        tl_json_set(row, "count_was", tl_say_number(number_of(from, "count_was")));
-        tl_json_set(row, "count_now", tl_say_number(number_of(from, "count_now")));
-        if (number_of(from, "at_once") > 0)
-            tl_json_set(row, "at_once", tl_say_number(number_of(from, "at_once")));
+        if (tl_json_get_int(from, "earlier") > 0)
+            tl_json_set(row, "earlier",
+                        tl_say_count(tl_json_get_int(from, "earlier"), "day", "days"));
+        if (tl_json_get_int(from, "later") > 0)
+            tl_json_set(row, "later", tl_say_count(tl_json_get_int(from, "later"), "day", "days"));
+        tl_json_set(row, "count_was", tl_say_number(tl_json_get_int(from, "count_was")));
+        tl_json_set(row, "count_now", tl_say_number(tl_json_get_int(from, "count_now")));
+        if (tl_json_get_int(from, "at_once") > 0)
+            tl_json_set(row, "at_once", tl_say_number(tl_json_get_int(from, "at_once")));
         tl_json_add(rows, row);
     }
     return rows;
@@ -107,14 +100,14 @@ static void form_set(struct tl_page *page, const struct tl_json *schedule, bool 
     for (const char *const *key = tl_setting_keys(TL_SETTING_SCHEDULE); *key != NULL; key++)
         tl_json_set_str(form, *key,
                         typed ? tl_page_exact(page, *key)
-                              : tl_settings_word(tl_json_get(schedule, "values"), *key));
+                              : tl_json_get_str(tl_json_get(schedule, "values"), *key));
     for (size_t i = 0; i < tl_json_count(agencies); i++) {
         struct tl_json *agency = tl_json_keep(tl_json_at(agencies, i));
 
-        tl_json_set_str(agency, "called", tl_page_member(page, tl_settings_word(agency, "id")));
+        tl_json_set_str(agency, "called", tl_page_member(page, tl_json_get_str(agency, "id")));
         if (typed)
             tl_json_set(agency, "chosen",
-                        tl_json_bool(is_ticked(page, tl_settings_word(agency, "id"))));
+                        tl_json_bool(is_ticked(page, tl_json_get_str(agency, "id"))));
         tl_json_free(agency);
     }
     tl_json_set(page->data, "form", form);
@@ -134,7 +127,7 @@ static enum tl_status one_set(struct tl_page *page, const char *name, bool typed
     tl_json_set(page->data, "version", tl_json_keep(tl_json_get(schedule, "version")));
     tl_json_set(page->data, "course", course_words(schedule));
     if (tl_json_get(schedule, "fixed") != NULL)
-        tl_json_set(page->data, "fixed", tl_say_sentence(tl_settings_word(schedule, "fixed")));
+        tl_json_set(page->data, "fixed", tl_say_sentence(tl_json_get_str(schedule, "fixed")));
     else
         form_set(page, schedule, typed);
     tl_json_free(schedule);
@@ -145,7 +138,7 @@ static void choices_set(struct tl_page *page, const struct tl_json *all, const c
 {
     for (size_t i = 0; i < tl_json_count(all); i++) {
         struct tl_json *row = tl_json_keep(tl_json_at(all, i));
-        const char *policy = tl_settings_word(row, "policy");
+        const char *policy = tl_json_get_str(row, "policy");
 
         tl_json_set(row, "link", TL_LINK(HERE, "policy", policy));
         tl_json_set(row, "current", tl_json_bool(strcmp(policy, name) == 0));
@@ -167,7 +160,7 @@ static void show(struct tl_page *page, bool typed)
         return;
     tl_json_free(shown);
     status = tl_schedules_list(page->ws, &all, &why);
-    name = name != NULL ? name : tl_settings_word(tl_json_at(all, 0), "policy");
+    name = name != NULL ? name : tl_json_get_str(tl_json_at(all, 0), "policy");
     choices_set(page, all, name);
     if (status == TL_OK && name[0] != '\0')
         status = one_set(page, name, typed, &why);
@@ -220,7 +213,7 @@ static void preview(struct tl_page *page)
         tl_page_error_of(page, status, &why);
         show(page, true);
     } else if ((shown = tl_settings_frame(page, "schedule")) != NULL) {
-        const int64_t under = number_of(effect, "under_minimum");
+        const int64_t under = tl_json_get_int(effect, "under_minimum");
 
         tl_json_set(page->data, "hidden", hidden_of(page));
         tl_json_set(page->data, "course", course_words(effect));
@@ -228,7 +221,7 @@ static void preview(struct tl_page *page)
         tl_json_set(page->data, "same", tl_json_keep(tl_json_get(effect, "same")));
         tl_json_set(page->data, "weeks", tl_json_keep(tl_json_get(effect, "weeks")));
         tl_json_set(page->data, "open",
-                    tl_say_count(number_of(effect, "open"), "open debt", "open debts"));
+                    tl_say_count(tl_json_get_int(effect, "open"), "open debt", "open debts"));
         if (under > 0)
             tl_json_set(page->data, "under", tl_say_count(under, "debt is", "debts are"));
         tl_page_show(page, "settings/effect", "Effect of the new schedule");

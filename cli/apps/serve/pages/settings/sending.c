@@ -13,7 +13,7 @@ static struct tl_json *form_of(struct tl_page *page, const struct tl_json *asked
 {
     struct tl_json *form = tl_json_object();
     const char *mode =
-        sent == TL_SETTING_MODE ? tl_page_exact(page, "mode") : tl_settings_word(asked, "mode");
+        sent == TL_SETTING_MODE ? tl_page_exact(page, "mode") : tl_json_get_str(asked, "mode");
 
     for (int setting = TL_SETTING_SENDER; setting <= TL_SETTING_MODE; setting++)
         for (const char *const *key = tl_setting_keys((enum tl_setting)setting); *key != NULL;
@@ -21,8 +21,8 @@ static struct tl_json *form_of(struct tl_page *page, const struct tl_json *asked
             if (strstr(*key, "password") == NULL)
                 tl_json_set_str(form, *key,
                                 setting == sent ? tl_page_exact(page, *key)
-                                                : tl_settings_word(asked, *key));
-    if (tl_settings_word(form, "test_address")[0] == '\0' && tl_email_is_address(page->me.login))
+                                                : tl_json_get_str(asked, *key));
+    if (tl_json_get_str(form, "test_address")[0] == '\0' && tl_email_is_address(page->me.login))
         tl_json_set_str(form, "test_address", page->me.login);
     /* A mode that nobody has read yet is not shown as `off`. */
     if (strcmp(mode, "live") == 0 || strcmp(mode, "test") == 0)
@@ -40,10 +40,10 @@ static struct tl_json *minute_of(const char *text)
 
 static void state_set(struct tl_page *page, const struct tl_json *shown)
 {
-    const char *hours = tl_settings_word(shown, "hours");
+    const char *hours = tl_json_get_str(shown, "hours");
 
     tl_json_set(page->data, "now", tl_json_keep(shown));
-    tl_json_set(page->data, tl_settings_word(shown, "mode"), tl_json_bool(true));
+    tl_json_set(page->data, tl_json_get_str(shown, "mode"), tl_json_bool(true));
     if (strlen(hours) == 11) {
         tl_json_set(page->data, "opens", minute_of(hours));
         tl_json_set(page->data, "closes", minute_of(hours + 6));

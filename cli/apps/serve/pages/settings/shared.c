@@ -3,13 +3,6 @@
 /* The routine answers within a second, unless it is in a long job or waits for a mail server. */
 #define ANSWER_WAIT_MS 10000u
 
-const char *tl_settings_word(const struct tl_json *object, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(object, key));
-
-    return text != NULL ? text : "";
-}
-
 struct tl_json *tl_settings_frame(struct tl_page *page, const char *tab)
 {
     struct tl_json *shown = NULL;
@@ -46,7 +39,7 @@ struct tl_json *tl_change_words(const struct tl_json *change)
     (void)tl_json_number(tl_json_get(change, "at_s"), &at_s);
     tl_json_set(words, "when", tl_say_time(at_s));
     if (tl_json_get(change, "outcome") != NULL)
-        tl_json_set(words, "outcome", tl_say_sentence(tl_settings_word(change, "outcome")));
+        tl_json_set(words, "outcome", tl_say_sentence(tl_json_get_str(change, "outcome")));
     return words;
 }
 
@@ -97,7 +90,7 @@ bool tl_change_tell(struct tl_page *page, enum tl_setting setting, struct tl_jso
 
     if (!tl_change_ask(page, setting, take_values, &change))
         return false;
-    outcome = tl_settings_word(change, "outcome");
+    outcome = tl_json_get_str(change, "outcome");
     if (change == NULL)
         tl_page_notice(page, "nothing was changed");
     else if (tl_json_get(change, "done") != NULL)

@@ -24,8 +24,6 @@ bool tl_change_ask(struct tl_page *page, enum tl_setting setting, struct tl_json
 /* The same, and says what happened.  `done` is the sentence for a change that is in force. */
 bool tl_change_tell(struct tl_page *page, enum tl_setting setting, struct tl_json *take_values,
                     const char *done);
-/* A text of an object, or "". */
-const char *tl_settings_word(const struct tl_json *object, const char *key);
 
 void tl_sending_page(struct tl_page *page);
 void tl_sender_post(struct tl_page *page);

@@ -40,15 +40,15 @@ static void edit(struct tl_page *page, const char *text, bool has_error)
         return;
     }
     if (tl_json_get(item, "fault") != NULL && text == NULL)
-        tl_page_warn(page, "%s", tl_settings_word(item, "fault"));
+        tl_page_warn(page, "%s", tl_json_get_str(item, "fault"));
     else if (tl_json_get(item, "fault") != NULL && !has_error)
-        tl_page_error(page, "text", "%s", tl_settings_word(item, "fault"));
+        tl_page_error(page, "text", "%s", tl_json_get_str(item, "fault"));
     tl_json_set(page->data, "item", item);
     tl_json_set_str(page->data, "language", draft.language);
     tl_json_set(page->data, "spanish", tl_json_bool(strcmp(draft.language, "es") == 0));
     tl_json_set(page->data, "unsaved", tl_json_bool(text != NULL));
-    if (tl_last_change_set(page, "last", TL_SETTING_TEMPLATE, tl_settings_word(item, "file")))
-        tl_page_show(page, "settings/template", tl_settings_word(item, "title"));
+    if (tl_last_change_set(page, "last", TL_SETTING_TEMPLATE, tl_json_get_str(item, "file")))
+        tl_page_show(page, "settings/template", tl_json_get_str(item, "title"));
 }
 
 void tl_template_page(struct tl_page *page)

@@ -15,14 +15,14 @@
 
 static struct tl_day day_of(const struct tl_json *args, const char *key)
 {
-    return (struct tl_day){tl_json_get(args, key) != NULL, (int32_t)tl_staff_row_number(args, key)};
+    return (struct tl_day){tl_json_get(args, key) != NULL, (int32_t)tl_json_get_int(args, key)};
 }
 
 static enum tl_status ask(struct tl_workspace *ws, const struct tl_json *args, struct tl_sink *sink,
                           struct tl_why *why)
 {
-    const uint32_t limit = (uint32_t)tl_staff_row_number(args, "limit");
-    const int64_t from = tl_staff_row_number(args, "from");
+    const uint32_t limit = (uint32_t)tl_json_get_int(args, "limit");
+    const int64_t from = tl_json_get_int(args, "from");
     const struct tl_violations_request violations = {.rule =
                                                          tl_json_chars(tl_json_get(args, "rule")),
                                                      .since = day_of(args, "since"),
@@ -30,11 +30,11 @@ static enum tl_status ask(struct tl_workspace *ws, const struct tl_json *args, s
                                                      .before = from,
                                                      .limit = limit};
 
-    if (tl_staff_row_is(args, "list", "violations"))
+    if (tl_json_has_str(args, "list", "violations"))
         return tl_violations(ws, &violations, sink, why);
-    if (tl_staff_row_is(args, "list", "deadlines"))
+    if (tl_json_has_str(args, "list", "deadlines"))
         return tl_deadlines(ws, &(struct tl_duties_request){from, limit}, sink, why);
-    if (tl_staff_row_is(args, "list", "complaints"))
+    if (tl_json_has_str(args, "list", "complaints"))
         return tl_open_complaints(ws, &(struct tl_duties_request){from, limit}, sink, why);
     return tl_compliance_totals(ws, sink, why);
 }
@@ -116,17 +116,17 @@ static struct tl_json *worded(const struct tl_json *row)
     for (size_t i = 0; i < sizeof dates / sizeof dates[0]; i++)
         tl_json_set(out, dates[i], tl_say_date(tl_json_get(row, dates[i])));
     if (tl_json_get(row, "case") != NULL && tl_json_get(row, "number") == NULL)
-        tl_json_set(out, "number", tl_say("%.12s…", tl_staff_row_text(row, "case")));
+        tl_json_set(out, "number", tl_say("%.12s…", tl_json_get_str(row, "case")));
     if (tl_json_get(row, "days_left") != NULL)
-        tag_days(out, tl_staff_row_number(row, "days_left"));
+        tag_days(out, tl_json_get_int(row, "days_left"));
     if (tl_json_get(row, "violations") != NULL)
-        tl_json_set(out, "violations", tl_say_number(tl_staff_row_number(row, "violations")));
-    tl_json_set(out, "why", say_rule(tl_staff_row_text(row, "why")));
+        tl_json_set(out, "violations", tl_say_number(tl_json_get_int(row, "violations")));
+    tl_json_set(out, "why", say_rule(tl_json_get_str(row, "why")));
     tl_json_set(out, "about",
-                tl_json_get(row, "about") != NULL ? tl_say_label(tl_staff_row_text(row, "about"))
+                tl_json_get(row, "about") != NULL ? tl_say_label(tl_json_get_str(row, "about"))
                                                   : NULL);
-    tl_json_set(out, "kind", say_word(tl_staff_row_text(row, "kind")));
-    tl_json_set(out, "from", say_word(tl_staff_row_text(row, "from")));
+    tl_json_set(out, "kind", say_word(tl_json_get_str(row, "kind")));
+    tl_json_set(out, "from", say_word(tl_json_get_str(row, "from")));
     return out;
 }
 
@@ -229,7 +229,7 @@ static void add_links(struct tl_page *page, const char *list, const struct tl_js
     if (tl_json_count(rows) <= TL_PAGE_ROWS)
         return;
     (void)snprintf(next, sizeof next, "%lld",
-                   (long long)(tl_json_get(last, "leaf") != NULL ? tl_staff_row_number(last, "leaf")
+                   (long long)(tl_json_get(last, "leaf") != NULL ? tl_json_get_int(last, "leaf")
                                                                  : from + TL_PAGE_ROWS));
     tl_json_set(page->data, "next", link_of(page, list, "from", next));
 }

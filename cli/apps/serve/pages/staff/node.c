@@ -39,30 +39,30 @@ static struct tl_json *member_of(struct tl_page *page, const struct tl_json *row
 {
     struct tl_json *member = tl_staff_row_copy(row);
 
-    tl_json_set(member, "roles", say_roles(tl_staff_row_text(row, "roles")));
-    tl_json_set_str(member, "name", tl_page_member(page, tl_staff_row_text(row, "member")));
-    tl_json_set(member, "is_ours", tl_json_bool(tl_staff_row_is(row, "member", own)));
+    tl_json_set(member, "roles", say_roles(tl_json_get_str(row, "roles")));
+    tl_json_set_str(member, "name", tl_page_member(page, tl_json_get_str(row, "member")));
+    tl_json_set(member, "is_ours", tl_json_bool(tl_json_has_str(row, "member", own)));
     if (tl_json_get(row, "state") == NULL)
         return member;
-    tl_staff_row_tag(member, tl_say_label(tl_staff_row_text(row, "state")),
-                     tl_staff_row_is(row, "state", "up")     ? "good"
-                     : tl_staff_row_is(row, "state", "down") ? "bad"
+    tl_staff_row_tag(member, tl_say_label(tl_json_get_str(row, "state")),
+                     tl_json_has_str(row, "state", "up")     ? "good"
+                     : tl_json_has_str(row, "state", "down") ? "bad"
                                                              : "plain");
-    tl_json_set(member, "height", tl_say_number(tl_staff_row_number(row, "height")));
+    tl_json_set(member, "height", tl_say_number(tl_json_get_int(row, "height")));
     return member;
 }
 
 static struct tl_json *figures_of(const struct tl_json *node)
 {
-    const int64_t backup_s = tl_staff_row_number(node, "backup_s");
+    const int64_t backup_s = tl_json_get_int(node, "backup_s");
     const int64_t age_s = (int64_t)(tl_clock_wall_ms() / 1000u) - backup_s;
-    const int64_t tenths = tl_staff_row_number(node, "free_bytes") / 100000000;
-    const int64_t days = tl_staff_row_number(node, "free_days");
+    const int64_t tenths = tl_json_get_int(node, "free_bytes") / 100000000;
+    const int64_t days = tl_json_get_int(node, "free_days");
     struct tl_json *out = tl_json_object();
 
-    tl_json_set(out, "height", tl_say_number(tl_staff_row_number(node, "height")));
-    tl_json_set(out, "records", tl_say_number(tl_staff_row_number(node, "records")));
-    tl_json_set(out, "block_age", say_age(tl_staff_row_number(node, "final_age_s")));
+    tl_json_set(out, "height", tl_say_number(tl_json_get_int(node, "height")));
+    tl_json_set(out, "records", tl_say_number(tl_json_get_int(node, "records")));
+    tl_json_set(out, "block_age", say_age(tl_json_get_int(node, "final_age_s")));
     tl_json_set(out, "closed", tl_say_date(tl_json_get(node, "closed_on")));
     tl_json_set(out, "backup_is_old", tl_json_bool(age_s > BACKUP_OLD_S));
     if (backup_s != 0) {
@@ -79,13 +79,13 @@ static struct tl_json *figures_of(const struct tl_json *node)
 
 static struct tl_json *tolerance_of(const struct tl_json *node)
 {
-    const int64_t stop = tl_staff_row_number(node, "may_stop");
-    const int64_t cheat = tl_staff_row_number(node, "may_cheat");
+    const int64_t stop = tl_json_get_int(node, "may_stop");
+    const int64_t cheat = tl_json_get_int(node, "may_cheat");
     struct tl_json *out = tl_json_object();
 
-    tl_json_set(out, "alone", tl_json_bool(tl_staff_row_number(node, "voters") == 1));
-    tl_json_set_int(out, "voters", tl_staff_row_number(node, "voters"));
-    tl_json_set_int(out, "quorum", tl_staff_row_number(node, "quorum"));
+    tl_json_set(out, "alone", tl_json_bool(tl_json_get_int(node, "voters") == 1));
+    tl_json_set_int(out, "voters", tl_json_get_int(node, "voters"));
+    tl_json_set_int(out, "quorum", tl_json_get_int(node, "quorum"));
     if (stop > 0)
         tl_json_set(out, "may_stop", tl_say_count(stop, "member is", "members are"));
     if (cheat > 0)
@@ -101,16 +101,15 @@ static void fill(struct tl_page *page, const struct tl_json *node)
     struct tl_json *is = tl_json_object();
 
     for (size_t i = 0; i < tl_json_count(rows); i++)
-        tl_json_add(members,
-                    member_of(page, tl_json_at(rows, i), tl_staff_row_text(node, "member")));
-    tl_json_set(is, tl_staff_row_text(node, "state"), tl_json_bool(true));
+        tl_json_add(members, member_of(page, tl_json_at(rows, i), tl_json_get_str(node, "member")));
+    tl_json_set(is, tl_json_get_str(node, "state"), tl_json_bool(true));
     tl_json_set(data, "is", is);
     tl_json_set(data, "members", members);
-    tl_json_set_str(data, "member", tl_staff_row_text(node, "member"));
-    tl_json_set_str(data, "ledger", tl_staff_row_text(node, "ledger"));
-    tl_json_set_str(data, "version", tl_staff_row_text(node, "version"));
-    tl_json_set_str(data, "cause", tl_staff_row_text(node, "cause"));
-    if (!tl_staff_row_is(node, "state", "down"))
+    tl_json_set_str(data, "member", tl_json_get_str(node, "member"));
+    tl_json_set_str(data, "ledger", tl_json_get_str(node, "ledger"));
+    tl_json_set_str(data, "version", tl_json_get_str(node, "version"));
+    tl_json_set_str(data, "cause", tl_json_get_str(node, "cause"));
+    if (!tl_json_has_str(node, "state", "down"))
         tl_json_set(data, "figures", figures_of(node));
     if (tl_json_get(node, "voters") != NULL)
         tl_json_set(data, "tolerance", tolerance_of(node));

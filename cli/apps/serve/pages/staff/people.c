@@ -47,8 +47,8 @@ static bool read_role(struct tl_page *page, enum tl_staff_role *role)
 
 static const char *name_of(const struct tl_json *row)
 {
-    return tl_json_get(row, "name") != NULL    ? tl_staff_row_text(row, "name")
-           : tl_json_get(row, "login") != NULL ? tl_staff_row_text(row, "login")
+    return tl_json_get(row, "name") != NULL    ? tl_json_get_str(row, "name")
+           : tl_json_get(row, "login") != NULL ? tl_json_get_str(row, "login")
                                                : "Not named yet";
 }
 
@@ -64,11 +64,11 @@ static struct tl_json *person_of(const struct tl_page *page, const struct tl_jso
     struct tl_json *person = tl_staff_row_copy(row);
 
     for (size_t i = 0; i < sizeof tags / sizeof tags[0]; i++)
-        if (tl_staff_row_is(row, "state", tags[i].state))
+        if (tl_json_has_str(row, "state", tags[i].state))
             tl_staff_row_tag(person, tl_json_str(tags[i].text), tags[i].tone);
     tl_json_set_str(person, "name", name_of(row));
-    tl_json_set(person, "role", tl_say_label(tl_staff_row_text(row, "role")));
-    tl_json_set(person, "is_me", tl_json_bool(tl_staff_row_number(row, "id") == page->me.id));
+    tl_json_set(person, "role", tl_say_label(tl_json_get_str(row, "role")));
+    tl_json_set(person, "is_me", tl_json_bool(tl_json_get_int(row, "id") == page->me.id));
     tl_json_set(person, "signed_in", tl_say_date(tl_json_get(row, "signed_in_at")));
     tl_json_set(person, "removed", tl_say_date(tl_json_get(row, "removed_at")));
     return person;
@@ -85,7 +85,7 @@ static void show_people(struct tl_page *page)
     for (size_t i = 0; i < tl_json_count(tl_sink_tree_value(sink)); i++) {
         const struct tl_json *row = tl_json_at(tl_sink_tree_value(sink), i);
 
-        tl_json_add(lists[tl_staff_row_is(row, "state", "removed")], person_of(page, row));
+        tl_json_add(lists[tl_json_has_str(row, "state", "removed")], person_of(page, row));
     }
     tl_sink_free(sink);
     if (status == TL_OK)
@@ -112,11 +112,11 @@ static void show_person(struct tl_page *page)
     size_t at = 0;
 
     while (at < tl_json_count(rows) &&
-           !tl_staff_row_is(tl_json_at(rows, at), "seat", tl_page_exact(page, "seat")))
+           !tl_json_has_str(tl_json_at(rows, at), "seat", tl_page_exact(page, "seat")))
         at++;
     if (at < tl_json_count(rows)) {
         tl_json_set(page->data, "person", person_of(page, tl_json_at(rows, at)));
-        tl_json_set(page->data, "roles", roles_of(tl_staff_row_text(tl_json_at(rows, at), "role")));
+        tl_json_set(page->data, "roles", roles_of(tl_json_get_str(tl_json_at(rows, at), "role")));
         tl_json_set_int(page->data, "days", TL_STAFF_LINK_DAYS);
         tl_page_show(page, "staff/person", "Staff account");
     } else {
@@ -140,7 +140,7 @@ static void hand_over_link(struct tl_page *page, const struct tl_json *row)
 {
     tl_page_notice(page, "Give this link to %s.  It works once, within %d days", name_of(row),
                    TL_STAFF_LINK_DAYS);
-    tl_page_secret(page, tl_staff_row_text(row, "link"));
+    tl_page_secret(page, tl_json_get_str(row, "link"));
     tl_page_go(page, PATH);
 }
 
@@ -204,8 +204,8 @@ static void set_role(struct tl_page *page)
         show_person(page);
     if (row != NULL) {
         tl_page_notice(page, "The role of %s is now %s", name_of(row),
-                       tl_staff_row_text(row, "role"));
-        tl_page_go(page, "%s", tl_staff_row_number(row, "id") == page->me.id ? "/account" : PATH);
+                       tl_json_get_str(row, "role"));
+        tl_page_go(page, "%s", tl_json_get_int(row, "id") == page->me.id ? "/account" : PATH);
     }
     tl_sink_free(sink);
 }

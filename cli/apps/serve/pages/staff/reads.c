@@ -37,17 +37,17 @@ static struct tl_json *say_page(const char *path)
 
 static struct tl_json *worded(const struct tl_json *row, bool one_case)
 {
-    const bool api = tl_staff_row_is(row, "through", "api");
-    const int64_t others = tl_staff_row_number(row, "cases") - 1;
+    const bool api = tl_json_has_str(row, "through", "api");
+    const int64_t others = tl_json_get_int(row, "cases") - 1;
     struct tl_json *out = tl_staff_row_copy(row);
 
     tl_json_set(out, "time", tl_say_date(tl_json_get(row, "time")));
     tl_json_set(out, "api", tl_json_bool(api));
-    tl_json_set(out, "what", (api ? tl_say_label : say_page)(tl_staff_row_text(row, "what")));
+    tl_json_set(out, "what", (api ? tl_say_label : say_page)(tl_json_get_str(row, "what")));
     if (tl_json_get(row, "purpose") != NULL)
-        tl_json_set(out, "purpose", tl_say_label(tl_staff_row_text(row, "purpose")));
+        tl_json_set(out, "purpose", tl_say_label(tl_json_get_str(row, "purpose")));
     if (tl_json_get(row, "number") == NULL)
-        tl_json_set(out, "number", tl_say("%.12s…", tl_staff_row_text(row, "case")));
+        tl_json_set(out, "number", tl_say("%.12s…", tl_json_get_str(row, "case")));
     if (others > 0 && !one_case)
         tl_json_set(out, "others", tl_say_count(others, "other case", "other cases"));
     return out;
@@ -80,15 +80,15 @@ static enum tl_status add_readers(struct tl_page *page, struct tl_why *why)
         const struct tl_json *row = tl_json_at(rows, i);
 
         if (tl_json_get(row, "signed_in_at") != NULL)
-            add_reader(page, readers, tl_say("%lld", (long long)tl_staff_row_number(row, "id")),
-                       tl_say("%s%s", tl_staff_row_text(row, "name"),
-                              tl_staff_row_is(row, "state", "removed") ? " (removed)" : ""));
+            add_reader(page, readers, tl_say("%lld", (long long)tl_json_get_int(row, "id")),
+                       tl_say("%s%s", tl_json_get_str(row, "name"),
+                              tl_json_has_str(row, "state", "removed") ? " (removed)" : ""));
     }
     rows = tl_sink_tree_value(sinks[1]);
     for (size_t i = 0; i < tl_json_count(rows); i++) {
-        const char *name = tl_staff_row_text(tl_json_at(rows, i), "name");
+        const char *name = tl_json_get_str(tl_json_at(rows, i), "name");
 
-        if (i == 0 || !tl_staff_row_is(tl_json_at(rows, i - 1u), "name", name))
+        if (i == 0 || !tl_json_has_str(tl_json_at(rows, i - 1u), "name", name))
             add_reader(page, readers, tl_say(TOKEN "%s", name), tl_say("%s (program)", name));
     }
     tl_json_set(page->data, "readers", readers);
@@ -135,9 +135,9 @@ static void add_rows(struct tl_page *page, const struct tl_reads_request *reques
     if (request->before != NULL)
         tl_json_set(page->data, "first", link_of(page, "from", NULL));
     if (tl_json_count(rows) > TL_PAGE_ROWS)
-        tl_json_set(page->data, "next",
-                    link_of(page, "from",
-                            tl_staff_row_text(tl_json_at(rows, TL_PAGE_ROWS - 1u), "cursor")));
+        tl_json_set(
+            page->data, "next",
+            link_of(page, "from", tl_json_get_str(tl_json_at(rows, TL_PAGE_ROWS - 1u), "cursor")));
 }
 
 /* True: the answer is the file. */

@@ -5,25 +5,6 @@
 
 #include <string.h>
 
-const char *tl_staff_row_text(const struct tl_json *row, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(row, key));
-
-    return text != NULL ? text : "";
-}
-
-int64_t tl_staff_row_number(const struct tl_json *row, const char *key)
-{
-    int64_t number;
-
-    return tl_json_number(tl_json_get(row, key), &number) ? number : 0;
-}
-
-bool tl_staff_row_is(const struct tl_json *row, const char *key, const char *word)
-{
-    return strcmp(tl_staff_row_text(row, key), word) == 0;
-}
-
 static void copy_member(void *to, const char *key, const struct tl_json *value)
 {
     tl_json_set(to, key, tl_json_keep(value));

@@ -4,10 +4,6 @@
 
 #include "web/page.h"
 
-/* A row's text, or ""; its number, or 0. */
-const char *tl_staff_row_text(const struct tl_json *row, const char *key);
-int64_t tl_staff_row_number(const struct tl_json *row, const char *key);
-bool tl_staff_row_is(const struct tl_json *row, const char *key, const char *word);
 /* A new tree with the row's members, to which a page adds its wording. */
 struct tl_json *tl_staff_row_copy(const struct tl_json *row);
 /* Sets {"text": ..., "tone": ...} for parts of a template that show a tag. */

@@ -44,17 +44,17 @@ static struct tl_json *choices_of(unsigned rights)
 
 static struct tl_json *token_of(const struct tl_json *row)
 {
-    const bool active = tl_staff_row_is(row, "state", "active");
+    const bool active = tl_json_has_str(row, "state", "active");
     struct tl_json *token = tl_staff_row_copy(row);
     struct tl_json *may = tl_json_array();
 
     for (size_t bit = 0; bit < RIGHTS; bit++)
-        if (strstr(tl_staff_row_text(row, "rights"), tl_token_right_words.at[bit]) != NULL)
+        if (strstr(tl_json_get_str(row, "rights"), tl_token_right_words.at[bit]) != NULL)
             tl_json_add(may, tl_json_str(right_says[bit]));
     tl_staff_row_tag(token,
-                     tl_staff_row_is(row, "state", "restored")
+                     tl_json_has_str(row, "state", "restored")
                          ? tl_json_str("Ended by a restore")
-                         : tl_say_label(tl_staff_row_text(row, "state")),
+                         : tl_say_label(tl_json_get_str(row, "state")),
                      active ? "good" : "plain");
     tl_json_set(token, "may", may);
     tl_json_set(token, "active", tl_json_bool(active));
@@ -73,7 +73,7 @@ static void show_with(struct tl_page *page, unsigned rights)
 
     for (int active = 1; active >= 0; active--)
         for (size_t i = 0; i < tl_json_count(rows); i++)
-            if (tl_staff_row_is(tl_json_at(rows, i), "state", "active") == (active != 0))
+            if (tl_json_has_str(tl_json_at(rows, i), "state", "active") == (active != 0))
                 tl_json_add(tokens, token_of(tl_json_at(rows, i)));
     tl_json_set(page->data, "has_tokens", tl_json_bool(tl_json_count(tokens) > 0));
     tl_json_set(page->data, "tokens", tokens);
@@ -102,7 +102,7 @@ static bool issue(struct tl_page *page, const struct tl_token_request *request)
     if (status == TL_OK) {
         tl_page_notice(page, "Copy the token for %s now.  It is shown only this once",
                        request->name);
-        tl_page_secret(page, tl_staff_row_text(tl_sink_tree_value(sink), "token"));
+        tl_page_secret(page, tl_json_get_str(tl_sink_tree_value(sink), "token"));
         tl_page_go(page, PATH);
     } else {
         tl_page_error_of(page, status, &why);

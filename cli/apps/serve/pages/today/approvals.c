@@ -38,7 +38,7 @@ static const struct sort *sort_of(const char *what)
 
 static void fill_approval(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
-    const char *what = tl_desk_text(row, "what");
+    const char *what = tl_json_get_str(row, "what");
     const struct sort *sort = sort_of(what);
     struct tl_json *amount =
         tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency"));
@@ -49,16 +49,16 @@ static void fill_approval(struct tl_page *page, struct tl_json *to, const struct
     tl_desk_date(to, row, "since");
     if (sort->what == NULL) {
         tl_json_set(to, "title",
-                    strcmp(what, "policy") == 0 ? tl_say("Policy %s", tl_desk_text(row, "about"))
+                    strcmp(what, "policy") == 0 ? tl_say("Policy %s", tl_json_get_str(row, "about"))
                                                 : tl_say_label(what));
         tl_json_set(to, "votes",
-                    tl_say("%" PRId64 " of %" PRId64, tl_desk_number(row, "approvals"),
-                           tl_desk_number(row, "quorum")));
+                    tl_say("%" PRId64 " of %" PRId64, tl_json_get_int(row, "approvals"),
+                           tl_json_get_int(row, "quorum")));
     } else {
         tl_json_set(to, "title", tl_say("%s %s", sort->title, tl_json_chars(amount)));
         tl_desk_copy(to, row, "case");
         tl_desk_copy(to, row, "what");
-        tl_json_set(to, "minor", tl_say("%" PRId64, tl_desk_number(row, "owed_minor")));
+        tl_json_set(to, "minor", tl_say("%" PRId64, tl_json_get_int(row, "owed_minor")));
         tl_json_set(to, "may_approve",
                     tl_json_bool((tl_approval_answers(what) & TL_MAY_APPROVE) != 0));
         tl_json_set(to, "may_refuse",
@@ -79,7 +79,7 @@ int64_t tl_desk_add_approvals(struct tl_page *page, const struct tl_today_part *
         return -1;
     tl_json_set(page->data, "approvals",
                 tl_desk_rows(page, tl_json_get(list, "rows"), fill_approval));
-    total = tl_desk_number(list, "total");
+    total = tl_json_get_int(list, "total");
     tl_json_free(list);
     return total;
 }

@@ -27,7 +27,8 @@ void tl_desk_add_exports(struct tl_page *page, const struct tl_json *survey)
         const struct tl_json *due = tl_json_get(survey, way->word);
         struct tl_json *row = tl_json_object();
 
-        tl_json_set(row, "count", tl_desk_count(tl_desk_number(due, "count"), way->one, way->many));
+        tl_json_set(row, "count",
+                    tl_desk_count(tl_json_get_int(due, "count"), way->one, way->many));
         tl_desk_date(row, due, "oldest_on");
         tl_json_set(exports, way->word, row);
     }
@@ -70,7 +71,7 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
     if (section != 0) {
         struct tl_json *shown = tl_json_object();
 
-        tl_json_set(shown, "reason", tl_desk_cause(tl_desk_text(row, "reason")));
+        tl_json_set(shown, "reason", tl_desk_cause(tl_json_get_str(row, "reason")));
         tl_json_set(shown, "count",
                     tl_say_number((int64_t)tl_json_count(tl_json_get(row, "numbers"))));
         tl_json_add(l->left_out, shown);
@@ -90,8 +91,8 @@ static void tell_left_out(struct tl_page *page, const char *name, const struct t
 {
     for (size_t i = 0; i < tl_json_count(left_out); i++)
         tl_page_warn(page, "left out of %s: %s. %s", name,
-                     tl_desk_text(tl_json_at(left_out, i), "count"),
-                     tl_desk_text(tl_json_at(left_out, i), "reason"));
+                     tl_json_get_str(tl_json_at(left_out, i), "count"),
+                     tl_json_get_str(tl_json_at(left_out, i), "reason"));
     tl_page_tell_later(page);
 }
 
@@ -141,10 +142,10 @@ static void add_faults(struct tl_json *to, const struct tl_json *rows, const cha
         const struct tl_json *row = tl_json_at(rows, i);
         struct tl_json *fault = tl_json_object();
 
-        tl_json_set_int(fault, "line", tl_desk_number(row, "line"));
+        tl_json_set_int(fault, "line", tl_json_get_int(row, "line"));
         tl_json_set(fault, "what",
-                    tl_say_label(what != NULL ? what : tl_desk_text(row, "verdict")));
-        tl_json_set(fault, "why", tl_desk_cause(tl_desk_text(row, key)));
+                    tl_say_label(what != NULL ? what : tl_json_get_str(row, "verdict")));
+        tl_json_set(fault, "why", tl_desk_cause(tl_json_get_str(row, key)));
         tl_json_add(to, fault);
     }
 }
@@ -155,11 +156,11 @@ static struct tl_json *outcome_of(const struct tl_json *result)
     struct tl_json *outcome = tl_json_object();
     struct tl_json *faults = tl_json_array();
 
-    tl_json_set(outcome, "read", tl_say_number(tl_desk_number(result, "rows")));
-    tl_json_set(outcome, "sent", tl_say_number(tl_desk_number(result, "sent")));
+    tl_json_set(outcome, "read", tl_say_number(tl_json_get_int(result, "rows")));
+    tl_json_set(outcome, "sent", tl_say_number(tl_json_get_int(result, "sent")));
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
-        if (tl_desk_number(result, keys[i]) > 0)
-            tl_json_set(outcome, keys[i], tl_say_number(tl_desk_number(result, keys[i])));
+        if (tl_json_get_int(result, keys[i]) > 0)
+            tl_json_set(outcome, keys[i], tl_say_number(tl_json_get_int(result, keys[i])));
     add_faults(faults, tl_json_get(result, "rejects"), "reason", "not recorded");
     add_faults(faults, tl_json_get(result, "faults"), "why", NULL);
     tl_json_set(outcome, "cut", tl_json_bool(tl_json_count(faults) == FAULTS_SHOWN));

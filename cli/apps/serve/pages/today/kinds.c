@@ -45,7 +45,7 @@ static void set_deadline(struct tl_json *to, const struct tl_json *row)
     int32_t day;
     struct tl_json *date;
 
-    if (!tl_date_parse(tl_bytes_str(tl_desk_text(row, "deadline_on")), &day))
+    if (!tl_date_parse(tl_bytes_str(tl_json_get_str(row, "deadline_on")), &day))
         return;
     date = tl_say_day(day);
     tl_json_set(to, "when",
@@ -58,8 +58,8 @@ static void set_deadline(struct tl_json *to, const struct tl_json *row)
 
 void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
-    const struct tl_desk_kind *kind = tl_desk_kind(tl_desk_text(row, "kind"));
-    const char *rule = tl_desk_text(row, "rule");
+    const struct tl_desk_kind *kind = tl_desk_kind(tl_json_get_str(row, "kind"));
+    const char *rule = tl_json_get_str(row, "rule");
     const bool offer = strcmp(rule, "engine.counter") == 0;
     struct tl_json *since = tl_say_date(tl_json_get(row, "due_on"));
 
@@ -72,13 +72,14 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
                         ? "Said it was paid, but no payment came. Call."
                         : kind->task);
     if (offer || strcmp(kind->kind, "legal_review") == 0)
-        tl_json_set(to, "open", tl_say("/approvals/%s", tl_desk_text(row, "case")));
+        tl_json_set(to, "open", tl_say("/approvals/%s", tl_json_get_str(row, "case")));
     tl_json_set(to, "owed",
                 tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
     tl_json_set(
         to, "past_due",
-        tl_desk_count(tl_desk_number(row, "days_past_due"), "day past due", "days past due"));
-    tl_json_set(to, "barred", tl_json_bool(strcmp(tl_desk_text(row, "time_barred"), "yes") == 0));
+        tl_desk_count(tl_json_get_int(row, "days_past_due"), "day past due", "days past due"));
+    tl_json_set(to, "barred",
+                tl_json_bool(strcmp(tl_json_get_str(row, "time_barred"), "yes") == 0));
     if (since != NULL)
         tl_json_set(to, "since", tl_say("Since %s", tl_json_chars(since)));
     set_deadline(to, row);
@@ -87,8 +88,8 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
 
 struct tl_desk_about tl_desk_about(const struct tl_json *reply)
 {
-    const char *title = tl_desk_text(reply, "about");
-    const char *urgency = tl_desk_text(reply, "urgency");
+    const char *title = tl_json_get_str(reply, "about");
+    const char *urgency = tl_json_get_str(reply, "urgency");
     struct tl_desk_about about = {.title = "reply",
                                   .safety = strcmp(urgency, tl_urgency_words[TL_URGENCY_NOW]) == 0,
                                   .legal =
@@ -108,7 +109,7 @@ void tl_desk_deadline(struct tl_json *to, const struct tl_json *reply, bool safe
     (void)tl_json_truth(tl_json_get(reply, "overdue"), &overdue);
     tl_date_text(today, tl_today());
     tl_json_set(to, "late", tl_json_bool(safety || overdue));
-    if (safety || strcmp(tl_desk_text(reply, "due_on"), today) == 0)
+    if (safety || strcmp(tl_json_get_str(reply, "due_on"), today) == 0)
         tl_json_set_str(to, "when", safety ? "Now" : "Today");
     else if (day != NULL)
         tl_json_set(to, "when", tl_say(overdue ? "Was due %s" : "By %s", tl_json_chars(day)));
@@ -121,7 +122,7 @@ void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct t
     const bool personal = (page->can & TL_CAN_PERSONAL) != 0;
     /* What a reply is about is personal too. */
     const struct tl_desk_about about = tl_desk_about(personal ? row : NULL);
-    struct tl_json *channel = tl_say_label(tl_desk_text(row, "channel"));
+    struct tl_json *channel = tl_say_label(tl_json_get_str(row, "channel"));
     struct tl_json *at = tl_say_date(tl_json_get(row, "at"));
 
     tl_json_set(to, "label", tl_say_label(about.title));
@@ -129,7 +130,7 @@ void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct t
     tl_json_set(to, "urgent", tl_json_bool(about.safety));
     tl_desk_deadline(to, row, about.safety);
     if (personal)
-        tl_json_set(to, "open", tl_say("/replies/%s", tl_desk_text(row, "id")));
+        tl_json_set(to, "open", tl_say("/replies/%s", tl_json_get_str(row, "id")));
     if (personal && !about.safety)
         tl_json_set(to, "quote", tl_json_keep(tl_json_get(row, "begins")));
     tl_json_set_str(to, "task", personal ? "Open this message to read it." : "A customer wrote.");
@@ -138,7 +139,7 @@ void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct t
                         ? "Reminders wait until it is marked done."
                         : "It matches no customer, so reminders may go on.");
     if (personal && tl_json_get(row, "assistant") != NULL)
-        tl_json_set(to, "note", tl_say("By the assistant: %s.", tl_desk_text(row, "assistant")));
+        tl_json_set(to, "note", tl_say("By the assistant: %s.", tl_json_get_str(row, "assistant")));
     tl_json_set(to, "since", tl_say("%s · %s", tl_json_chars(channel), tl_json_chars(at)));
     tl_json_free(channel);
     tl_json_free(at);

@@ -9,8 +9,8 @@
 static void fill_pulled(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     (void)page;
-    tl_json_set_int(to, "place", tl_desk_number(row, "place"));
-    tl_json_set(to, "reason", tl_desk_cause(tl_desk_text(row, "reason")));
+    tl_json_set_int(to, "place", tl_json_get_int(row, "place"));
+    tl_json_set(to, "reason", tl_desk_cause(tl_json_get_str(row, "reason")));
 }
 
 void tl_desk_batch(struct tl_page *page)
@@ -25,7 +25,7 @@ void tl_desk_batch(struct tl_page *page)
         return;
     batches = tl_json_get(page->data, "batches");
     for (size_t i = 0; i < tl_json_count(batches); i++)
-        if (strcmp(tl_desk_text(tl_json_at(batches, i), "batch"), name) == 0)
+        if (strcmp(tl_json_get_str(tl_json_at(batches, i), "batch"), name) == 0)
             tl_json_set(page->data, "open", tl_json_keep(tl_json_at(batches, i)));
     tl_date_text(today, tl_today());
     tl_json_set_str(page->data, "today", today);

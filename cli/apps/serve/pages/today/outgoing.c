@@ -20,16 +20,16 @@ bool tl_desk_add_sender(struct tl_page *page)
         return false;
     sender = tl_json_object();
     batches = tl_json_array();
-    mode = tl_desk_text(state, "mode");
+    mode = tl_json_get_str(state, "mode");
     tl_json_set(sender, mode[0] != '\0' ? mode : "never", tl_json_bool(true));
     tl_desk_date(sender, state, "pass_at");
     tl_desk_date(sender, state, "paused_at");
     if (tl_json_get(state, "paused_at") == NULL && strcmp(mode, "list") != 0)
-        tl_json_set(sender, "held", tl_desk_cause(tl_desk_text(state, "held")));
-    if (strstr(tl_desk_text(state, "held"), "payments may be missing") != NULL)
+        tl_json_set(sender, "held", tl_desk_cause(tl_json_get_str(state, "held")));
+    if (strstr(tl_json_get_str(state, "held"), "payments may be missing") != NULL)
         tl_json_set(sender, "needs_file", tl_json_bool(true));
     tl_json_set(sender, "unclear",
-                tl_desk_count(tl_desk_number(state, "unclear"), "message", "messages"));
+                tl_desk_count(tl_json_get_int(state, "unclear"), "message", "messages"));
     for (size_t i = 0; i < tl_json_count(tl_json_get(state, "batches")); i++) {
         const struct tl_json *batch = tl_json_at(tl_json_get(state, "batches"), i);
         struct tl_json *row = tl_json_object();
@@ -38,10 +38,10 @@ bool tl_desk_add_sender(struct tl_page *page)
         tl_desk_copy(row, batch, "has_file");
         tl_desk_date(row, batch, "day");
         tl_json_set(row, "letters",
-                    tl_say_count(tl_desk_number(batch, "letters"), "letter", "letters"));
+                    tl_say_count(tl_json_get_int(batch, "letters"), "letter", "letters"));
         tl_json_set(
             row, "outdated",
-            tl_desk_count(tl_desk_number(batch, "outdated"), "is outdated", "are outdated"));
+            tl_desk_count(tl_json_get_int(batch, "outdated"), "is outdated", "are outdated"));
         tl_json_add(batches, row);
     }
     tl_json_set(page->data, "sender", sender);
@@ -65,15 +65,15 @@ struct hours {
 
 static void read_hours(struct hours *h, const struct tl_json *rows)
 {
-    h->first = (int)tl_desk_number(tl_json_at(rows, 0), "hour");
+    h->first = (int)tl_json_get_int(tl_json_at(rows, 0), "hour");
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         const struct tl_json *row = tl_json_at(rows, i);
 
-        h->last = (int)tl_desk_number(row, "hour") % HOURS;
-        h->value[EMAIL][h->last] = tl_desk_number(row, "email");
-        h->value[TEXT][h->last] = tl_desk_number(row, "text");
-        h->value[OTHER][h->last] = tl_desk_number(row, "letter") + tl_desk_number(row, "voice");
-        h->value[PLANNED][h->last] = tl_desk_number(row, "planned");
+        h->last = (int)tl_json_get_int(row, "hour") % HOURS;
+        h->value[EMAIL][h->last] = tl_json_get_int(row, "email");
+        h->value[TEXT][h->last] = tl_json_get_int(row, "text");
+        h->value[OTHER][h->last] = tl_json_get_int(row, "letter") + tl_json_get_int(row, "voice");
+        h->value[PLANNED][h->last] = tl_json_get_int(row, "planned");
         for (int s = 0; s < SERIES; s++)
             h->used[s] = h->used[s] || h->value[s][h->last] > 0;
     }
@@ -130,11 +130,11 @@ static struct tl_json *blocked_of(const struct tl_json *blocked, size_t causes_m
 
         tl_desk_copy(row, cause, "key");
         tl_desk_copy(row, cause, "citation");
-        tl_json_set(row, "text", tl_desk_cause(tl_desk_text(cause, "text")));
-        tl_json_set(row, "count", tl_say_number(tl_desk_number(cause, "count")));
+        tl_json_set(row, "text", tl_desk_cause(tl_json_get_str(cause, "text")));
+        tl_json_set(row, "count", tl_say_number(tl_json_get_int(cause, "count")));
         tl_json_add(rows, row);
     }
-    tl_json_set(shown, "debts", tl_desk_count(tl_desk_number(blocked, "count"), "debt", "debts"));
+    tl_json_set(shown, "debts", tl_desk_count(tl_json_get_int(blocked, "count"), "debt", "debts"));
     tl_json_set(shown, "others",
                 tl_desk_count((int64_t)(tl_json_count(causes) - tl_json_count(rows)), "more cause",
                               "more causes"));
@@ -153,13 +153,13 @@ void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey, si
     struct tl_json *counts = tl_json_array();
 
     for (size_t i = 0; i < sizeof channels / sizeof channels[0]; i++)
-        if (tl_desk_number(sent, channels[i][0]) > 0)
-            tl_json_add(counts, tl_say_count(tl_desk_number(sent, channels[i][0]), channels[i][1],
+        if (tl_json_get_int(sent, channels[i][0]) > 0)
+            tl_json_add(counts, tl_say_count(tl_json_get_int(sent, channels[i][0]), channels[i][1],
                                              channels[i][2]));
-    tl_json_set(out, "sent", tl_say_number(tl_desk_number(sent, "count")));
+    tl_json_set(out, "sent", tl_say_number(tl_json_get_int(sent, "count")));
     tl_json_set(out, "channels", counts);
-    tl_json_set(out, "to_come", tl_desk_count(tl_desk_number(survey, "planned"), "debt", "debts"));
-    tl_json_set(out, "listed", tl_desk_count(tl_desk_number(survey, "listed"), "debt", "debts"));
+    tl_json_set(out, "to_come", tl_desk_count(tl_json_get_int(survey, "planned"), "debt", "debts"));
+    tl_json_set(out, "listed", tl_desk_count(tl_json_get_int(survey, "listed"), "debt", "debts"));
     if (tl_json_count(tl_json_get(survey, "hours")) > 0)
         add_hours(out, tl_json_get(survey, "hours"));
     tl_json_set(page->data, "out", out);
@@ -191,14 +191,14 @@ void tl_desk_blocked(struct tl_page *page)
     if (status == TL_OK) {
         const struct tl_json *cause = tl_json_get(list, "cause");
 
-        (void)snprintf(path, sizeof path, "/sending/blocked/%s", tl_desk_text(cause, "key"));
-        tl_json_set(page->data, "cause", tl_desk_cause(tl_desk_text(cause, "text")));
+        (void)snprintf(path, sizeof path, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
+        tl_json_set(page->data, "cause", tl_desk_cause(tl_json_get_str(cause, "text")));
         tl_desk_copy(page->data, cause, "citation");
         tl_json_set(page->data, "debts",
-                    tl_say_count(tl_desk_number(list, "total"), "debt", "debts"));
+                    tl_say_count(tl_json_get_int(list, "total"), "debt", "debts"));
         tl_json_set(page->data, "rows", tl_desk_rows(page, tl_json_get(list, "rows"), fill_owed));
-        tl_desk_pager(page,
-                      &(struct tl_desk_list){.path = path, .total = tl_desk_number(list, "total")});
+        tl_desk_pager(
+            page, &(struct tl_desk_list){.path = path, .total = tl_json_get_int(list, "total")});
     }
     tl_json_free(list);
     tl_desk_show(page, "sending", "blocked", "Blocked today");

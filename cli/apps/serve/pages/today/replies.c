@@ -34,7 +34,7 @@ static void fill_words(struct tl_page *page, struct tl_json *to, const struct tl
     tl_desk_copy(to, row, "address");
     tl_desk_copy(to, row, "subject");
     tl_desk_copy(to, row, "text");
-    tl_json_set(to, "channel", tl_say_label(tl_desk_text(row, "channel")));
+    tl_json_set(to, "channel", tl_say_label(tl_json_get_str(row, "channel")));
     tl_desk_date(to, row, "at");
 }
 
@@ -46,7 +46,7 @@ static struct tl_json *answers_of(const struct tl_json *answered)
         const struct tl_json *row = tl_json_at(answered, i);
         struct tl_json *to = tl_json_object();
 
-        tl_json_set(to, "by_staff", tl_json_bool(strcmp(tl_desk_text(row, "by"), "staff") == 0));
+        tl_json_set(to, "by_staff", tl_json_bool(strcmp(tl_json_get_str(row, "by"), "staff") == 0));
         tl_desk_date(to, row, "at");
         tl_desk_copy(to, row, "text");
         tl_desk_copy(to, row, "delivery");
@@ -65,7 +65,7 @@ static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl
     tl_json_set(to, "about", tl_say_label(about.title));
     tl_json_set(to, "safety", tl_json_bool(about.safety));
     tl_json_set(to, "legal", tl_json_bool(about.legal));
-    tl_json_set(to, "portal", tl_json_bool(strcmp(tl_desk_text(row, "channel"), "portal") == 0));
+    tl_json_set(to, "portal", tl_json_bool(strcmp(tl_json_get_str(row, "channel"), "portal") == 0));
     tl_desk_deadline(to, row, about.safety);
     tl_desk_copy(to, row, "note");
     tl_desk_copy(to, row, "did");
@@ -138,7 +138,7 @@ void tl_desk_reply_undo(struct tl_page *page)
 
     if (reply != NULL) {
         tl_page_notice(page, "the assistant's acts are undone");
-        tl_page_go(page, "/replies/%s", tl_desk_text(reply, "id"));
+        tl_page_go(page, "/replies/%s", tl_json_get_str(reply, "id"));
     } else if (status != TL_OK) {
         tl_page_error_of(page, status, &why);
         tl_desk_reply(page);
@@ -156,10 +156,10 @@ void tl_desk_reply_stop(struct tl_page *page)
     if (reply == NULL)
         return;
     if (!tl_json_truth(tl_json_get(reply, "stopped"), &stopped) || !stopped)
-        status = tl_address_stop(page->ws, tl_desk_text(reply, "address"), true, &why);
+        status = tl_address_stop(page->ws, tl_json_get_str(reply, "address"), true, &why);
     if (status == TL_OK) {
         tl_page_notice(page, "no more automatic messages go to this address");
-        tl_page_go(page, "/replies/%s", tl_desk_text(reply, "id"));
+        tl_page_go(page, "/replies/%s", tl_json_get_str(reply, "id"));
     } else {
         tl_page_error_of(page, status, &why);
         tl_desk_reply(page);

@@ -12,20 +12,6 @@
 #define PAGES_MAX  1000000
 #define RULE_CHARS 5u
 
-const char *tl_desk_text(const struct tl_json *object, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(object, key));
-
-    return text != NULL ? text : "";
-}
-
-int64_t tl_desk_number(const struct tl_json *object, const char *key)
-{
-    int64_t number = 0;
-
-    return tl_json_number(tl_json_get(object, key), &number) ? number : 0;
-}
-
 void tl_desk_copy(struct tl_json *to, const struct tl_json *from, const char *key)
 {
     tl_json_set(to, key, tl_json_keep(tl_json_get(from, key)));
@@ -113,9 +99,9 @@ void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const
 
 static struct tl_json *who_of(const struct tl_json *row)
 {
-    const char *id = tl_desk_text(row, "case");
-    const char *name = tl_desk_text(row, "name");
-    const char *number = tl_desk_text(row, "number");
+    const char *id = tl_json_get_str(row, "case");
+    const char *name = tl_json_get_str(row, "name");
+    const char *number = tl_json_get_str(row, "number");
     struct tl_json *who = tl_json_object();
 
     if (id[0] == '\0') {

@@ -20,21 +20,22 @@ static const struct state {
 
 static void fill_message(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
-    const char *step = tl_desk_text(row, "step");
+    const char *step = tl_json_get_str(row, "step");
     const struct tl_desk_kind *kind = tl_desk_kind(step);
     const struct state *state = states;
 
     (void)page;
-    while (state->state != NULL && strcmp(state->state, tl_desk_text(row, "state")) != 0)
+    while (state->state != NULL && strcmp(state->state, tl_json_get_str(row, "state")) != 0)
         state++;
     tl_desk_copy(to, row, "id");
     tl_desk_date(to, row, "at");
-    tl_json_set(to, "channel", tl_say_label(tl_desk_text(row, "channel")));
+    tl_json_set(to, "channel", tl_say_label(tl_json_get_str(row, "channel")));
     tl_json_set(to, "step", kind->kind[0] != '\0' ? tl_json_str(kind->one) : tl_say_label(step));
     tl_json_set_str(to, "label", state->label);
     tl_json_set_str(to, "tone", state->tone);
-    tl_json_set(to, "unsettled", tl_json_bool(strcmp(tl_desk_text(row, "state"), "unclear") == 0));
-    tl_json_set(to, "detail", tl_desk_cause(tl_desk_text(row, "detail")));
+    tl_json_set(to, "unsettled",
+                tl_json_bool(strcmp(tl_json_get_str(row, "state"), "unclear") == 0));
+    tl_json_set(to, "detail", tl_desk_cause(tl_json_get_str(row, "detail")));
 }
 
 static bool add_log(struct tl_page *page, const char *state)

@@ -24,26 +24,26 @@ static struct tl_json *figures_of(const struct tl_json *survey)
 
         tl_json_add(amounts, tl_say_amount(tl_json_get(sum, "collected_minor"),
                                            tl_json_get(sum, "currency")));
-        payments += tl_desk_number(sum, "payments");
+        payments += tl_json_get_int(sum, "payments");
     }
     tl_json_set(figures, "collected", amounts);
     tl_json_set(figures, "payments", tl_desk_count(payments, "payment", "payments"));
-    tl_json_set(figures, "plans", tl_say_number(tl_desk_number(survey, "plans")));
+    tl_json_set(figures, "plans", tl_say_number(tl_json_get_int(survey, "plans")));
     tl_json_set(figures, "promises",
-                tl_desk_count(tl_desk_number(survey, "promises"), "promise", "promises"));
-    tl_json_set(figures, "violations", tl_say_number(tl_desk_number(survey, "violations")));
-    tl_json_set(figures, "violated", tl_json_bool(tl_desk_number(survey, "violations") > 0));
+                tl_desk_count(tl_json_get_int(survey, "promises"), "promise", "promises"));
+    tl_json_set(figures, "violations", tl_say_number(tl_json_get_int(survey, "violations")));
+    tl_json_set(figures, "violated", tl_json_bool(tl_json_get_int(survey, "violations") > 0));
     tl_json_set(figures, "misfits",
-                tl_desk_count(tl_desk_number(survey, "misfits"), "record did not fit",
+                tl_desk_count(tl_json_get_int(survey, "misfits"), "record did not fit",
                               "records did not fit"));
     tl_json_set(figures, "contacts",
-                tl_desk_count(tl_desk_number(survey, "contacts"), "contact", "contacts"));
+                tl_desk_count(tl_json_get_int(survey, "contacts"), "contact", "contacts"));
     return figures;
 }
 
 static void fill_need(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
-    if (strcmp(tl_desk_text(row, "kind"), "reply") == 0)
+    if (strcmp(tl_json_get_str(row, "kind"), "reply") == 0)
         tl_desk_fill_reply(page, to, row);
     else
         tl_desk_fill_work(page, to, row);
@@ -62,8 +62,8 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
         struct tl_json *row = tl_json_object();
 
         tl_desk_copy(row, problem, "failed");
-        tl_json_set(row, "text", tl_say_sentence(tl_desk_text(problem, "text")));
-        tl_json_set(row, "at", tl_say_time(tl_desk_number(problem, "at_s")));
+        tl_json_set(row, "text", tl_say_sentence(tl_json_get_str(problem, "text")));
+        tl_json_set(row, "at", tl_say_time(tl_json_get_int(problem, "at_s")));
         tl_json_add(shown, row);
     }
     tl_json_set(page->data, "problems", shown);
@@ -72,8 +72,8 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
                               "more problem", "more problems"));
     if (tl_json_get(needs, "routine_stopped_s") != NULL)
         tl_json_set(page->data, "routine_stopped",
-                    tl_say_time(tl_desk_number(needs, "routine_stopped_s")));
-    if (tl_date_parse(tl_bytes_str(tl_desk_text(survey, "closed_on")), &closed_on) &&
+                    tl_say_time(tl_json_get_int(needs, "routine_stopped_s")));
+    if (tl_date_parse(tl_bytes_str(tl_json_get_str(survey, "closed_on")), &closed_on) &&
         closed_on < tl_today() - 1)
         tl_json_set(page->data, "closed_on", tl_say_day(closed_on));
 }
@@ -86,16 +86,16 @@ static bool add_needs(struct tl_page *page, const struct tl_json *survey)
 
     if (!tl_desk_went_well(page, tl_today_needs(page->ws, survey, NEEDS_SHOWN, &needs, &why), &why))
         return false;
-    total = tl_desk_number(needs, "total");
+    total = tl_json_get_int(needs, "total");
     tl_json_set(page->data, "needs", tl_desk_rows(page, tl_json_get(needs, "rows"), fill_need));
     tl_json_set(page->data, "waiting", tl_desk_count(total, "item needs", "items need"));
     tl_json_set(
         page->data, "more",
         tl_desk_count(total - (int64_t)tl_json_count(tl_json_get(needs, "rows")), "more", "more"));
     tl_json_set(page->data, "replies",
-                tl_desk_count(tl_desk_number(needs, "replies"), "reply", "replies"));
+                tl_desk_count(tl_json_get_int(needs, "replies"), "reply", "replies"));
     tl_json_set(page->data, "receipts",
-                tl_desk_count(tl_desk_number(needs, "receipts"), "receipt matches no debt",
+                tl_desk_count(tl_json_get_int(needs, "receipts"), "receipt matches no debt",
                               "receipts match no debt"));
     tl_desk_date(page->data, needs, "receipts_since");
     add_troubles(page, survey, needs);

@@ -12,9 +12,6 @@
 
 /* ---- rows.c ---- */
 
-/* "" and 0 if the object lacks the key. */
-const char *tl_desk_text(const struct tl_json *object, const char *key);
-int64_t tl_desk_number(const struct tl_json *object, const char *key);
 /* These copy a value under the same key: as it is, and as a date. */
 void tl_desk_copy(struct tl_json *to, const struct tl_json *from, const char *key);
 void tl_desk_date(struct tl_json *to, const struct tl_json *from, const char *key);

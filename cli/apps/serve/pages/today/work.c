@@ -27,13 +27,13 @@ static void add_filters(struct tl_page *page, const struct tl_json *survey, int6
     int64_t all = complaints;
 
     for (size_t i = 0; i < tl_json_count(kinds); i++)
-        all += tl_desk_number(tl_json_at(kinds, i), "count");
+        all += tl_json_get_int(tl_json_at(kinds, i), "count");
     if (all > 0)
         add_filter(filters, NULL, all, chosen);
     add_filter(filters, "complaint", complaints, chosen);
     for (size_t i = 0; i < tl_json_count(kinds); i++)
-        add_filter(filters, tl_desk_text(tl_json_at(kinds, i), "kind"),
-                   tl_desk_number(tl_json_at(kinds, i), "count"), chosen);
+        add_filter(filters, tl_json_get_str(tl_json_at(kinds, i), "kind"),
+                   tl_json_get_int(tl_json_at(kinds, i), "count"), chosen);
     tl_json_set(page->data, "filters", filters);
     tl_json_set(page->data, "has_filters", tl_json_bool(all > 0));
 }
@@ -59,7 +59,7 @@ static bool add_rows(struct tl_page *page, struct tl_today_part part,
                   &(struct tl_desk_list){.path = "/work",
                                          .name = "kind",
                                          .value = part.of,
-                                         .total = (int64_t)first + tl_desk_number(work, "total")});
+                                         .total = (int64_t)first + tl_json_get_int(work, "total")});
     tl_json_free(work);
     tl_json_free(rows);
     return went_well;
