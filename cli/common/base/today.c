@@ -7,9 +7,14 @@
 
 #include <time.h>
 
+int64_t tl_now_s(void)
+{
+    return (int64_t)(tl_clock_wall_ms() / 1000u);
+}
+
 int32_t tl_today(void)
 {
-    time_t now = (time_t)(tl_clock_wall_ms() / 1000u);
+    time_t now = (time_t)tl_now_s();
     struct tm here;
 
     if (localtime_r(&now, &here) == NULL)

@@ -1,12 +1,14 @@
-/* today.h -- the calendar's day, where this program runs and where it is latest.
+/* today.h -- the time, and the calendar's day where this program runs and where it is latest.
  *
- * The ledger's own calendar is agreed on; these two only keep a typed year from closing
+ * The ledger's own calendar is agreed on; these days only keep a typed year from closing
  * days that are not over. */
 #ifndef TL_TODAY_H
 #define TL_TODAY_H
 
 #include <stdint.h>
 
+/* Unix time by the machine's clock. */
+int64_t tl_now_s(void);
 /* Days since 1970-01-01 by the machine's clock and time zone. */
 int32_t tl_today(void);
 /* The same where a day begins first: nothing happened later. */

@@ -2,6 +2,7 @@
 #include "reply_analysis.h"
 
 #include "base/tell.h"
+#include "base/today.h"
 #include "records/wording.h"
 #include "settings/changes.h"
 #include "wording/answer.h"

@@ -2,6 +2,7 @@
 #include "reply_analysis.h"
 
 #include "base/tell.h"
+#include "base/today.h"
 #include "workspace/inside.h"
 
 #define ON_PAGE_S 60 /* the portal may still be reading a newer question itself */

@@ -2,13 +2,12 @@
 #include "parts.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "messages/journal.h"
 #include "records/messages.h"
 #include "records/register.h"
 #include "records/routine.h"
 #include "records/webhooks.h"
-
-#include "tl/clock.h"
 
 #include <string.h>
 
@@ -39,7 +38,7 @@ static void write_routine(struct tl_records *records, FILE *to)
     if (pulse.at_s == 0)
         return;
     tl_metric(to, "tally_routine_running", "1 if the daily routine is running.",
-              pulse.period >= (int64_t)(tl_clock_wall_ms() / 1000u));
+              pulse.period >= tl_now_s());
     tl_metric(to, "tally_routine_timestamp_seconds", "When the routine last ran.",
               (double)pulse.at_s);
     tl_metric_begin(to, jobs.name, "A task's last result: 0 done, 1 needs a person, 2 failed.");
@@ -97,7 +96,7 @@ static void write_bank(struct tl_records *records, FILE *to)
 
 static int64_t age_s(int64_t since_s)
 {
-    const int64_t now_s = (int64_t)(tl_clock_wall_ms() / 1000u);
+    const int64_t now_s = tl_now_s();
 
     return since_s != 0 && now_s > since_s ? now_s - since_s : 0;
 }

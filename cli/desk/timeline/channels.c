@@ -2,6 +2,7 @@
 #include "timeline.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "client/names.h"
 #include "client/requests.h"
 #include "messages/journal.h"

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/moment.h"
+#include "base/today.h"
 #include "messages/journal.h"
 #include "work/call_claims.h"
 #include "workspace/inside.h"

@@ -2,10 +2,9 @@
 #include "runs.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "db/db_load.h"
 #include "records/labels.h"
-
-#include "tl/clock.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -85,7 +84,7 @@ void tl_run_begin(struct tl_import_run *run)
                               run->list_on != TL_DATE_NONE ? tl_cell_int(run->list_on)
                                                            : tl_cell_text(NULL),
                               tl_cell_text(tl_utf8_ok(tl_bytes_str(name)) ? name : "?"),
-                              tl_cell_int((int64_t)(tl_clock_wall_ms() / 1000u)),
+                              tl_cell_int(tl_now_s()),
                               tl_cell_int(0)};
 
     run->number = continued(run, cells);

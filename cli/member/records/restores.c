@@ -1,14 +1,14 @@
 /* Keeps the times of restores in the member's records. */
 #include "restores.h"
 
-#include "tl/clock.h"
+#include "base/today.h"
 
 static const char *const steps[] = {"CREATE TABLE given_restore (time_s INTEGER PRIMARY KEY)"};
 static const struct tl_records_part part = {"restores", steps, sizeof steps / sizeof steps[0]};
 
 enum tl_status tl_restores_note(const char *path, struct tl_why *why)
 {
-    const struct tl_cell now = tl_cell_int((int64_t)(tl_clock_wall_ms() / 1000u));
+    const struct tl_cell now = tl_cell_int(tl_now_s());
     struct tl_records records = {.db = NULL};
     enum tl_status status = tl_db_open(&records.db, path, why);
 

@@ -2,8 +2,7 @@
 #include "webhooks.h"
 
 #include "base/mem.h"
-
-#include "tl/clock.h"
+#include "base/today.h"
 
 #define ACTIVE_S 300
 
@@ -19,11 +18,6 @@ static const struct tl_records_part part = {"webhooks", steps, sizeof steps / si
     "SELECT name, version, place, anchor, busy, stopped, failures, due_ms, failing_s, waiting_s,"  \
     " delivered, delivered_s, problem, seen_s, restores FROM webhook"
 
-static int64_t now_s(void)
-{
-    return (int64_t)(tl_clock_wall_ms() / 1000u);
-}
-
 enum tl_status tl_webhook_rows_need(struct tl_records *records, struct tl_why *why)
 {
     return tl_records_need(records, &part, why);
@@ -33,7 +27,7 @@ void tl_webhook_row_add(struct tl_records *records, const char *name,
                         const struct tl_event_cursor *start, int64_t restores)
 {
     const struct tl_cell cells[] = {tl_cell_text(name), tl_cell_text(start->text),
-                                    tl_cell_text(start->text), tl_cell_int(now_s()),
+                                    tl_cell_text(start->text), tl_cell_int(tl_now_s()),
                                     tl_cell_int(restores)};
 
     tl_db_begin(records->db);
@@ -110,7 +104,7 @@ enum tl_status tl_webhook_row_write(struct tl_records *records, struct tl_webhoo
 
 void tl_webhook_row_seen(struct tl_records *records, const char *name)
 {
-    const struct tl_cell cells[] = {tl_cell_int(now_s()), tl_cell_text(name)};
+    const struct tl_cell cells[] = {tl_cell_int(tl_now_s()), tl_cell_text(name)};
 
     (void)tl_db_run(records->db, "UPDATE webhook SET seen_s = ? WHERE name = ?", cells, 2);
 }
@@ -135,5 +129,5 @@ struct tl_webhook_rows tl_webhook_rows(struct tl_records *records)
 
 bool tl_webhook_row_is_active(const struct tl_webhook_row *row)
 {
-    return now_s() - row->seen_s < ACTIVE_S;
+    return tl_now_s() - row->seen_s < ACTIVE_S;
 }

@@ -1,11 +1,11 @@
 /* Creates the staff's tables, and reads, proves and writes accounts. */
 #include "account.h"
 
+#include "base/today.h"
 #include "base/words.h"
 #include "records/restores.h"
 
 #include "tl/check.h"
-#include "tl/clock.h"
 #include "tl/memberdir.h"
 
 #include <string.h>
@@ -37,7 +37,7 @@ enum tl_status tl_roster_open(struct tl_roster *roster, struct tl_workspace *ws,
 {
     enum tl_status status;
 
-    *roster = (struct tl_roster){.ws = ws, .now_s = (int64_t)(tl_clock_wall_ms() / 1000u)};
+    *roster = (struct tl_roster){.ws = ws, .now_s = tl_now_s()};
     status = tl_workspace_records(ws, &roster->records, why);
     roster->db = roster->records->db;
     if (status == TL_OK)

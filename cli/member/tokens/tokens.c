@@ -2,10 +2,10 @@
 #include "key.h"
 #include "tables.h"
 
+#include "base/today.h"
 #include "records/restores.h"
 #include "result/emit.h"
 
-#include "tl/clock.h"
 #include "tl/memberdir.h"
 
 #include <string.h>
@@ -32,11 +32,6 @@ static const struct tl_column list_columns[] = {
     TL_COLUMN("revoked_at", "revoked", TIME, .in = TL_IN_DATA), TL_COLUMN_END};
 const struct tl_shape tl_token_list_shape = {
     "token.list", "Tokens", {{.list = true, .empty = "No tokens.", .columns = list_columns}}};
-
-static int64_t now_s(void)
-{
-    return (int64_t)(tl_clock_wall_ms() / 1000u);
-}
 
 static void hash_of(struct tl_hash *hash, const char *secret)
 {
@@ -122,10 +117,10 @@ static bool take_token(void *host, const struct tl_db_row *row)
     tl_cell_copy(token->key_path, sizeof token->key_path, &cell[KEY_PATH]);
     token->rights = (unsigned)cell[RIGHTS].number;
     token->ends_s = cell[ENDS].number;
-    r->state = cell[REVOKED].number != 0                        ? WAS_REVOKED
-               : cell[RESTORED].number != r->restored_s         ? BEFORE_RESTORE
-               : token->ends_s != 0 && token->ends_s <= now_s() ? EXPIRED
-                                                                : ACTIVE;
+    r->state = cell[REVOKED].number != 0                           ? WAS_REVOKED
+               : cell[RESTORED].number != r->restored_s            ? BEFORE_RESTORE
+               : token->ends_s != 0 && token->ends_s <= tl_now_s() ? EXPIRED
+                                                                   : ACTIVE;
     if (r->rows != NULL)
         add_row(r, cell);
     return true;
@@ -205,7 +200,7 @@ enum tl_status tl_token_revoke(struct tl_workspace *ws, const char *name, struct
         return status;
     tl_db_begin(r.records->db);
     tl_db_put(r.records->db, "UPDATE token SET revoked_s = ? WHERE name = ? AND revoked_s = 0",
-              (struct tl_cell[]){tl_cell_int(now_s()), tl_cell_text(name)}, 2);
+              (struct tl_cell[]){tl_cell_int(tl_now_s()), tl_cell_text(name)}, 2);
     status = tl_records_commit(r.records->db, why);
     return status == TL_OK ? list(&r, name, sink, why) : status;
 }
@@ -220,7 +215,7 @@ static enum tl_status describe(struct tl_token *token, const struct tl_token_req
     if (request->name == NULL || !tl_key_word_ok(request->name))
         return tl_why_set(why, TL_ERR_USAGE, "a token's name has 1 to %u of a-z 0-9 - . _",
                           (unsigned)TL_MEMBER_ID_MAX);
-    if (request->ends.given && token->ends_s <= now_s())
+    if (request->ends.given && token->ends_s <= tl_now_s())
         return tl_why_set(why, TL_ERR_USAGE, "the token would have expired already");
     tl_words_print(&tl_token_right_words, (uint16_t)(token->rights & ~signer->rights), words,
                    sizeof words);
@@ -242,7 +237,7 @@ static enum tl_status store(const struct reading *r, const char *key_name, struc
 {
     const struct tl_token *token = &r->token;
     struct tl_db *db = r->records->db;
-    const struct tl_cell active[] = {tl_cell_int(r->restored_s), tl_cell_int(now_s()),
+    const struct tl_cell active[] = {tl_cell_int(r->restored_s), tl_cell_int(tl_now_s()),
                                      tl_cell_text(token->name)};
     const struct tl_cell cells[] = {tl_cell_blob(tl_bytes(token->hash.b, TL_HASH_BYTES)),
                                     tl_cell_text(token->name),

@@ -3,6 +3,7 @@
 #include "links.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "db/db_json.h"
 #include "records/labels.h"
 #include "workspace/inside.h"
@@ -59,12 +60,11 @@ void tl_deed_put(struct tl_records *records, const struct tl_deed *deed, char id
     tl_db_put(
         records->db,
         "INSERT INTO debtor_deed VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-        (const struct tl_cell[]){tl_cell_text(alias.text), tl_cell_text(deed->kind), of_case,
-                                 tl_cell_int(deed->debtor),
-                                 tl_cell_text(deed->message != NULL ? deed->message : ""),
-                                 tl_cell_int(tl_debtor_now_s()), tl_cell_int(deed->amount_minor),
-                                 tl_cell_int(deed->currency), tl_cell_text(listed),
-                                 deed->facts != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)},
+        (const struct tl_cell[]){
+            tl_cell_text(alias.text), tl_cell_text(deed->kind), of_case, tl_cell_int(deed->debtor),
+            tl_cell_text(deed->message != NULL ? deed->message : ""), tl_cell_int(tl_now_s()),
+            tl_cell_int(deed->amount_minor), tl_cell_int(deed->currency), tl_cell_text(listed),
+            deed->facts != NULL ? tl_cell_blob(sealed) : tl_cell_text(NULL)},
         10);
     (void)memcpy(id, alias.text, TL_DEED_ID_TEXT);
     tl_mem_free(listed);

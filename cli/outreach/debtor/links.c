@@ -12,7 +12,6 @@
 #include "workspace/inside.h"
 
 #include "tl/check.h"
-#include "tl/clock.h"
 
 #include <string.h>
 
@@ -29,11 +28,6 @@ enum tl_status tl_debtor_records(struct tl_workspace *ws, struct tl_records **re
     const enum tl_status status = tl_workspace_records(ws, records, why);
 
     return status == TL_OK ? tl_debtor_tables_need(*records, why) : status;
-}
-
-int64_t tl_debtor_now_s(void)
-{
-    return (int64_t)(tl_clock_wall_ms() / 1000u);
 }
 
 /* ---- secrets ---- */
@@ -100,21 +94,21 @@ void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link 
     char hex[2u * TL_ID_BYTES + 1u];
 
     TL_CHECK(link->question != TL_QUESTION_UNKNOWN);
-    tl_db_put(records->db, "INSERT INTO debtor_link VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
-              (const struct tl_cell[]){
-                  tl_cell_text(id.text), tl_cell_case(hex, &link->case_id),
-                  tl_cell_int(link->debtor), tl_cell_text(link->message), tl_cell_int(link->way),
-                  tl_cell_int(link->question),
-                  tl_cell_int(tl_debtor_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S),
-                  tl_cell_text(link->language)},
-              8);
+    tl_db_put(
+        records->db, "INSERT INTO debtor_link VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+        (const struct tl_cell[]){tl_cell_text(id.text), tl_cell_case(hex, &link->case_id),
+                                 tl_cell_int(link->debtor), tl_cell_text(link->message),
+                                 tl_cell_int(link->way), tl_cell_int(link->question),
+                                 tl_cell_int(tl_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S),
+                                 tl_cell_text(link->language)},
+        8);
 }
 
 void tl_debtor_link_replace(struct tl_records *records, const struct tl_debtor_link *link)
 {
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cells[] = {tl_cell_case(hex, &link->case_id), tl_cell_int(link->debtor),
-                                    tl_cell_int(link->way), tl_cell_int(tl_debtor_now_s())};
+                                    tl_cell_int(link->way), tl_cell_int(tl_now_s())};
 
     if (tl_db_run(records->db,
                   "UPDATE debtor_try SET paused_until_s = 0 WHERE case_id = ? AND debtor = ? AND"
@@ -128,7 +122,7 @@ void tl_debtor_link_replace(struct tl_records *records, const struct tl_debtor_l
 static bool take_link(void *host, const struct tl_db_row *row)
 {
     struct tl_debtor_link *link = host;
-    const int64_t now_s = tl_debtor_now_s();
+    const int64_t now_s = tl_now_s();
     char hex[2u * TL_ID_BYTES + 1u];
 
     tl_cell_copy(hex, sizeof hex, &row->cell[0]);
@@ -170,11 +164,11 @@ void tl_debtor_link_renew(struct tl_records *records, const char *secret)
     if (!tl_debtor_secret(plain, secret))
         return;
     id = tl_alias_of(records, "debtor link", plain);
-    tl_db_put(records->db, "UPDATE debtor_link SET ends_s = ? WHERE id = ?",
-              (const struct tl_cell[]){
-                  tl_cell_int(tl_debtor_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S),
-                  tl_cell_text(id.text)},
-              2);
+    tl_db_put(
+        records->db, "UPDATE debtor_link SET ends_s = ? WHERE id = ?",
+        (const struct tl_cell[]){tl_cell_int(tl_now_s() + (int64_t)TL_DEBTOR_LINK_DAYS * DAY_S),
+                                 tl_cell_text(id.text)},
+        2);
 }
 
 enum tl_status tl_debtor_link_find(struct tl_workspace *ws, const char *secret,

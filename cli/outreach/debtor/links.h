@@ -12,7 +12,6 @@
 /* Starts an operation on the member's records, with the portal's tables. */
 TL_MUST_USE enum tl_status tl_debtor_records(struct tl_workspace *ws, struct tl_records **records,
                                              struct tl_why *why);
-int64_t tl_debtor_now_s(void);
 
 /* The best question that the person's data can answer. */
 enum tl_debtor_question tl_debtor_question_of(const struct tl_work_person *person);

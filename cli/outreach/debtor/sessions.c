@@ -4,6 +4,7 @@
 #include "links.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "records/labels.h"
 
 #include <string.h>
@@ -54,7 +55,7 @@ static bool count_wrong_answer(struct tl_records *records, const struct tl_debto
     t.cell[3] = tl_cell_int(tries);
     t.cell[4] = tl_cell_int(tries % TL_DEBTOR_TRIES != 0
                                 ? 0
-                                : tl_debtor_now_s() +
+                                : tl_now_s() +
                                       ((int64_t)TL_DEBTOR_PAUSE_S
                                        << (doublings < DOUBLINGS_MAX ? doublings : DOUBLINGS_MAX)));
     tl_db_put(records->db,
@@ -148,7 +149,7 @@ static enum tl_status begin_session(struct tl_workspace *ws, const struct tl_deb
                                     const struct tl_known *known, char session[TL_DEBTOR_SESSION],
                                     struct tl_why *why)
 {
-    const int64_t now_s = tl_debtor_now_s();
+    const int64_t now_s = tl_now_s();
     uint8_t random[(TL_DEBTOR_SESSION - 1u) / 2u];
     char hex[2u * TL_ID_BYTES + 1u];
     char deed[TL_DEED_ID_TEXT];
@@ -233,7 +234,7 @@ static bool take_session(void *host, const struct tl_db_row *row)
 enum tl_status tl_debtor_session(struct tl_workspace *ws, const char *session,
                                  struct tl_debtor_visitor *out, struct tl_why *why)
 {
-    const int64_t now_s = tl_debtor_now_s();
+    const int64_t now_s = tl_now_s();
     struct finding f = {.who = out};
     enum tl_status status = tl_debtor_records(ws, &f.records, why);
 

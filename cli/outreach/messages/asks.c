@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "base/today.h"
 #include "work/outgoing.h"
 #include "workspace/inside.h"
 

@@ -3,6 +3,7 @@
 #include "asks.h"
 #include "pass.h"
 
+#include "base/today.h"
 #include "records/loading.h"
 #include "records/restores.h"
 

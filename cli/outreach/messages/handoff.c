@@ -2,6 +2,7 @@
 #include "pass.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "debtor/links.h"
 #include "result/emit.h"
 #include "workspace/inside.h"

@@ -2,21 +2,16 @@
 #include "journal.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "debtor/secrets.h"
 #include "workspace/inside.h"
 
-#include "tl/clock.h"
 #include "tl/document_box.h"
 #include "tl/file.h"
 
 #include <string.h>
 
 #define NAME_LEAST 6u
-
-int64_t tl_now_s(void)
-{
-    return (int64_t)(tl_clock_wall_ms() / 1000u);
-}
 
 /* Records of one user alone would lack the opt-outs and messages of the others. */
 enum tl_status tl_messages_open(struct tl_workspace *ws, struct tl_given *given,

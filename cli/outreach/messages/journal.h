@@ -112,6 +112,4 @@ void tl_journal_wake(struct tl_records *records, bool all);
 void tl_journal_stop(struct tl_records *records, const struct tl_alias *address, enum tl_way way,
                      enum tl_stop cause);
 
-int64_t tl_now_s(void);
-
 #endif

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "base/today.h"
 #include "workspace/inside.h"
 
 #include <string.h>

@@ -3,6 +3,7 @@
 
 #include "base/fnv.h"
 #include "base/mem.h"
+#include "base/today.h"
 #include "book/table.h"
 #include "workspace/inside.h"
 

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "base/today.h"
 #include "records/debtors.h"
 #include "result/emit.h"
 #include "workspace/inside.h"

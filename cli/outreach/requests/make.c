@@ -4,6 +4,7 @@
 #include "base/card_numbers.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "base/today.h"
 #include "messages/journal.h"
 #include "records/links.h"
 

@@ -1,6 +1,7 @@
 /* Stores a change, wakes the routine, and waits a moment for its answer. */
 #include "checks.h"
 
+#include "base/today.h"
 #include "workspace/inside.h"
 
 #include "tl/clock.h"
@@ -42,8 +43,7 @@ static void ring(const struct tl_workspace *ws)
 static enum tl_status store(struct tl_workspace *ws, struct tl_records *records,
                             const struct tl_setting_request *request, struct tl_why *why)
 {
-    struct tl_setting_change change = {.setting = request->setting,
-                                       .at_s = (int64_t)(tl_clock_wall_ms() / 1000u)};
+    struct tl_setting_change change = {.setting = request->setting, .at_s = tl_now_s()};
     struct tl_json *typed = NULL;
     enum tl_status status = tl_typed_values(request->setting, request->values, &typed, why);
 

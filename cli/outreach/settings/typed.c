@@ -3,10 +3,9 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "base/today.h"
 #include "records/routine.h"
 #include "workspace/inside.h"
-
-#include "tl/clock.h"
 
 #include <string.h>
 
@@ -108,5 +107,5 @@ bool tl_routine_runs(struct tl_records *records)
     struct tl_routine_job pulse;
 
     tl_routine_job_read(records, TL_ROUTINE_PULSE, &pulse);
-    return pulse.period >= (int64_t)(tl_clock_wall_ms() / 1000u);
+    return pulse.period >= tl_now_s();
 }

@@ -2,6 +2,7 @@
 #include "actions/act.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "book/says_paid.h"
 #include "client/names.h"
 #include "permission.h"
@@ -9,7 +10,6 @@
 #include "result_when.h"
 
 #include "tl/calls.h"
-#include "tl/clock.h"
 
 #include <string.h>
 
@@ -60,7 +60,7 @@ static enum tl_status check(const struct tl_call_request *request, struct tl_why
 /* The law judges a call by the debtor's day and hour. */
 static void set_time(struct tl_action_session *a, const struct tl_call_request *request)
 {
-    const int64_t now_s = (int64_t)(tl_clock_wall_ms() / 1000u);
+    const int64_t now_s = tl_now_s();
     struct tl_due_list list = {.outlook = NULL};
     const struct tl_due *due = tl_due_add_case(&list, a->book, &a->debt[0].c.id);
     const struct tl_due nowhere = {.places = 0};

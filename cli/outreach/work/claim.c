@@ -5,8 +5,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
-
-#include "tl/clock.h"
+#include "base/today.h"
 
 #include <inttypes.h>
 
@@ -106,8 +105,7 @@ static bool take_row(struct tl_outgoing *o, const struct tl_outgoing_row *row)
 /* A dialer or a recording must not call the person whom a collector is about to call. */
 static bool is_with_collector(struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
-    const struct tl_call_claim claim = {.collector = "",
-                                        .now_s = (int64_t)(tl_clock_wall_ms() / 1000u)};
+    const struct tl_call_claim claim = {.collector = "", .now_s = tl_now_s()};
     bool claimed = false;
 
     for (size_t i = 0; i < row->count && !claimed && tl_way_is_spoken(o->request.way); i++)

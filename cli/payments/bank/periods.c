@@ -4,8 +4,7 @@
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/tell.h"
-
-#include "tl/clock.h"
+#include "base/today.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -109,8 +108,7 @@ static void keep_acceptance(struct tl_bank_session *b, const struct tl_bank_inpu
 {
     struct tl_hash hash;
     const struct tl_cell cells[] = {file_cell(&hash, &input->file), tl_cell_text(input->held),
-                                    tl_cell_text(tl_bank_session_who(b)),
-                                    tl_cell_int((int64_t)(tl_clock_wall_ms() / 1000u))};
+                                    tl_cell_text(tl_bank_session_who(b)), tl_cell_int(tl_now_s())};
 
     tl_db_put(b->records->db,
               "INSERT INTO bank_accepted VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING", cells, 4);

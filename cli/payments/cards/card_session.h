@@ -47,7 +47,6 @@ struct tl_checkout {
 
 /* ---- store.c ---- */
 
-int64_t tl_card_now_s(void);
 void tl_card_session_open(struct tl_card_session *k, struct tl_workspace *ws,
                           const struct tl_processor *processor, struct tl_why *why);
 bool tl_card_session_ok(struct tl_card_session *k);

@@ -3,6 +3,7 @@
 
 #include "base/moment.h"
 #include "base/tell.h"
+#include "base/today.h"
 #include "fields/fields.h"
 #include "records/payouts.h"
 
@@ -52,7 +53,7 @@ static void take_up(struct tl_card_session *k, const char *id)
 static enum tl_status check(const struct tl_processor *p, const char *signature,
                             struct tl_bytes body, struct tl_why *why)
 {
-    const int64_t now_s = tl_card_now_s();
+    const int64_t now_s = tl_now_s();
 
     for (size_t i = 0; i < 2 && p->secret_file[i] != NULL && signature != NULL; i++) {
         struct tl_file_bytes secret;

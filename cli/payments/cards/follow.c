@@ -1,6 +1,8 @@
 /* The chore that does what is due, whatever failed before. */
 #include "mandate.h"
 
+#include "base/today.h"
+
 struct chore {
     struct tl_card_session k;
     struct tl_why why;
@@ -16,7 +18,7 @@ static void go_on(struct chore *c)
     }
     c->why = (struct tl_why){0};
     c->k.status = TL_OK;
-    c->k.now_s = tl_card_now_s();
+    c->k.now_s = tl_now_s();
     tl_db_reset(c->k.db);
 }
 

@@ -6,8 +6,6 @@
 #include "base/today.h"
 #include "records/labels.h"
 
-#include "tl/clock.h"
-
 #include <string.h>
 
 /* In card_checkout, the columns from `state` to `closed_minor` repeat what facts and entries add up
@@ -54,18 +52,13 @@ static const struct tl_records_part part = {"cards", steps, sizeof steps / sizeo
 
 /* ---- an operation ---- */
 
-int64_t tl_card_now_s(void)
-{
-    return (int64_t)(tl_clock_wall_ms() / 1000u);
-}
-
 void tl_card_session_open(struct tl_card_session *k, struct tl_workspace *ws,
                           const struct tl_processor *processor, struct tl_why *why)
 {
     struct tl_records *records;
 
-    *k = (struct tl_card_session){
-        .ws = ws, .processor = processor, .why = why, .now_s = tl_card_now_s()};
+    *k =
+        (struct tl_card_session){.ws = ws, .processor = processor, .why = why, .now_s = tl_now_s()};
     k->status = tl_workspace_records(ws, &records, why);
     if (k->status == TL_OK && records->apart)
         tl_card_session_fail(k, TL_ERR_UNREACHABLE, "records",

@@ -4,13 +4,13 @@
 
 #include "base/mem.h"
 #include "base/spool.h"
+#include "base/today.h"
 #include "base/words.h"
 #include "records/loading.h"
 #include "records/messages.h"
 #include "workspace/inside.h"
 
 #include "tl/check.h"
-#include "tl/clock.h"
 
 #include <pthread.h>
 #include <signal.h>
@@ -363,7 +363,7 @@ enum tl_status tl_upload_add(struct tl_uploads *uploads, const struct tl_upload_
     u->options = request->options != NULL ? tl_upload_copy(request->options) : tl_json_object();
     u->work = (struct tl_upload_work){
         .kind = request->kind, .config = request->config, .run = request->run};
-    u->began_s = (int64_t)(tl_clock_wall_ms() / 1000u);
+    u->began_s = tl_now_s();
     u->ends = after_ms(0).tv_sec + (time_t)uploads->keep_s + 1;
     id_make(u->id, request, u->options);
     (void)memcpy(id, u->id, sizeof u->id);

@@ -2,10 +2,9 @@
 #include "routine_status.h"
 
 #include "base/moment.h"
+#include "base/today.h"
 #include "records/routine.h"
 #include "workspace/unrecorded.h"
-
-#include "tl/clock.h"
 
 #include <string.h>
 
@@ -48,7 +47,7 @@ static void pulse_say(struct tl_json *row, const struct tl_routine_job *pulse)
         say(row, "never", "has never run: tally run", "");
     else if (pulse->period == 0)
         say(row, "stopped", "NOT RUNNING: it was stopped at ", when);
-    else if (pulse->period < (int64_t)(tl_clock_wall_ms() / 1000u))
+    else if (pulse->period < tl_now_s())
         say(row, "stopped", "NOT RUNNING: nothing since ", when);
     else
         say(row, "running", "last ran at ", when);

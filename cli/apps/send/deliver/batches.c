@@ -129,7 +129,7 @@ enum tl_status tl_office_batch(struct tl_office *office, struct tl_why *why)
 {
     enum tl_status status =
         office->batched >= BATCH_LETTERS ? tl_office_batch_end(office, why) : TL_OK;
-    const int64_t now_s = (int64_t)(tl_clock_wall_ms() / 1000u);
+    const int64_t now_s = tl_now_s();
     const int64_t minute = (now_s / 60 + tl_local_offset_min(now_s)) % 1440;
     uint16_t random;
     char day[11];

@@ -1,14 +1,11 @@
 /* Reads the mailbox and the provider, and stores what came back.  It needs no node. */
 #include "office.h"
 
+#include "base/today.h"
+
 /* The provider's clock may differ, and a text may be listed late. */
 #define OVERLAP_S  86400
 #define FIRST_DAYS 7
-
-static int64_t now_s(void)
-{
-    return (int64_t)(tl_clock_wall_ms() / 1000u);
-}
 
 static enum tl_status take(void *host, const struct tl_inbound *inbound, struct tl_why *why)
 {
@@ -22,7 +19,7 @@ static enum tl_status ask(void *host, const struct tl_awaited *awaited, bool *fi
     const struct tl_provider_sent sent = {.way = awaited->way,
                                           .tracking = awaited->tracking,
                                           .sent_s = awaited->sent_s,
-                                          .now_s = now_s()};
+                                          .now_s = tl_now_s()};
 
     if (!tl_provider_has(office->settings.provider, awaited->way))
         return TL_OK;
@@ -32,7 +29,7 @@ static enum tl_status ask(void *host, const struct tl_awaited *awaited, bool *fi
 
 static enum tl_status read_texts(struct tl_office *office, struct tl_why *why)
 {
-    const int64_t began_s = now_s();
+    const int64_t began_s = tl_now_s();
     int64_t read_s = 0;
     enum tl_status status = tl_replies_read(office->ws, 0, &read_s, why);
 

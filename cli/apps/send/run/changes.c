@@ -4,6 +4,7 @@
 #include "jobs.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "dry_run/rules.h"
 #include "policy/policy_send.h"
 #include "records/wording.h"
@@ -298,7 +299,7 @@ static enum tl_status carry_out(struct changing *c, const struct tl_setting_chan
 
     if (change->values == NULL || change->setting > TL_SETTING_COUNT)
         return tl_why_set(why, TL_ERR_CORRUPT, "the request cannot be read; make the change again");
-    if (tl_round_now_s() - change->at_s > TL_SETTING_WAIT_S)
+    if (tl_now_s() - change->at_s > TL_SETTING_WAIT_S)
         return tl_why_set(why, TL_ERR_REFUSED,
                           "it waited for more than a day; make the change again");
     if (!tl_file_exists(c->round->config))

@@ -1,6 +1,7 @@
 /* The jobs that are one command each: closing days, matching people, sending, debits, backup. */
 #include "jobs.h"
 
+#include "base/today.h"
 #include "records/wording.h"
 
 #include "tl/entry.h"
@@ -12,7 +13,7 @@
 
 bool tl_job_rests(const struct tl_round *round, const struct tl_routine_job *job)
 {
-    const int64_t age_s = tl_round_now_s() - job->at_s;
+    const int64_t age_s = tl_now_s() - job->at_s;
 
     return !round->once && job->state == TL_ROUTINE_FAILED && age_s >= 0 && age_s < REST_S;
 }

@@ -3,6 +3,7 @@
 #include "summary.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "records/asks.h"
 
 #include "tl/entry.h"
@@ -102,7 +103,7 @@ void tl_job_alarm(const struct tl_round *round)
 static void told_clear(const struct tl_round *round)
 {
     tl_routine_events_clear(round->records,
-                            round->plan->staff_count > 0 ? INT64_MAX : tl_round_now_s() - UNREAD_S);
+                            round->plan->staff_count > 0 ? INT64_MAX : tl_now_s() - UNREAD_S);
     for (size_t i = 0; i < TL_SENT_KINDS; i++)
         tl_routine_job_write(round->records, tl_sent_kinds[i].row, &(struct tl_routine_job){0});
 }

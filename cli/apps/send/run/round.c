@@ -4,11 +4,11 @@
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/shown.h"
+#include "base/today.h"
 #include "base/words.h"
 #include "exit_codes.h"
 
 #include "tl/check.h"
-#include "tl/clock.h"
 #include "tl/entry.h"
 
 #include <stdarg.h>
@@ -17,14 +17,9 @@
 
 #define PULSE_SLACK_S 600
 
-int64_t tl_round_now_s(void)
-{
-    return (int64_t)(tl_clock_wall_ms() / 1000u);
-}
-
 void tl_round_begin(struct tl_round *round)
 {
-    const time_t now = (time_t)tl_round_now_s();
+    const time_t now = (time_t)tl_now_s();
     struct tm here = {0};
 
     (void)localtime_r(&now, &here);
@@ -35,7 +30,7 @@ void tl_round_begin(struct tl_round *round)
 
 void tl_round_pulse(const struct tl_round *round, int64_t within_s)
 {
-    const int64_t now_s = tl_round_now_s();
+    const int64_t now_s = tl_now_s();
 
     tl_routine_job_write(
         round->records, TL_ROUTINE_PULSE,
@@ -237,7 +232,7 @@ void tl_result_cause(char *out, size_t cap, const struct tl_run_result *result)
 
 void tl_round_tell(const struct tl_round *round, struct tl_routine_event event)
 {
-    event.at_s = tl_round_now_s();
+    event.at_s = tl_now_s();
     tl_routine_event_add(round->records, &event);
     if (event.topic != TL_ROUTINE_FAILURE)
         tl_note("%s: %s", event.job, event.text);
@@ -249,7 +244,7 @@ void tl_round_keep(const struct tl_round *round, const char *name, struct tl_rou
     char key[80];
 
     tl_routine_job_read(round->records, name, &before);
-    job->at_s = tl_round_now_s();
+    job->at_s = tl_now_s();
     tl_routine_job_write(round->records, name, job);
     if (job->state != TL_ROUTINE_OK && strcmp(job->text, before.text) != 0)
         tl_warning("%s: %s", name, job->text);

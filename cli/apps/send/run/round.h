@@ -23,7 +23,6 @@ struct tl_round {
     int32_t hour;
 };
 
-int64_t tl_round_now_s(void);
 /* tl_round_begin reads the clock. */
 void tl_round_begin(struct tl_round *round);
 /* tl_round_pulse promises the next sign of life within that time; 0: the routine stops. */

@@ -5,6 +5,7 @@
 #include "jobs.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 
 #include "tl/entry.h"
 
@@ -239,8 +240,7 @@ static void node_add(struct writing *w)
         tl_run_append(text, "the ledger waits for %s", tl_json_get_str(status, "waiting_for"));
         add(w, FAILED, text, "tally status");
     }
-    if (w->node_up && w->round->plan->backup.key == NULL &&
-        tl_round_now_s() - backup_s > BACKUP_AGE_S) {
+    if (w->node_up && w->round->plan->backup.key == NULL && tl_now_s() - backup_s > BACKUP_AGE_S) {
         text[0] = '\0';
         tl_run_append(text,
                       "there is no %sbackup: make a key, keep it on another machine, and set "

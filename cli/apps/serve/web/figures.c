@@ -72,7 +72,7 @@ static struct tl_json *parse(const char *text)
 static struct count count_now(struct tl_workspace *ws, const struct kept *kept,
                               const struct tl_json *warnings)
 {
-    struct count count = {.began_s = (int64_t)(tl_clock_wall_ms() / 1000u), .day = tl_today()};
+    struct count count = {.began_s = tl_now_s(), .day = tl_today()};
     struct tl_json *args = parse(kept->args);
     struct tl_json *result = tl_json_object();
     struct tl_json *figures = NULL;

@@ -1,9 +1,8 @@
 /* The way in: a link or a typed code, and then a second fact. */
+#include "base/today.h"
 #include "pages/portal_areas.h"
 
 #include "web/words.h"
-
-#include "tl/clock.h"
 
 #include <string.h>
 
@@ -36,7 +35,7 @@ static void take_code(struct tl_page *page)
 
 static struct tl_json *time_left(struct tl_page *page, int64_t until_s)
 {
-    const int64_t left_s = until_s - (int64_t)(tl_clock_wall_ms() / 1000u);
+    const int64_t left_s = until_s - tl_now_s();
 
     return left_s > HOUR_S
                ? tl_say_count((left_s + HOUR_S - 1) / HOUR_S, TL_IN(page, "hour", "hora"),

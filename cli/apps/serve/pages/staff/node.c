@@ -1,9 +1,9 @@
 /* The node, the members, and what the ledger tolerates. */
+#include "base/today.h"
 #include "pages/areas.h"
 #include "rows.h"
 #include "web/words.h"
 
-#include "tl/clock.h"
 #include "tl/health.h"
 
 #include <string.h>
@@ -55,7 +55,7 @@ static struct tl_json *member_of(struct tl_page *page, const struct tl_json *row
 static struct tl_json *figures_of(const struct tl_json *node)
 {
     const int64_t backup_s = tl_json_get_int(node, "backup_s");
-    const int64_t age_s = (int64_t)(tl_clock_wall_ms() / 1000u) - backup_s;
+    const int64_t age_s = tl_now_s() - backup_s;
     const int64_t tenths = tl_json_get_int(node, "free_bytes") / 100000000;
     const int64_t days = tl_json_get_int(node, "free_days");
     struct tl_json *out = tl_json_object();

@@ -3,7 +3,6 @@
 
 #include "base/today.h"
 
-#include "tl/clock.h"
 #include "tl/entry.h"
 
 #include <string.h>
@@ -113,7 +112,7 @@ void tl_desk_today(struct tl_page *page)
     if (!tl_desk_went_well(page, tl_today_has_debts(page->ws, &any, &why), &why))
         return;
     tl_json_set(page->data, "day", tl_say_weekday(tl_today()));
-    tl_json_set(page->data, "time", tl_say_clock((int64_t)(tl_clock_wall_ms() / 1000u)));
+    tl_json_set(page->data, "time", tl_say_clock(tl_now_s()));
     if (!any) {
         tl_desk_show(page, "today", "first", "Today");
         return;
