@@ -2,6 +2,7 @@
 #include "scheme.h"
 
 #include "base/ascii.h"
+#include "base/holidays.h"
 #include "base/words.h"
 
 #include "tl/reg_f.h"
@@ -32,24 +33,12 @@ int64_t tl_scheme_most(enum tl_scheme scheme)
 
 /* ---- banking days ---- */
 
-enum { MONDAY = 0, THURSDAY = 3, SATURDAY = 5 };
+enum { MONDAY = 0, SATURDAY = 5 };
 
 /* The Federal Reserve closes on the Monday after a Sunday holiday, but not before a Saturday's. */
 static bool is_federal_holiday(int32_t day)
 {
-    static const struct tl_holiday days[] = {{.month = 1, .day = 1},
-                                             {.month = 1, .weekday = MONDAY, .nth = 3},
-                                             {.month = 2, .weekday = MONDAY, .nth = 3},
-                                             {.month = 5, .weekday = MONDAY, .nth = 5},
-                                             {.month = 6, .day = 19, .since_year = 2022},
-                                             {.month = 7, .day = 4},
-                                             {.month = 9, .weekday = MONDAY, .nth = 1},
-                                             {.month = 10, .weekday = MONDAY, .nth = 2},
-                                             {.month = 11, .day = 11},
-                                             {.month = 11, .weekday = THURSDAY, .nth = 4},
-                                             {.month = 12, .day = 25}};
-
-    return tl_holiday_on(days, sizeof days / sizeof days[0], day, tl_weekday(day) == MONDAY);
+    return tl_holiday_on(tl_federal_holidays, TL_FEDERAL_HOLIDAYS, day, tl_weekday(day) == MONDAY);
 }
 
 /* Gauss's rule, with Lichtenberg's correction. */
