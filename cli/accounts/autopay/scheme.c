@@ -3,6 +3,7 @@
 
 #include "base/ascii.h"
 #include "base/holidays.h"
+#include "base/latin.h"
 #include "base/words.h"
 
 #include "tl/reg_f.h"
@@ -163,20 +164,13 @@ bool tl_scheme_number(char *out, size_t cap, struct tl_bytes typed)
 
 /* ---- texts ---- */
 
-/* Letters that are not a Latin one with marks. */
+/* What stands for a character that the schemes lack. */
 static const char *spelled(uint32_t c)
 {
-    static const struct {
-        uint32_t c;
-        char as[3];
-    } letters[] = {{'&', "+"},    {0xc6, "AE"},  {0xd0, "D"},  {0xd8, "O"},  {0xde, "TH"},
-                   {0xdf, "ss"},  {0xe6, "ae"},  {0xf0, "d"},  {0xf8, "o"},  {0xfe, "th"},
-                   {0x110, "D"},  {0x111, "d"},  {0x131, "i"}, {0x141, "L"}, {0x142, "l"},
-                   {0x152, "OE"}, {0x153, "oe"}, {0x2019, "'"}};
+    const char *spelling = c == '&' ? "+" : c == 0x2019 ? "'" : tl_latin_spelling(c);
 
-    for (size_t i = 0; i < sizeof letters / sizeof letters[0]; i++)
-        if (letters[i].c == c)
-            return letters[i].as;
+    if (spelling != NULL)
+        return spelling;
     return tl_word_letter(c) == TL_LETTER_MARK ? "" : " ";
 }
 

@@ -1,6 +1,7 @@
 /* Splits names, phone numbers and email addresses into terms, and hashes those. */
 #include "terms.h"
 
+#include "base/latin.h"
 #include "base/words.h"
 
 #include "tl/file.h"
@@ -17,26 +18,18 @@ static void add_letter(struct tl_term *term, uint32_t letter)
         term->letter[term->count++] = letter;
 }
 
-/* These have no accent to remove, but people type them with plain letters. */
 static void add_plain(struct tl_term *term, uint32_t letter)
 {
-    static const struct {
-        uint32_t letter;
-        const char *plain;
-    } table[] = {{0xdf, "ss"}, {0xe6, "ae"}, {0x153, "oe"}, {0xf8, "o"}, {0x142, "l"},
-                 {0x111, "d"}, {0xf0, "d"},  {0xfe, "th"},  {0x131, "i"}};
+    const char *spelling;
 
     letter = tl_word_lower(letter);
     if (letter < FIRST_CJK) /* the base of a Korean syllable is only its first sound */
         letter = tl_word_base(letter);
-    for (size_t i = 0; i < sizeof table / sizeof table[0]; i++) {
-        if (table[i].letter != letter)
-            continue;
-        for (const char *at = table[i].plain; *at != '\0'; at++)
-            add_letter(term, (uint32_t)*at);
-        return;
-    }
-    add_letter(term, letter);
+    spelling = tl_latin_spelling(letter);
+    if (spelling == NULL)
+        add_letter(term, letter);
+    for (; spelling != NULL && *spelling != '\0'; spelling++)
+        add_letter(term, (uint32_t)*spelling);
 }
 
 static void end_term(struct tl_terms *terms, struct tl_term *term)

@@ -1,21 +1,19 @@
 /* Finds the banks' words in a text, whatever its capitals, accents and punctuation. */
 #include "reading.h"
 
+#include "base/latin.h"
 #include "base/words.h"
 
 /* 0: it parts words. */
 static char plain_of(uint32_t c)
 {
-    static const char latin[] = "aaaaaaaceeeeiiiidnooooo\0ouuuuyts"
-                                "aaaaaaaceeeeiiiidnooooo\0ouuuuyty";
-
     if (c >= 'A' && c <= 'Z')
         return (char)(c - 'A' + 'a');
     if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9'))
         return (char)c;
-    if (c >= 0xc0 && c <= 0xff)
-        return latin[c - 0xc0];
-    if (c > 0xff && tl_word_letter(c) >= TL_LETTER_CAPITAL &&
+    if (c <= 0xff)
+        return tl_latin_letter(c);
+    if (tl_word_letter(c) >= TL_LETTER_CAPITAL &&
         tl_word_letter(c) <= TL_LETTER_CASELESS)
         return '_';
     return 0;

@@ -1,6 +1,7 @@
 /* Words for columns in four languages, and how a name is held against them. */
 #include "column_role.h"
 
+#include "base/latin.h"
 #include "base/words.h"
 
 #include <stdio.h>
@@ -21,11 +22,9 @@ struct words {
 /* The letters from À to ÿ without what stands on them. */
 static char plain_letter(uint32_t c)
 {
-    static const char plain[] = "aaaaaaaceeeeiiiidnooooo ouuuuytsaaaaaaaceeeeiiiidnooooo ouuuuyty";
-
     if (c < 0x80)
         return (char)(c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c);
-    return (char)(c >= 0xc0 && c <= 0xff ? plain[c - 0xc0u] : ' ');
+    return (char)(c <= 0xff ? tl_latin_letter(c) : 0);
 }
 
 /* What says nothing about a column: articles, and the currency it is in. */

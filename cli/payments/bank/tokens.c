@@ -1,25 +1,22 @@
 /* Splits a text into tokens, and folds their letters. */
 #include "tokens.h"
 
+#include "base/latin.h"
 #include "base/words.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* U+00C0 to U+017F without their accents. */
-static const char latin[] = "AAAAAAACEEEEIIIIDNOOOOO OUUUUYTSAAAAAAACEEEEIIIIDNOOOOO OUUUUYTY"
-                            "AAAAAACCCCCCCCDDDDEEEEEEEEEEGGGGGGGGHHHHIIIIIIIIIIIIJJKKKLLLLLLL"
-                            "LLLNNNNNNNNNOOOOOOOORRRRRRSSSSSSSSTTTTTTUUUUUUUUUUUUWWYYYZZZZZZS";
-
 /* Gives the length of a letter's or digit's folded form, and 0 for other characters. */
 static size_t fold(char out[4], uint32_t c, struct tl_bytes bytes)
 {
     const enum tl_letter_kind kind = tl_word_letter(c);
+    const char plain = tl_latin_letter(c);
 
     if (kind < TL_LETTER_CAPITAL || kind > TL_LETTER_DIGIT || kind == TL_LETTER_MARK)
         return 0;
-    if (c >= 0xc0 && c < 0x180) {
-        out[0] = out[1] = latin[c - 0xc0];
+    if (plain != 0) {
+        out[0] = out[1] = (char)(plain - 'a' + 'A');
         return c == 0xdf ? 2 : 1;
     }
     (void)memcpy(out, bytes.ptr, bytes.len);
