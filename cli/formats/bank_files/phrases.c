@@ -13,8 +13,7 @@ static char plain_of(uint32_t c)
         return (char)c;
     if (c <= 0xff)
         return tl_latin_letter(c);
-    if (tl_word_letter(c) >= TL_LETTER_CAPITAL &&
-        tl_word_letter(c) <= TL_LETTER_CASELESS)
+    if (tl_word_letter(c) >= TL_LETTER_CAPITAL && tl_word_letter(c) <= TL_LETTER_CASELESS)
         return '_';
     return 0;
 }

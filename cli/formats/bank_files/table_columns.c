@@ -2,8 +2,8 @@
  * or by its values where the file has no header. */
 #include "table_reader.h"
 
-#include "base/decimal.h"
 #include "mapping/column_values.h"
+#include "mapping/notation.h"
 
 #include <strings.h>
 
@@ -191,20 +191,12 @@ static struct meaning meaning_of(struct tl_bank_buffer *scratch, struct tl_bytes
 
 static bool is_day(struct tl_bytes cell)
 {
-    struct tl_day_readings day;
-
-    return cell.len <= 40 && tl_value_day(cell, &day);
+    return cell.len <= 40 && tl_is_date(cell);
 }
 
 static bool is_amount(struct tl_bytes cell)
 {
-    struct tl_decimal_style style = {.point = '.', .group = TL_GROUP_ANY, .exponent = 4};
-    int64_t amount;
-
-    if (tl_decimal_parse(cell, &style, &amount) != TL_ERR_ENCODING)
-        return true;
-    style.point = ',';
-    return tl_decimal_parse(cell, &style, &amount) != TL_ERR_ENCODING;
+    return tl_amount_clue(cell) != TL_CLUE_UNREADABLE;
 }
 
 bool tl_bank_is_day(const char *cell)

@@ -2,41 +2,19 @@
  * file decides; where it leaves two readings, the reader asks. */
 #include "table_reader.h"
 
-#include "base/decimal.h"
-#include "mapping/column_values.h"
+#include "base/currency.h"
+#include "mapping/notation.h"
 
 #define USD 840u
 
 /* ---- days ---- */
 
 #define NEAR_DAYS 21
-#define USD       840u
-
-struct order {
-    const struct tl_bank_row *day_first; /* a row that can be read only this way */
-    const struct tl_bank_row *month_first;
-    const char *either;
-};
-
-static void order_add(struct order *order, const struct tl_bank_row *row, const char *text)
-{
-    struct tl_day_readings day;
-
-    if (!tl_value_day(tl_bytes_str(text), &day) || day.day_first == day.month_first)
-        return;
-    if (day.month_first == TL_DATE_NONE)
-        order->day_first = order->day_first != NULL ? order->day_first : row;
-    else if (day.day_first == TL_DATE_NONE)
-        order->month_first = order->month_first != NULL ? order->month_first : row;
-    else
-        order->either = text;
-}
 
 static int32_t day_of(const char *text, bool month_first)
 {
-    struct tl_day_readings day;
+    const struct tl_date_readings day = tl_date_readings_by_custom(tl_bytes_str(text));
 
-    (void)tl_value_day(tl_bytes_str(text), &day);
     return month_first ? day.month_first : day.day_first;
 }
 
@@ -59,34 +37,43 @@ static bool is_customary(const struct tl_bank_table *t, bool month_first)
            (last > first || (near_on != 0 && last <= near_on + 1 && last > near_on - NEAR_DAYS));
 }
 
+static void dates_gather(const struct tl_bank_table *t, struct tl_notation *dates)
+{
+    for (size_t i = 0; i < t->entries; i++)
+        for (enum tl_bank_role role = TL_BANK_BOOKED_ON; role <= TL_BANK_VALUE_ON; role++) {
+            const struct tl_bank_row *row = t->entry[i].row;
+            const struct tl_bytes text = tl_bytes_str(tl_bank_cell_of(t, row, role));
+
+            tl_notation_add(dates, tl_date_clue(tl_date_readings_by_custom(text)), text, row->line);
+        }
+}
+
 static bool is_month_first(struct tl_bank_table *t)
 {
     struct tl_bank_reading *r = t->r;
     const bool dollars = t->entries > 0 && t->entry[0].currency == USD;
-    struct order order = {0};
+    struct tl_notation dates = {0};
+    enum tl_clue verdict;
 
-    for (size_t i = 0; i < t->entries; i++)
-        for (enum tl_bank_role role = TL_BANK_BOOKED_ON; role <= TL_BANK_VALUE_ON; role++)
-            order_add(&order, t->entry[i].row, tl_bank_cell_of(t, t->entry[i].row, role));
-    if (order.day_first != NULL && order.month_first != NULL) {
-        r->at = order.day_first->line;
+    dates_gather(t, &dates);
+    verdict = tl_notation_verdict(&dates);
+    if (verdict == TL_CLUE_CONFLICT) {
+        r->at = dates.of[TL_CLUE_DAY_FIRST].line;
         tl_bank_refuse(r,
                        "its date has the day first, but line %zu has the month first; download the "
                        "file again and do not save it in a spreadsheet",
-                       order.month_first->line);
+                       dates.of[TL_CLUE_MONTH_FIRST].line);
     }
-    if (order.day_first != NULL || order.month_first != NULL)
-        return order.month_first != NULL;
-    if (order.either != NULL && r->request->date_order == 0 && !t->is_american &&
-        is_customary(t, dollars))
-        return dollars;
-    if (order.either != NULL && r->request->date_order == 0 && !t->is_american)
-        tl_bank_ask(
-            r, "date_order",
-            tl_texts_print(&t->texts,
-                           "no date tells whether the month or the day is first, as in %.24s",
-                           order.either));
-    return r->request->date_order != 'd';
+    if (tl_notation_has_proof(&dates))
+        return verdict != TL_CLUE_DAY_FIRST;
+    if (verdict == TL_CLUE_NEUTRAL || r->request->date_order != 0 || t->is_american)
+        return r->request->date_order != 'd';
+    if (!is_customary(t, dollars))
+        tl_bank_ask(r, "date_order",
+                    tl_texts_print(&t->texts,
+                                   "no date tells whether the month or the day is first, as in %s",
+                                   dates.of[TL_CLUE_AMBIGUOUS].text));
+    return dollars;
 }
 
 static void days_read(struct tl_bank_table *t)
@@ -144,54 +131,39 @@ static uint32_t currency_of(struct tl_bank_table *t, const struct tl_bank_row *r
 
 /* ---- amounts ---- */
 
-static enum tl_status parse(const char *text, char point, uint32_t decimals, int64_t *out)
+/* In a currency without decimals, the mark of 1,250 can only part thousands. */
+static void amount_add(struct tl_notation *amounts, const char *cell,
+                       const struct tl_bank_entry *entry)
 {
-    const struct tl_decimal_style style = {
-        .point = point, .group = TL_GROUP_ANY, .exponent = decimals};
+    const struct tl_bytes text = tl_bytes_str(cell);
+    enum tl_clue clue = tl_amount_clue(text);
 
-    return tl_decimal_parse(tl_bytes_str(text), &style, out);
-}
-
-/* The mark that this amount proves, or 0.  A currency without decimals can only be grouped. */
-static char point_of(const char *text, uint32_t currency, bool *either)
-{
-    int64_t by_point;
-    int64_t by_comma;
-    const bool point = parse(text, '.', 4, &by_point) != TL_ERR_ENCODING;
-    const bool comma = parse(text, ',', 4, &by_comma) != TL_ERR_ENCODING;
-
-    *either = point && comma && by_point != by_comma;
-    if (*either && tl_currency_numbered(currency)->decimals == 0)
-        return strchr(text, ',') != NULL ? '.' : ',';
-    if (point == comma)
-        return 0;
-    return point ? '.' : ',';
+    if (clue == TL_CLUE_AMBIGUOUS && tl_currency_numbered(entry->currency)->decimals == 0)
+        clue = strchr(cell, ',') != NULL ? TL_CLUE_POINT : TL_CLUE_COMMA;
+    tl_notation_add(amounts, clue, text, entry->row->line);
 }
 
 /* The first amount that reads only one way decides; one that disagrees later is refused. */
 static void point_find(struct tl_bank_table *t)
 {
-    const char *open = NULL;
+    struct tl_notation amounts = {0};
+    const struct tl_clue_count *ambiguous = &amounts.of[TL_CLUE_AMBIGUOUS];
 
-    for (size_t i = 0; i < t->entries && t->point == 0; i++)
-        for (enum tl_bank_role role = TL_BANK_AMOUNT; role <= TL_BANK_BALANCE && t->point == 0;
-             role++) {
-            const char *text = tl_bank_cell_of(t, t->entry[i].row, role);
-            bool either;
-
-            t->point = point_of(text, t->entry[i].currency, &either);
-            open = either ? text : open;
-            t->r->at = either ? t->entry[i].row->line : t->r->at;
-        }
-    if (t->point == 0 && open != NULL && !t->is_american)
+    for (size_t i = 0; i < t->entries; i++)
+        for (enum tl_bank_role role = TL_BANK_AMOUNT;
+             role <= TL_BANK_BALANCE && !tl_notation_has_proof(&amounts); role++)
+            amount_add(&amounts, tl_bank_cell_of(t, t->entry[i].row, role), &t->entry[i]);
+    if (tl_notation_verdict(&amounts) == TL_CLUE_AMBIGUOUS && !t->is_american) {
+        t->r->at = ambiguous->line;
         tl_bank_refuse(t->r,
                        "no amount tells whether the mark in \"%s\" parts thousands or decimals; "
                        "save the amounts with two decimals",
-                       tl_bank_quoted(t->r, tl_bytes_str(open)));
-    for (size_t figure = 0; figure < TL_BANK_FIGURES && t->point == 0 && t->entries > 0; figure++)
-        if (t->stated[figure].text != NULL)
-            t->point = point_of(t->stated[figure].text, t->entry->currency, &(bool){false});
-    t->point = t->point != 0 ? t->point : '.';
+                       tl_bank_quoted(t->r, tl_bytes_str(ambiguous->text)));
+    }
+    for (size_t figure = 0; figure < TL_BANK_FIGURES && t->entries > 0; figure++)
+        if (t->stated[figure].text != NULL && !tl_notation_has_proof(&amounts))
+            amount_add(&amounts, t->stated[figure].text, t->entry);
+    t->point = tl_notation_verdict(&amounts) == TL_CLUE_COMMA ? ',' : '.';
 }
 
 int64_t tl_bank_cell_amount(struct tl_bank_table *t, const char *cell, uint32_t currency)

@@ -37,9 +37,7 @@ bool tl_columns_unused(const struct tl_cells *cells, size_t column)
 
 static bool is_day(struct tl_bytes text)
 {
-    struct tl_day_readings readings;
-
-    return tl_value_day(text, &readings);
+    return tl_is_date(text);
 }
 
 static bool is_heading(struct tl_bytes name)

@@ -28,28 +28,6 @@ int64_t tl_forms_rough(const struct tl_open_reader *r, size_t row, size_t column
 
 /* ---- the decimal point ---- */
 
-struct marks {
-    bool point;
-    bool comma;
-    const char *either; /* an amount that reads both ways */
-};
-
-static void marks_add(struct marks *marks, const char *text)
-{
-    int64_t a;
-    int64_t b;
-    bool point;
-    bool comma;
-
-    if (strpbrk(text, ".,") == NULL)
-        return;
-    point = parse(text, '.', 4, &a) != TL_ERR_ENCODING;
-    comma = parse(text, ',', 4, &b) != TL_ERR_ENCODING;
-    marks->point = marks->point || (point && !comma);
-    marks->comma = marks->comma || (comma && !point);
-    marks->either = point && comma && a != b ? text : marks->either;
-}
-
 static bool holds_amounts(const struct tl_cells *cells, size_t column)
 {
     for (size_t role = TL_LIST_AMOUNT; role <= TL_LIST_CREDIT; role++)
@@ -61,25 +39,30 @@ static bool holds_amounts(const struct tl_cells *cells, size_t column)
 /* The first amount that reads only one way decides; one that disagrees later is refused. */
 enum tl_status tl_forms_find_point(struct tl_open_reader *r)
 {
-    struct marks marks = {0};
+    struct tl_notation amounts = {0};
 
     for (size_t c = 0; c < r->cells.columns; c++) {
         size_t rows = holds_amounts(&r->cells, c) ? r->cells.count : 0;
 
-        for (size_t i = 0; i < rows && !marks.point && !marks.comma; i++)
-            marks_add(&marks, tl_cell(&r->cells.rows[i], c));
+        for (size_t i = 0; i < rows && !tl_notation_has_proof(&amounts); i++) {
+            const struct tl_bytes text = tl_bytes_str(tl_cell(&r->cells.rows[i], c));
+
+            tl_notation_add(&amounts, tl_amount_clue(text), text, r->cells.rows[i].line);
+        }
     }
-    if (marks.point || marks.comma)
-        tl_layout_found(r, "decimals", marks.point ? "point" : "comma");
+    if (tl_notation_has_proof(&amounts))
+        tl_layout_found(r, "decimals",
+                        tl_notation_verdict(&amounts) == TL_CLUE_POINT ? "point" : "comma");
     r->point = tl_layout_is(r, "decimals", "comma") ? ',' : '.';
-    if (marks.either == NULL || tl_layout_get(r, "decimals") != NULL)
+    if (tl_notation_verdict(&amounts) != TL_CLUE_AMBIGUOUS || tl_layout_get(r, "decimals") != NULL)
         return TL_OK;
     tl_layout_offer(r, "point", "1,234.50");
     tl_layout_offer(r, "comma", "1.234,50");
     return tl_layout_ask(
         r, "decimals",
         tl_texts_print(&r->list->texts,
-                       "which mark stands before the decimals, in amounts like %s?", marks.either));
+                       "which mark stands before the decimals, in amounts like %s?",
+                       amounts.of[TL_CLUE_AMBIGUOUS].text));
 }
 
 /* ---- the titles ---- */
@@ -97,12 +80,11 @@ static const char *title_text(struct tl_open_reader *r, const struct tl_cells_ro
 /* The longest date that the text begins with. */
 static const char *day_at(struct tl_open_reader *r, const char *text)
 {
-    struct tl_day_readings readings;
     size_t len;
 
     text += strspn(text, " :");
     for (len = strnlen(text, 24); len >= 6; len--)
-        if (strchr(" ,;).", text[len]) != NULL && tl_value_day(tl_bytes(text, len), &readings))
+        if (strchr(" ,;).", text[len]) != NULL && tl_is_date(tl_bytes(text, len)))
             return tl_texts_copy(&r->list->texts, text, len);
     return NULL;
 }
@@ -148,55 +130,45 @@ static const struct tl_currency *list_currency(struct tl_open_reader *r)
 
 /* ---- the order of day and month ---- */
 
-struct order {
-    size_t day_first; /* dates that can be read only this way */
-    size_t month_first;
-    const char *either;
-};
-
-static void order_add(struct order *order, const char *text)
+static void date_add(struct tl_notation *dates, const char *cell, size_t line)
 {
-    struct tl_day_readings day;
+    const struct tl_bytes text = tl_bytes_str(cell);
 
-    if (!tl_value_day(tl_bytes_str(text), &day) || day.day_first == day.month_first)
-        return;
-    if (day.month_first == TL_DATE_NONE)
-        order->day_first++;
-    else if (day.day_first == TL_DATE_NONE)
-        order->month_first++;
-    else
-        order->either = text;
+    tl_notation_add(dates, tl_date_clue(tl_date_readings_by_custom(text)), text, line);
 }
 
 static int32_t day_read(const struct tl_open_reader *r, const char *text)
 {
-    struct tl_day_readings day;
+    const struct tl_date_readings day = tl_date_readings_by_custom(tl_bytes_str(text));
 
-    (void)tl_value_day(tl_bytes_str(text), &day);
     return r->month_first ? day.month_first : day.day_first;
 }
 
+/* In a conflict the majority decides, so that the refusal names a row that differs from it. */
 enum tl_status tl_forms_find(struct tl_open_reader *r)
 {
     const char *as_of = as_of_text(r);
-    struct order order = {0};
+    struct tl_notation dates = {0};
 
     r->currency = list_currency(r);
     for (size_t i = 0; i < r->cells.count; i++) {
-        order_add(&order, tl_open_cell(r, i, TL_LIST_ISSUED_ON));
-        order_add(&order, tl_open_cell(r, i, TL_LIST_DUE_ON));
+        date_add(&dates, tl_open_cell(r, i, TL_LIST_ISSUED_ON), r->cells.rows[i].line);
+        date_add(&dates, tl_open_cell(r, i, TL_LIST_DUE_ON), r->cells.rows[i].line);
     }
-    if (order.day_first + order.month_first == 0)
-        order_add(&order, as_of);
-    if (order.day_first + order.month_first > 0)
-        tl_layout_found(r, "dates", order.month_first > order.day_first ? "mdy" : "dmy");
-    if (order.either != NULL && tl_layout_get(r, "dates") == NULL) {
+    if (!tl_notation_has_proof(&dates))
+        date_add(&dates, as_of, 0);
+    if (tl_notation_has_proof(&dates))
+        tl_layout_found(r, "dates",
+                        dates.of[TL_CLUE_MONTH_FIRST].count > dates.of[TL_CLUE_DAY_FIRST].count
+                            ? "mdy"
+                            : "dmy");
+    if (tl_notation_verdict(&dates) == TL_CLUE_AMBIGUOUS && tl_layout_get(r, "dates") == NULL) {
         tl_layout_offer(r, "mdy", "the month is first");
         tl_layout_offer(r, "dmy", "the day is first");
         return tl_layout_ask(r, "dates",
                              tl_texts_print(&r->list->texts,
-                                            "is the month or the day first, in dates like %.24s?",
-                                            order.either));
+                                            "is the month or the day first, in dates like %s?",
+                                            dates.of[TL_CLUE_AMBIGUOUS].text));
     }
     r->month_first = tl_layout_is(r, "dates", "mdy");
     r->list->as_of = day_read(r, as_of);

@@ -14,6 +14,7 @@
 #include "base/currency.h"
 #include "mapping/column_values.h"
 #include "mapping/name_columns.h"
+#include "mapping/notation.h"
 
 #define TL_NO_COLUMN SIZE_MAX
 

@@ -40,11 +40,9 @@ static bool is_repeated(const struct tl_cells *cells, const struct tl_cells_row 
 
 static bool has_date(const struct tl_open_reader *r, size_t row)
 {
-    struct tl_day_readings day;
-
     return r->cells.rows[row].dated &&
-           (tl_value_day(tl_bytes_str(tl_open_cell(r, row, TL_LIST_ISSUED_ON)), &day) ||
-            tl_value_day(tl_bytes_str(tl_open_cell(r, row, TL_LIST_DUE_ON)), &day));
+           (tl_is_date(tl_bytes_str(tl_open_cell(r, row, TL_LIST_ISSUED_ON))) ||
+            tl_is_date(tl_bytes_str(tl_open_cell(r, row, TL_LIST_DUE_ON))));
 }
 
 /* A customer may be called "Total Wine", so a label alone does not make a sum. */

@@ -1,81 +1,17 @@
 /* Counting what the values of a column look like. */
 #include "column_values.h"
 
+#include "notation.h"
+
 #include "base/ascii.h"
 #include "base/currency.h"
 #include "base/date_read.h"
-#include "base/decimal.h"
 #include "base/fnv.h"
 #include "base/words.h"
 
-#include <stdio.h>
 #include <string.h>
 
 /* ---- days ---- */
-
-struct day {
-    uint32_t number[3];
-    size_t digits[3];
-    char mark;
-    char tail;
-};
-
-static size_t number_take(struct tl_bytes *text, uint32_t *number, size_t most)
-{
-    size_t n = 0;
-
-    *number = 0;
-    while (n < most && n < text->len && tl_is_digit(text->ptr[n]))
-        *number = *number * 10u + (uint32_t)(text->ptr[n++] - '0');
-    *text = tl_bytes(text->ptr + n, text->len - n);
-    return n;
-}
-
-static bool day_fits(const struct day *day)
-{
-    const uint32_t *n = day->number;
-    uint32_t year = day->digits[0] == 4 ? n[0] : n[2];
-    uint32_t one = day->digits[0] == 4 ? n[1] : n[0];
-    uint32_t other = day->digits[0] == 4 ? n[2] : n[1];
-
-    return one >= 1 && other >= 1 && one <= 31 && other <= 31 && (one <= 12 || other <= 12) &&
-           (year < 100 || (year >= 1900 && year < 2200));
-}
-
-/* 20261130 */
-static bool day_unmarked(struct tl_bytes text, struct day *day)
-{
-    *day = (struct day){.digits = {4, 2, 2}};
-    return text.len == 8 && number_take(&text, &day->number[0], 4) == 4 &&
-           number_take(&text, &day->number[1], 2) == 2 &&
-           number_take(&text, &day->number[2], 2) == 2 && day->number[1] <= 12 && day_fits(day);
-}
-
-static bool day_read(struct tl_bytes text, struct day *day)
-{
-    if (day_unmarked(text, day))
-        return true;
-    *day = (struct day){0};
-    for (size_t i = 0; i < 3; i++) {
-        day->digits[i] = number_take(&text, &day->number[i], 4);
-        if (day->digits[i] == 0)
-            return false;
-        if (i == 2)
-            break;
-        if (text.len == 0 || !tl_is_one_of(text.ptr[0], "./-") ||
-            (i == 1 && text.ptr[0] != (uint8_t)day->mark))
-            return false;
-        day->mark = (char)text.ptr[0];
-        text = tl_bytes(text.ptr + 1, text.len - 1u);
-    }
-    day->tail = (char)(text.len > 0 ? text.ptr[0] : 0);
-    if (day->tail != 0 && (text.len < 5 || (day->tail != ' ' && day->tail != 'T')))
-        return false;
-    if (day->digits[0] == 4)
-        return day->digits[1] <= 2 && day->digits[2] <= 2 && day_fits(day);
-    return day->digits[0] <= 2 && day->digits[1] <= 2 &&
-           (day->digits[2] == 4 || day->digits[2] == 2) && day_fits(day);
-}
 
 static bool named_add(struct tl_day_shapes *shapes, struct tl_bytes text)
 {
@@ -94,10 +30,10 @@ static bool named_add(struct tl_day_shapes *shapes, struct tl_bytes text)
 
 static bool day_add(struct tl_day_shapes *shapes, struct tl_bytes text)
 {
-    struct day day;
+    struct tl_date_digits day;
     size_t one;
 
-    if (!day_read(text, &day)) {
+    if (!tl_date_digits_read(text, &day)) {
         if (!named_add(shapes, text))
             return false;
         shapes->count++;
@@ -119,99 +55,7 @@ static bool day_add(struct tl_day_shapes *shapes, struct tl_bytes text)
     return true;
 }
 
-static bool is_letter(uint8_t c)
-{
-    return ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || c >= 0x80;
-}
-
-/* 1 to 12, or 0. */
-static uint32_t month_take(struct tl_bytes *text)
-{
-    static const char *const months[] = {"jan|january|januar|janv|ene",
-                                         "feb|february|februar|fevr",
-                                         "mar|march|marz|mrz|mars",
-                                         "apr|april|avr|abr",
-                                         "may|mai",
-                                         "jun|june|juni|juin",
-                                         "jul|july|juli|juil",
-                                         "aug|august|aout|ago",
-                                         "sep|sept|september",
-                                         "oct|october|okt|oktober",
-                                         "nov|november",
-                                         "dec|december|dez|dezember|dic"};
-    struct tl_bytes word = tl_bytes(text->ptr, 0);
-
-    while (word.len < text->len && is_letter(text->ptr[word.len]))
-        word.len++;
-    *text = tl_bytes(text->ptr + word.len, text->len - word.len);
-    for (uint32_t i = 0; i < 12 && word.len >= 3 && word.len <= 9; i++)
-        if (tl_name_only_words(word, months[i]))
-            return i + 1u;
-    return 0;
-}
-
-static void gap_take(struct tl_bytes *text)
-{
-    while (text->len > 0 && tl_is_one_of(text->ptr[0], " ,.-/"))
-        *text = tl_bytes(text->ptr + 1, text->len - 1u);
-}
-
-/* 30 November 2026, 30-NOV-26, Nov. 30, 2026: as day, month and year. */
-static bool day_worded(struct tl_bytes text, struct day *day)
-{
-    *day = (struct day){0};
-    if (text.len < 7 || !(tl_is_digit(text.ptr[text.len - 1u]) || memchr(text.ptr, ':', text.len)))
-        return false;
-    day->digits[0] = number_take(&text, &day->number[0], 2);
-    gap_take(&text);
-    day->number[1] = month_take(&text);
-    gap_take(&text);
-    if (day->digits[0] == 0) {
-        day->digits[0] = number_take(&text, &day->number[0], 2);
-        if (text.len == 0 || tl_is_digit(text.ptr[0]))
-            return false;
-        gap_take(&text);
-    }
-    day->digits[2] = number_take(&text, &day->number[2], 4);
-    return (day->digits[2] == 2 || day->digits[2] == 4) && day_fits(day) &&
-           (text.len == 0 || tl_is_one_of(text.ptr[0], " ,"));
-}
-
-static int32_t day_of(uint32_t year, uint32_t month, uint32_t day)
-{
-    char text[40];
-    int32_t days;
-
-    year += year >= 100 ? 0u : year < 70 ? 2000u : 1900u;
-    (void)snprintf(text, sizeof text, "%04u-%02u-%02u", year, month, day);
-    return tl_date_read(tl_bytes_str(text), "%Y-%m-%d", &days) == TL_OK ? days : TL_DATE_NONE;
-}
-
-bool tl_value_day(struct tl_bytes text, struct tl_day_readings *out)
-{
-    struct day day;
-    const uint32_t *n = day.number;
-    bool in_digits = day_read(text, &day);
-
-    *out = (struct tl_day_readings){TL_DATE_NONE, TL_DATE_NONE};
-    if (!in_digits && !day_worded(text, &day))
-        return false;
-    out->day_first = day.digits[0] == 4 ? day_of(n[0], n[1], n[2]) : day_of(n[2], n[1], n[0]);
-    if (!in_digits || day.digits[0] == 4)
-        out->month_first = out->day_first;
-    else if (day.mark != '.' || out->day_first == TL_DATE_NONE)
-        out->month_first = day_of(n[2], n[0], n[1]);
-    return out->day_first != TL_DATE_NONE || out->month_first != TL_DATE_NONE;
-}
-
 /* ---- amounts ---- */
-
-static enum tl_status read_by(struct tl_bytes text, char point, int64_t *out)
-{
-    const struct tl_decimal_style style = {.point = point, .group = TL_GROUP_ANY, .exponent = 4};
-
-    return tl_decimal_parse(text, &style, out);
-}
 
 static void sign_keep(struct tl_column_values *values, struct tl_bytes text)
 {
@@ -226,23 +70,19 @@ static void sign_keep(struct tl_column_values *values, struct tl_bytes text)
 
 static bool number_add(struct tl_column_values *values, struct tl_bytes text)
 {
-    int64_t point = 0;
-    int64_t comma = 0;
-    enum tl_status by_point = read_by(text, '.', &point);
-    enum tl_status by_comma = read_by(text, ',', &comma);
+    const struct tl_amount_readings amount = tl_amount_readings_of(text);
 
-    if (by_point == TL_ERR_ENCODING && by_comma == TL_ERR_ENCODING)
+    if (amount.clue == TL_CLUE_UNREADABLE)
         return false;
     values->numbers++;
-    values->by_point += by_comma == TL_ERR_ENCODING ? 1u : 0u;
-    values->by_comma += by_point == TL_ERR_ENCODING ? 1u : 0u;
-    if (by_point != TL_ERR_ENCODING && by_comma != TL_ERR_ENCODING && point != comma)
-        values->either++;
+    values->by_point += amount.clue == TL_CLUE_POINT ? 1u : 0u;
+    values->by_comma += amount.clue == TL_CLUE_COMMA ? 1u : 0u;
+    values->either += amount.clue == TL_CLUE_AMBIGUOUS ? 1u : 0u;
     if (memchr(text.ptr, '.', text.len) != NULL || memchr(text.ptr, ',', text.len) != NULL)
         values->decimals++;
-    values->negative += (by_point == TL_OK ? point : comma) < 0 ? 1u : 0u;
-    values->above_zero[0] += point > 0 ? (uint64_t)point : 0u;
-    values->above_zero[1] += comma > 0 ? (uint64_t)comma : 0u;
+    values->negative += amount.by_point < 0 || amount.by_comma < 0 ? 1u : 0u;
+    values->above_zero[0] += amount.by_point > 0 ? (uint64_t)amount.by_point : 0u;
+    values->above_zero[1] += amount.by_comma > 0 ? (uint64_t)amount.by_comma : 0u;
     sign_keep(values, text);
     return true;
 }

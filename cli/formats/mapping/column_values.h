@@ -58,12 +58,5 @@ bool tl_values_fit(const struct tl_column_values *values, enum tl_list_role role
 bool tl_values_may_be_name_part(const struct tl_column_values *values);
 /* tl_value_plain: a day or a number, which no column is called. */
 bool tl_value_plain(struct tl_bytes text);
-/* tl_value_day reads a day in any usual form, both ways.  A reading that is no day is TL_DATE_NONE;
- * where the order plays no part, the two are the same.  Dots mean that the day is first. */
-struct tl_day_readings {
-    int32_t day_first;
-    int32_t month_first;
-};
-bool tl_value_day(struct tl_bytes text, struct tl_day_readings *out);
 
 #endif

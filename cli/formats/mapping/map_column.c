@@ -1,6 +1,8 @@
 /* Keeps what a column's amounts and days allow, and settles how the whole column is read. */
 #include "map_column.h"
 
+#include "notation.h"
+
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/tell.h"
@@ -8,18 +10,10 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The first amount of a kind. */
-struct example {
-    size_t line; /* 0: there is none */
-    char text[24];
-};
-
 struct tl_map_column {
     struct tl_bytes name;
-    char stated;           /* the point by the mapping; 0: it says none */
-    struct example point;  /* only a decimal point fits */
-    struct example comma;  /* only a decimal comma fits */
-    struct example either; /* both do, and give different amounts */
+    char stated; /* the point by the mapping; 0: it says none */
+    struct tl_notation amounts;
     struct tl_day_form day;
 };
 
@@ -35,38 +29,14 @@ void tl_columns_free(struct tl_map_columns *columns)
     *columns = (struct tl_map_columns){0};
 }
 
-static void keep(struct example *example, size_t line, struct tl_bytes text)
-{
-    if (example->line != 0)
-        return;
-    example->line = line;
-    (void)snprintf(example->text, sizeof example->text, "%.*s", (int)text.len,
-                   text.len > 0 ? (const char *)text.ptr : "");
-}
-
 void tl_columns_amount(struct tl_map_columns *columns, const struct tl_map_place *place,
                        const struct tl_decimal_style *style, struct tl_bytes text)
 {
     struct tl_map_column *column = &columns->column[place->column];
-    struct tl_decimal_style with = *style;
-    enum tl_status by_point;
-    enum tl_status by_comma;
-    int64_t point = 0;
-    int64_t comma = 0;
 
-    with.group = TL_GROUP_ANY;
-    with.point = '.';
-    by_point = tl_decimal_parse(text, &with, &point);
-    with.point = ',';
-    by_comma = tl_decimal_parse(text, &with, &comma);
     column->name = place->name;
     column->stated = style->point;
-    if (by_point != TL_ERR_ENCODING && by_comma == TL_ERR_ENCODING)
-        keep(&column->point, place->line, text);
-    else if (by_point == TL_ERR_ENCODING && by_comma != TL_ERR_ENCODING)
-        keep(&column->comma, place->line, text);
-    else if (by_point != by_comma || point != comma)
-        keep(&column->either, place->line, text);
+    tl_notation_add(&column->amounts, tl_amount_clue(text), text, place->line);
 }
 
 /* The format with day and month in each other's place; false: it has not both. */
@@ -94,11 +64,12 @@ static bool turned(char out[64], const char *format)
 void tl_columns_day(struct tl_map_columns *columns, const struct tl_map_place *place,
                     const char *format, struct tl_bytes text)
 {
+    struct tl_map_column *column = &columns->column[place->column];
     char other[64];
     int32_t day;
 
-    columns->column[place->column].name = place->name;
-    tl_day_form_add(&columns->column[place->column].day, format, text, place->line);
+    column->name = place->name;
+    tl_day_form_add(&column->day, format, text, place->line);
     if (columns->why.text[0] != '\0' || tl_date_read(text, format, &day) == TL_OK ||
         !turned(other, format) || tl_date_read(text, other, &day) != TL_OK)
         return;
@@ -112,34 +83,36 @@ void tl_columns_day(struct tl_map_columns *columns, const struct tl_map_place *p
 
 static enum tl_status settle(const struct tl_map_column *column, char *point, struct tl_why *why)
 {
-    const struct example *a = &column->point;
-    const struct example *b = &column->comma;
+    const enum tl_clue verdict = tl_notation_verdict(&column->amounts);
+    const struct tl_clue_count *a = &column->amounts.of[TL_CLUE_POINT];
+    const struct tl_clue_count *b = &column->amounts.of[TL_CLUE_COMMA];
+    const struct tl_clue_count *ambiguous = &column->amounts.of[TL_CLUE_AMBIGUOUS];
 
     if (column->stated != 0) {
         *point = column->stated;
         a = column->stated == '.' ? b : a;
-        return a->line == 0 ? TL_OK
-                            : tl_why_set(why, TL_ERR_ENCODING,
-                                         "column \"%.*s\" has \"%s\" in line %zu, but the "
-                                         "mapping's decimal point is \"%c\"",
-                                         (int)column->name.len, (const char *)column->name.ptr,
-                                         a->text, a->line, column->stated);
+        return a->count == 0 ? TL_OK
+                             : tl_why_set(why, TL_ERR_ENCODING,
+                                          "column \"%.*s\" has \"%s\" in line %zu, but the "
+                                          "mapping's decimal point is \"%c\"",
+                                          (int)column->name.len, (const char *)column->name.ptr,
+                                          a->text, a->line, column->stated);
     }
-    *point = (char)(b->line != 0 ? ',' : '.');
-    if (a->line != 0 && b->line != 0)
+    *point = (char)(verdict == TL_CLUE_COMMA ? ',' : '.');
+    if (verdict == TL_CLUE_CONFLICT)
         return tl_why_set(
             why, TL_ERR_ENCODING,
             "column \"%.*s\" has amounts of two styles, \"%s\" in line %zu and \"%s\" in line %zu: "
             "1.250 would be ambiguous; set \"point\" under \"money\"",
             (int)column->name.len, (const char *)column->name.ptr, a->text, a->line, b->text,
             b->line);
-    if (a->line == 0 && b->line == 0 && column->either.line != 0)
+    if (verdict == TL_CLUE_AMBIGUOUS)
         return tl_why_set(
             why, TL_ERR_ENCODING,
             "column \"%.*s\" has \"%s\" in line %zu, which may have decimals or thousands, and no "
             "other amount shows which: set \"point\" under \"money\"",
-            (int)column->name.len, (const char *)column->name.ptr, column->either.text,
-            column->either.line);
+            (int)column->name.len, (const char *)column->name.ptr, ambiguous->text,
+            ambiguous->line);
     return TL_OK;
 }
 
