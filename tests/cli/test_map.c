@@ -412,6 +412,10 @@ static void a_column_is_read_as_a_whole(void **state)
         {"minor", "%Y-%m-%d", "A,2024-01-02;1250.00\nB,2024-01-02;1250\n", 1, ""},
         {"major", "%m/%d/%Y", "A,03/11/2024;1\nB,24/11/2024;1\n", 0, "\"24/11/2024\""},
         {"major", "%-m/%-d/%y", "A,3/11/24;1\nB,24/11/24;1\n", 0, "be swapped"},
+        {"major", "%m/%d/%Y", "A,10/11/2024;1\nB,24/3/2024;1\n", 0, "line 3 has the day first"},
+        {"major", "%Y-%m-%d", "A,03.04.2024;1\nB,03.25.2024;1\n", 0, "line 3 has the month first"},
+        {"major", "%m.%d.%Y", "A,03.04.2024;1\nB,03.25.2024;1\n", 2, ""},
+        {"major", "%y/%m/%d", "A,12/03/04;1\nB,24/03/04;1\n", 2, ""},
         {"major", "%d/%m/%Y", "A,03/11/2024;1\nB,31/02/2024;1\n", 1, ""},
         /* Saved again by a spreadsheet of another country. */
         {"major", "%Y-%m-%d", "A,06.02.2024;1\nB,31.12.2024;1\n", 2, ""},

@@ -14,6 +14,8 @@ struct tl_map_column {
     struct tl_bytes name;
     char stated; /* the point by the mapping; 0: it says none */
     struct tl_notation amounts;
+    const char *format; /* of dates, by the mapping */
+    struct tl_notation dates;
     struct tl_day_form day;
 };
 
@@ -69,6 +71,8 @@ void tl_columns_day(struct tl_map_columns *columns, const struct tl_map_place *p
     int32_t day;
 
     column->name = place->name;
+    column->format = format;
+    tl_notation_add(&column->dates, tl_date_clue(tl_date_readings_of(text)), text, place->line);
     tl_day_form_add(&column->day, format, text, place->line);
     if (columns->why.text[0] != '\0' || tl_date_read(text, format, &day) == TL_OK ||
         !turned(other, format) || tl_date_read(text, other, &day) != TL_OK)
@@ -126,6 +130,34 @@ static struct tl_day_form day_form_of(const struct tl_map_columns *columns, size
     return form;
 }
 
+/* The letter of the format's next directive, or 0. */
+static char directive_take(const char **format)
+{
+    const char *at = strchr(*format, '%');
+
+    if (at == NULL)
+        return 0;
+    *format = at + (at[1] == '-' ? 2 : 1);
+    return **format;
+}
+
+/* A row that does not fit the format is rejected alone, but it may show that others are misread. */
+static enum tl_status order_check(const struct tl_map_column *column, const char *format,
+                                  struct tl_why *why)
+{
+    const char first = directive_take(&format);
+    const char second = directive_take(&format);
+    const bool day_first = first == 'd' && second == 'm';
+
+    if (!day_first && !(first == 'm' && second == 'd'))
+        return TL_OK;
+    return tl_why_wrap(why,
+                       tl_notation_check_order(&column->dates,
+                                               day_first ? TL_CLUE_DAY_FIRST : TL_CLUE_MONTH_FIRST,
+                                               why),
+                       "column \"%.*s\"", (int)column->name.len, (const char *)column->name.ptr);
+}
+
 static enum tl_status days_settle(const struct tl_map_columns *columns, size_t i,
                                   char out[TL_DAY_FORM_MAX], struct tl_why *why)
 {
@@ -133,6 +165,9 @@ static enum tl_status days_settle(const struct tl_map_columns *columns, size_t i
     struct tl_bytes name = columns->column[i].name;
     enum tl_status status = tl_day_form_settle(&form, name, out, why);
 
+    if (status == TL_OK && columns->column[i].format != NULL)
+        status =
+            order_check(&columns->column[i], out[0] != '\0' ? out : columns->column[i].format, why);
     if (status == TL_OK && out[0] != '\0' && strcmp(out, form.loose) != 0)
         tl_warn(columns->listener, NULL,
                 "column \"%.*s\" has dates like \"%s\": read as \"%s\", which is not the mapping's "
