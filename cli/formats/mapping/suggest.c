@@ -319,6 +319,7 @@ static void order_find(struct tl_suggest *s)
         s->language != TL_ENGLISH || (s->currency != NULL && s->currency->number != 840);
     bool day_first = false;
     bool month_first = false;
+    bool year_last = false;
 
     for (size_t i = 0; i < sizeof roles / sizeof roles[0]; i++) {
         const struct tl_list_column *column = tl_suggest_column(s, roles[i]);
@@ -332,7 +333,10 @@ static void order_find(struct tl_suggest *s)
             continue;
         day_first = day_first || day->first > 12 || day->mark == '.';
         month_first = month_first || day->second > 12;
+        year_last = year_last || day->first > 0;
     }
+    if (year_last) /* another column's 2026-03-04 says nothing about 03/04/2026 */
+        s->order = TL_ORDER_UNKNOWN;
     if (day_first != month_first)
         s->order = day_first ? TL_ORDER_DMY : TL_ORDER_MDY;
     else if (!day_first && s->order == TL_ORDER_UNKNOWN && by_language)
