@@ -398,6 +398,8 @@ def headings(ledger):
                                        ("result,Export date", "sent,2025-06-03", 4, "--date-column"),
                                        ("result,date", "sent,06/07/2025", 8, '"field": "date_order"')):
         expect(hint in take(ledger, f"reference,{columns}\n{one},{cells}", code=code), f"no {hint} for {columns}")
+    swapped = f"reference,result,date\n{one},sent,06/03/2025\n{other},sent,25/06/2025"
+    expect("line 3 has the day first" in take(ledger, swapped, "--date-order", "mdy", code=4), "the order is contradicted")
     expect("in the future" in take(ledger, f"reference,result\n{one},sent", "--date", "2162-12-21", code=2), "a far day")
     take(ledger, f"reference,Date Sent,Returned\n{one},06/03/2025,yes", "--result-column", "Returned", "--date-order", "mdy")
     take(ledger, f"reference,result,date\n{other},returned,\n{other},sent,2025-06-03")

@@ -7,6 +7,7 @@
 #include "base/currency.h"
 #include "base/decimal.h"
 #include "book/says_paid.h"
+#include "mapping/notation.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -218,6 +219,11 @@ enum tl_status tl_work_reply_begin(struct tl_work_reply *reply, const struct tl_
          reply->left_minor <= 0))
         return tl_why_set(why, TL_ERR_ENCODING, "\"%s\" is not an amount in %s, like 1,250.00",
                           reply->amount, currency->code);
+    if (currency->decimals < 3 && strchr(reply->amount, '.') != NULL &&
+        tl_amount_clue(tl_bytes_str(reply->amount)) == TL_CLUE_AMBIGUOUS)
+        return tl_why_set(why, TL_ERR_ENCODING,
+                          "\"%s\" may have decimals or thousands: write it like 1,250.00",
+                          reply->amount);
     if (reply->pay_on < day)
         return tl_why_set(why, TL_ERR_ENCODING,
                           "the promised date is before the day of the promise");

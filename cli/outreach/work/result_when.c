@@ -75,7 +75,7 @@ static enum tl_status add_time(struct tl_result_when *when, struct tl_bytes text
 /* Where the digits before the first colon begin; the end, where there is none. */
 static size_t time_at(struct tl_bytes text)
 {
-    const uint8_t *colon = memchr(text.ptr, ':', text.len);
+    const uint8_t *colon = text.len > 0 ? memchr(text.ptr, ':', text.len) : NULL;
     size_t at = colon != NULL ? (size_t)(colon - text.ptr) : text.len;
 
     while (colon != NULL && at > 0 && text.ptr[at - 1u] >= '0' && text.ptr[at - 1u] <= '9')
@@ -90,19 +90,50 @@ static bool is_day_zero(struct tl_bytes day)
            tl_bytes_eq(day, tl_bytes_str("1904-01-01"));
 }
 
-enum tl_status tl_result_when_add(struct tl_result_when *when, struct tl_bytes text,
-                                  enum tl_results_order order, struct tl_why *why)
+/* The text before the time, or all of it. */
+static struct tl_bytes day_part(struct tl_bytes text)
 {
-    size_t at = text.len > 0 ? time_at(text) : 0;
-    struct tl_bytes day = tl_bytes(text.ptr, at);
-    bool timed = at < text.len;
-    enum tl_status status = TL_OK;
+    struct tl_bytes day = tl_bytes(text.ptr, time_at(text));
+    const bool timed = day.len < text.len;
 
     while (timed && day.len > 0 && strchr(" ,T", day.ptr[day.len - 1u]) != NULL)
         day.len--;
+    return day;
+}
+
+enum tl_status tl_result_when_add(struct tl_result_when *when, struct tl_bytes text,
+                                  enum tl_results_order order, struct tl_why *why)
+{
+    const size_t at = time_at(text);
+    const struct tl_bytes day = day_part(text);
+    const bool timed = at < text.len;
+    enum tl_status status = TL_OK;
+
     if (day.len > 0 && !(timed && is_day_zero(day)))
         status = add_day(when, day, order, why);
     if (status == TL_OK && timed)
         status = add_time(when, tl_bytes(text.ptr + at, text.len - at), day.len > 0, why);
+    return status;
+}
+
+/* Without a stated order, dotted dates are the only ambiguous ones that are read. */
+void tl_result_dates_add(struct tl_notation *dates, struct tl_bytes text, size_t line,
+                         enum tl_results_order order)
+{
+    const struct tl_bytes day = day_part(text);
+    const struct tl_date_readings readings = tl_date_readings_of(day);
+
+    if (order != TL_RESULTS_ORDER_UNKNOWN || readings.dotted)
+        tl_notation_add(dates, tl_date_clue(readings), day, line);
+}
+
+enum tl_status tl_result_dates_check(const struct tl_notation *dates, enum tl_results_order order,
+                                     struct tl_why *why)
+{
+    const enum tl_status status = tl_notation_check_order(
+        dates, order == TL_RESULTS_ORDER_MDY ? TL_CLUE_MONTH_FIRST : TL_CLUE_DAY_FIRST, why);
+
+    if (status != TL_OK)
+        why->field = "date_order";
     return status;
 }

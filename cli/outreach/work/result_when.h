@@ -5,6 +5,7 @@
 #define TL_WORK_RESULT_WHEN_H
 
 #include "base/date_read.h"
+#include "mapping/notation.h"
 
 #include "tl/worklist.h"
 
@@ -20,5 +21,12 @@ struct tl_result_when {
  * be read, has two meanings, or contradicts that. */
 TL_MUST_USE enum tl_status tl_result_when_add(struct tl_result_when *when, struct tl_bytes text,
                                               enum tl_results_order order, struct tl_why *why);
+
+/* These gather the cells of a whole file, and check them together.  TL_ERR_ENCODING: one cell shows
+ * that others may be read with day and month swapped. */
+void tl_result_dates_add(struct tl_notation *dates, struct tl_bytes text, size_t line,
+                         enum tl_results_order order);
+TL_MUST_USE enum tl_status tl_result_dates_check(const struct tl_notation *dates,
+                                                 enum tl_results_order order, struct tl_why *why);
 
 #endif

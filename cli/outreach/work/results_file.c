@@ -148,6 +148,15 @@ static enum tl_status take_headings(struct reading *r, const struct tl_csv_row *
     return status;
 }
 
+static void gather_dates(struct reading *r, const struct tl_csv_row *row)
+{
+    const int at[] = {r->columns.at[TL_AT_DATE], r->columns.at[TL_AT_TIME],
+                      r->columns.promise_date};
+
+    for (size_t i = 0; i < sizeof at / sizeof at[0]; i++)
+        tl_result_dates_add(&r->dates, cell_at(row, at[i]), row->line, r->results->order);
+}
+
 static enum tl_status take_row(void *context, const struct tl_csv_row *row)
 {
     struct reading *r = context;
@@ -158,6 +167,7 @@ static enum tl_status take_row(void *context, const struct tl_csv_row *row)
     r->reason = (struct tl_why){0};
     r->said = (struct said){.line = row->line, .when.date = TL_DATE_NONE, .sent_on = TL_DATE_NONE};
     read_reference(r, row);
+    gather_dates(r, row);
     if (read_outcome(r, row) != TL_OK || read_when(r, row) != TL_OK) {
         tl_results_reject(r->results, row->line, &r->reason);
         return TL_OK;
@@ -201,6 +211,8 @@ enum tl_status tl_results_read(struct tl_results *results, const char *path, str
         status = tl_why_field(why, TL_ERR_USAGE, "sheet", "it is a text file, which has no sheets");
     if (status == TL_OK && !r->headed)
         status = tl_why_set(why, TL_ERR_ENCODING, "the file is empty");
+    if (status == TL_OK)
+        status = tl_result_dates_check(&r->dates, results->order, why);
     /* Calls and replies also count for the person's other debts, so they keep their order. */
     if (!r->has_calls)
         tl_batch_group(&results->batch);

@@ -35,6 +35,7 @@ struct reading {
     struct tl_results *results;
     struct tl_result_columns columns;
     bool headed;
+    struct tl_notation dates;
     struct tl_progress progress;
     struct tl_why *why;
     struct tl_json *attempts; /* how many calls without a time had an entry's reference */
