@@ -23,10 +23,10 @@ const char *tl_latin_spelling(uint32_t character)
     static const struct {
         uint32_t character;
         char spelling[3];
-    } letters[] = {{0xc6, "AE"},  {0xd0, "D"},  {0xd8, "O"},  {0xde, "TH"}, {0xdf, "ss"},
-                   {0xe6, "ae"},  {0xf0, "d"},  {0xf8, "o"},  {0xfe, "th"}, {0x110, "D"},
-                   {0x111, "d"},  {0x131, "i"}, {0x141, "L"}, {0x142, "l"}, {0x152, "OE"},
-                   {0x153, "oe"}};
+    } letters[] = {{0xc6, "AE"}, {0xd0, "D"},  {0xd8, "O"},   {0xde, "TH"},
+                   {0xdf, "ss"}, {0xe6, "ae"}, {0xf0, "d"},   {0xf8, "o"},
+                   {0xfe, "th"}, {0x110, "D"}, {0x111, "d"},  {0x131, "i"},
+                   {0x141, "L"}, {0x142, "l"}, {0x152, "OE"}, {0x153, "oe"}};
 
     for (size_t i = 0; character >= FIRST && i < sizeof letters / sizeof letters[0]; i++)
         if (letters[i].character == character)
