@@ -8,6 +8,13 @@ foreach(target IN LISTS TL_OPTIMIZED)
     target_compile_options(${target} PRIVATE -O2)
 endforeach()
 
+# Every start of a node and every audit clears and walks the whole tree of the state, 64 MiB by default.  The sanitizers'
+# builds, the release build and the ledgers of earlier releases keep that size.
+if(TL_QUICK_START)
+    set_property(SOURCE cli/apps/cmd/members/genesis_make.c TARGET_DIRECTORY tl_commands
+        APPEND PROPERTY COMPILE_DEFINITIONS TL_NEW_STATE_BITS=12)
+endif()
+
 # The tests start tally many thousand times, and the dynamic loader takes half the time of a short command.  mold takes
 # a symbol from the first library that has it, so archives at the front of its line replace the shared libraries.
 if(TL_QUICK_START AND TL_HAS_MOLD)

@@ -56,7 +56,8 @@ class Agencies(Consortium):
 
     def create(self):
         for node in self.nodes:
-            self.tool("keygen", node.dir, "--member", node.member, "--address", f"127.0.0.1:{node.port}", "--roles", node.roles)
+            self.tool("keygen", node.dir, "--member", node.member, "--address", f"127.0.0.1:{node.port}", "--roles", node.roles,
+                      *self.seat_options)
         self.tool("genesis", "create", "--out", self.genesis, "--name", "test.example/ledger", "--first-date",
                   after(self.today, -1), *(("--accept-weak-quorum",) if len(self.nodes) < 4 else ()),
                   *(node.dir for node in self.nodes))

@@ -173,13 +173,15 @@ class Consortium:
     """Four members, a genesis file, a directory that goes away with it."""
 
     def __init__(self, build, members=MEMBERS, base=None, after_keys=None, rules=None,
-                 genesis_options=()):
+                 genesis_options=(), seats=0):
         self.build = os.path.abspath(build)
         self.tally_path = os.path.join(self.build, "cli", "tally")
         self.tallyd = os.path.join(self.build, "node", "tallyd")
         self.kept = base is not None
         self.after_keys = after_keys
         self.genesis_options = genesis_options
+        # Every command checks each key of the ledger, and most keys are seats.  None: as many as keygen makes.
+        self.seat_options = () if seats is None else ("--seats", str(seats))
         self.rules = rules  # the version the contract begins by; None: the newest released
         self.base = base or tempfile.mkdtemp(prefix="tally-", dir=os.environ.get("TALLY_TMP"))
         ports = free_ports(len(members))
@@ -215,7 +217,7 @@ class Consortium:
     def create(self):
         for node in self.nodes:
             self.tool("keygen", node.dir, "--member", node.member, "--address", f"127.0.0.1:{node.port}",
-                      "--roles", node.roles, "--rights", "all")
+                      "--roles", node.roles, "--rights", "all", *self.seat_options)
         if self.after_keys:
             self.after_keys(self)
         plan = []

@@ -232,7 +232,7 @@ def feedpast(build, rng):
     """Feeds are right for a ledger that 0.1.0 wrote.
 
     One member's program notes by running the old blocks once more; another's ran them all itself."""
-    with Consortium(upgrade.released(), after_keys=privacy.with_clerks) as consortium:
+    with Consortium(upgrade.released(), seats=None, after_keys=privacy.with_clerks) as consortium:
         consortium.start()
         small.fill(consortium, 20, rng)
         consortium["creditor"].run("day", "close", until="2003-12-31")

@@ -75,13 +75,6 @@ class Proxy:
         return raw
 
 
-class WithoutSeats(Consortium):
-    """As release 0.2.0 made its members."""
-
-    def tool(self, *words, **options):
-        return super().tool(*words, *(("--seats", "0") if words[0] == "keygen" else ()), **options)
-
-
 def add_key(node):
     """By the manual's command."""
     expect("server.md" in node.run("token", "add", "early", check=False).stderr, "a token without a key")
@@ -133,7 +126,7 @@ def large_reply(proxy, server):
 def api_nginx(build, _rng):
     """TLS, Host, the body limit, a long poll and a large reply through real nginx."""
     nginx = program("nginx")
-    with WithoutSeats(build, (("acme", "creditor,servicer"),)) as m:
+    with Consortium(build, (("acme", "creditor,servicer"),)) as m:
         node, folder = m["acme"], pathlib.Path(m.base, "nginx")
         folder.mkdir()
         m.start()

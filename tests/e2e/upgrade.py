@@ -128,7 +128,7 @@ def says(consortium, at, new):
 
 def upgrade(build, rng):
     old = released(EARLIER.commit)
-    with Consortium(old, members=governance.FIVE, after_keys=governance.add_load_key) as consortium:
+    with Consortium(old, members=governance.FIVE, after_keys=governance.add_load_key, seats=None) as consortium:
         consortium.start()
         small.prepare(consortium)
         privacy.prepare(consortium)
@@ -226,7 +226,7 @@ def clients(build, rng):
     old = released(EARLIER.commit)
     # An older member cannot go on by rules that came after its release.
     for nodes, asks, rules in ((old, build, None), (build, old, EARLIER.rules)):
-        with Consortium(nodes, rules=rules) as consortium:
+        with Consortium(nodes, rules=rules, seats=None) as consortium:
             join.configure(consortium["bureau"], snapshot_after=3)
             consortium.start()
             small.prepare(consortium)

@@ -18,9 +18,10 @@
 
 static const struct tl_cmd *named(const char *name)
 {
-    for (size_t i = 0; tl_command_at(i) != NULL; i++)
-        if (strcmp(tl_command_at(i)->name, name) == 0)
-            return tl_command_at(i);
+    for (size_t s = 0; s < tl_subject_count; s++)
+        for (size_t i = 0; tl_subject_command(s, i) != NULL; i++)
+            if (strcmp(tl_subject_command(s, i)->name, name) == 0)
+                return tl_subject_command(s, i);
     return NULL;
 }
 

@@ -15,28 +15,23 @@ static struct tl_bytes joined(uint8_t out[NAME_MAX_BYTES], struct tl_bytes name)
     if (name.len > NAME_MAX_BYTES)
         return name;
     for (size_t i = 0; i < name.len; i++)
-        if (name.ptr[i] == '\0' || strchr(" _-.", name.ptr[i]) == NULL)
+        if (name.ptr[i] != ' ' && name.ptr[i] != '_' && name.ptr[i] != '-' && name.ptr[i] != '.')
             out[len++] = name.ptr[i];
     return tl_bytes(out, len);
 }
 
-static bool alike(struct tl_bytes a, struct tl_bytes b)
-{
-    uint8_t left[NAME_MAX_BYTES];
-    uint8_t right[NAME_MAX_BYTES];
-
-    return tl_word_same(joined(left, a), joined(right, b));
-}
-
 int tl_column_find(const struct tl_csv_row *header, struct tl_bytes name)
 {
+    uint8_t wanted[NAME_MAX_BYTES];
+    uint8_t heading[NAME_MAX_BYTES];
     int found = -1;
 
     for (size_t i = 0; i < header->count; i++)
         if (tl_bytes_eq(header->field[i], name))
             return (int)i;
+    name = joined(wanted, name);
     for (size_t i = 0; i < header->count; i++) {
-        if (!alike(header->field[i], name) || header->field[i].len == 0)
+        if (header->field[i].len == 0 || !tl_word_same(joined(heading, header->field[i]), name))
             continue;
         if (found >= 0)
             return -1;

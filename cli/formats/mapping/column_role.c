@@ -327,6 +327,9 @@ static size_t phrase_at(const struct words *w, size_t at, const char *phrase, si
 {
     size_t count = 0;
 
+    /* Every heading meets a thousand phrases, and nearly all differ in the first letter. */
+    if (at >= w->count || (phrase[0] != '*' && phrase[0] != w->word[at][0]))
+        return 0;
     while (len > 0) {
         const char *blank = memchr(phrase, ' ', len);
         size_t word = blank != NULL ? (size_t)(blank - phrase) : len;

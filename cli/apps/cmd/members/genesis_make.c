@@ -16,12 +16,17 @@
 #include <string.h>
 #include <sys/stat.h>
 
+/* The preset dev has a smaller tree: .cmake/tl_test_speed.cmake. */
+#ifndef TL_NEW_STATE_BITS
+#define TL_NEW_STATE_BITS 20
+#endif
+
 void tl_genesis_plan_init(struct tl_genesis_plan *plan)
 {
     *plan = (struct tl_genesis_plan){.name = "ledger",
                                      .time_source = TL_TIME_CALENDAR,
                                      .first_date = (int32_t)(tl_clock_wall_ms() / 86400000u),
-                                     .state_bits = 20,
+                                     .state_bits = TL_NEW_STATE_BITS,
                                      .block_bytes = TL_BLOCK_BYTES_MAX,
                                      .delta_ms = 500,
                                      .heartbeat_ms = 60000,
