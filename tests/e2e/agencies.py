@@ -49,8 +49,8 @@ def after(day, days):
 class Agencies(Consortium):
     """`today` is the first business day that is not closed."""
 
-    def __init__(self, build, today, members=MEMBERS):
-        super().__init__(build, members)
+    def __init__(self, build, today, members=MEMBERS, seats=0):
+        super().__init__(build, members, seats=seats)
         self.today = today
         self.height = 0
 

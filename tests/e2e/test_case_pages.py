@@ -242,7 +242,7 @@ def messages(m):
 
 
 def case_pages(build, _):
-    with Agencies(build, today(-52), MEMBERS[:2]) as ledger:
+    with Agencies(build, today(-52), MEMBERS[:2], seats=4) as ledger:
         ledger.environment["TZ"] = "UTC"
         paths = load(ledger)
         with Server(ledger["creditor"]) as server:

@@ -95,7 +95,7 @@ def pages(ledger, paths, reported_on):
 
 
 def case_story(build, _):
-    with Agencies(build, today(-29), MEMBERS) as ledger:
+    with Agencies(build, today(-29), MEMBERS, seats=1) as ledger:
         ledger.environment["TZ"] = "UTC"
         paths = load(ledger)
         first_day = ledger.today

@@ -18,8 +18,8 @@ def table(visitor, path):
     return list(csv.DictReader(io.StringIO(visitor.get(path).raw.decode("utf-8-sig"))))
 
 
-def ledger_of(build):
-    ledger = Agencies(build, today(-20), MEMBERS[:2])
+def ledger_of(build, seats=3):
+    ledger = Agencies(build, today(-20), MEMBERS[:2], seats)
     ledger.environment["TZ"] = "UTC"
     return ledger
 

@@ -92,7 +92,7 @@ def currencies(c, manager):
 
 
 def meant_debts(build, _):
-    with Consortium(build, members=(("creditor", "creditor,bureau,admin"), ("agency", "agency"))) as consortium:
+    with Consortium(build, members=(("creditor", "creditor,bureau,admin"), ("agency", "agency")), seats=1) as consortium:
         consortium.start()
         c = Clerk(consortium["creditor"])
         c.node.run("policy", "publish", written(c.node, "plain.yaml", POLICY.format(1, "") + TERMS))

@@ -243,7 +243,7 @@ def is_chosen(command):
 def options(build, rng):
     """Each option of each command has an effect or is refused."""
     members = (("creditor", "creditor,bureau,admin"), ("agency-a", "agency"), ("agency-b", "agency"))
-    with Consortium(build, members=members, genesis_options=("--first-date", "2025-03-31")) as consortium:
+    with Consortium(build, members=members, genesis_options=("--first-date", "2025-03-31"), seats=None) as consortium:
         subjects = json.loads(consortium.tool("help", "--json").stdout)["subjects"]
         commands = {command["name"]: {option["name"]: "value" in option for option in command["options"]}
                     for subject in subjects for command in subject["commands"]}

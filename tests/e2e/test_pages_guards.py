@@ -119,7 +119,7 @@ def forms(node, people, case):
 
 
 def pages_guards(build, _):
-    with Rivals(build, "2026-03-02", MEMBERS[:3]) as ledger:
+    with Rivals(build, "2026-03-02", MEMBERS[:3], seats=6) as ledger:
         ids, node = place(ledger), ledger["agency-a"]
         with Server(node) as server, Server(ledger["agency-b"]) as rival_server:
             people = {role: sign_in(server, role, MARKUP if role == "admin" else None) for role in f"viewer {STAFF}".split()}

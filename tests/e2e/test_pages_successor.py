@@ -65,7 +65,7 @@ def names(ledger, owner, case):
 
 
 def pages_successor(build, _):
-    with Rivals(build, "2026-03-02", MEMBERS[:3]) as ledger:
+    with Rivals(build, "2026-03-02", MEMBERS[:3], seats=1) as ledger:
         ledger.begin("US-TX")
         ledger.load([debt(NUMBER, "Ann", "TX", "2025-08-01", amount="5000.00")])
         case = ledger.ask("creditor", "query")[0]["case"]

@@ -372,7 +372,7 @@ def check_agency(story, server):
 
 def portfolio_page(build, rng):
     """Each figure equals a count made here, leads to cases that add up to it, and shows an agency nothing of its rival."""
-    with Consortium(build, members=MEMBERS, after_keys=serving.add_api_keys) as consortium:
+    with Consortium(build, members=MEMBERS, after_keys=serving.add_api_keys, seats=5) as consortium:
         consortium.start()
         with serving.Server(consortium["creditor"]) as server:
             paging.sign_in(server, "viewer").get("/portfolio").has("Nothing to count yet")

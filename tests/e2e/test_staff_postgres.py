@@ -7,7 +7,7 @@ from test_staff import codes, guessing
 
 
 def staff_postgres(build, _):
-    with postgres.Server() as database, ledger_of(build) as ledger:
+    with postgres.Server() as database, ledger_of(build, seats=None) as ledger:
         place(ledger)
         node = ledger[AGENCY]
         node.stop()

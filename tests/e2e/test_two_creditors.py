@@ -96,7 +96,7 @@ def repeats(acme):
 
 
 def two_creditors(build, _):
-    with Agencies(build, day(-100), MEMBERS) as k:
+    with Agencies(build, day(-100), MEMBERS, seats=1) as k:
         k.start()
         agency = k["agency"]
         load(k, "acme")
