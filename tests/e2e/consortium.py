@@ -181,6 +181,7 @@ class Consortium:
         self.after_keys = after_keys
         self.genesis_options = genesis_options
         # Every command checks each key of the ledger, and most keys are seats.  None: as many as keygen makes.
+        # Without a seat, a member also lacks the keys of `tally serve` and `tally portal`.
         self.seat_options = () if seats is None else ("--seats", str(seats))
         self.rules = rules  # the version the contract begins by; None: the newest released
         self.base = base or tempfile.mkdtemp(prefix="tally-", dir=os.environ.get("TALLY_TMP"))

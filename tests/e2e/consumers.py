@@ -87,7 +87,7 @@ class Office:
 
 class Routines(Agencies):
     def __init__(self, build, count=2):
-        super().__init__(build, after(str(START), -1), MEMBERS[:count])
+        super().__init__(build, after(str(START), -1), MEMBERS[:count], seats=1)
         self.clock, self.now = pathlib.Path(self.base, "clock"), None
         self.clock.write_bytes(bytes(STEPS_LEFT + 8))
         faults = {"LD_PRELOAD": f"{self.build}/tests/e2e/libtally_faults.so", "TALLY_FAULTS": str(self.clock)}

@@ -50,7 +50,7 @@ def set_up(node):
 
 
 def older_ledger(build):
-    with Consortium(build, (("acme", "creditor"),), rules=14) as ledger:
+    with Consortium(build, (("acme", "creditor"),), rules=14, seats=1) as ledger:
         node = ledger["acme"]
         expect("start the node" in node.run("portal", "setup", URL, check=False).stderr, "an unknown key is trusted")
         ledger.start()

@@ -10,7 +10,7 @@ AGENCY = "agency-a"
 
 
 def portal_recall(build, rng):
-    with Agencies(build, today(-3), MEMBERS[:2]) as ledger, Processor(ledger.base) as p:
+    with Agencies(build, today(-3), MEMBERS[:2], seats=1) as ledger, Processor(ledger.base) as p:
         def owes(minor):
             ledger.level(AGENCY, "creditor")
             same(ledger.ask("creditor", "case", "show", "A1")["principal_minor"], minor, f"the balance; {portal.log.read_text()}")

@@ -29,7 +29,7 @@ def time_barred(old):
 
 
 def portal_validation(build, rng):
-    with Agencies(build, today(-70), MEMBERS[:2]) as ledger:
+    with Agencies(build, today(-70), MEMBERS[:2], seats=1) as ledger:
         ledger.environment["TZ"] = "UTC"
         ledger.begin("US-TX")
         ledger.run(AGENCY, "letterhead", "--name", "North Recovery LLC", "--address", "PO Box 12, Tulsa, OK 74101")
