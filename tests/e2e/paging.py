@@ -1,13 +1,14 @@
 """Reads the staff's pages without a browser: it follows links and sends forms as a browser would."""
 import collections
 import contextlib
+import functools
 import html.parser
 import http.client
 import re
 import secrets
 import urllib.parse
 
-from consortium import COMMAND_SECONDS, expect
+from consortium import COMMAND_SECONDS, Failure, expect
 
 PASSWORD = "a long walk by the river"
 VOID = {"meta", "link", "input", "br", "hr", "img", "col", "wbr"}
@@ -15,21 +16,22 @@ INLINE = {"a", "b", "span", "strong", "em", "time", "code", "q", "abbr"}
 
 
 class Element:
+    """`order` has all elements of the page as they begin; those from `first` up to `end` are inside this one."""
+
     def __init__(self, tag, attributes, parent):
         self.tag, self.attributes, self.parent, self.children = tag, attributes, parent, []
+        self.order = parent.order if parent else []
+        self.order.append(self)
+        self.first = self.end = len(self.order)
 
     def all(self, *tags):
-        for child in self.children:
-            if isinstance(child, Element):
-                if not tags or child.tag in tags:
-                    yield child
-                yield from child.all(*tags)
+        return (one for one in self.order[self.first:self.end] if not tags or one.tag in tags)
 
     def words(self):
         inner = "".join(child if isinstance(child, str) else child.words() for child in self.children)
         return inner if self.tag in INLINE else f" {inner} "
 
-    @property
+    @functools.cached_property
     def text(self):
         return " ".join(self.words().split())
 
@@ -45,8 +47,8 @@ class Parser(html.parser.HTMLParser):
         self.root = self.open = Element("", {}, None)
 
     def handle_startendtag(self, tag, attrs):
-        expect(tag not in ("script", "style") and not any(name == "style" or name.startswith("on") for name, _ in attrs),
-               f"the page has a script or a style: <{tag} {attrs}>")
+        if tag in ("script", "style") or any(name == "style" or name.startswith("on") for name, _ in attrs):
+            raise Failure(f"the page has a script or a style: <{tag} {attrs}>")
         self.open.children.append(Element(tag, {name: value or "" for name, value in attrs}, self.open))
 
     def handle_starttag(self, tag, attrs):
@@ -55,11 +57,23 @@ class Parser(html.parser.HTMLParser):
             self.open = self.open.children[-1]
 
     def handle_endtag(self, tag):
-        expect(self.open.tag == tag, f"line {self.getpos()[0]}: </{tag}> stands where <{self.open.tag}> is open")
+        if self.open.tag != tag:
+            raise Failure(f"line {self.getpos()[0]}: </{tag}> stands where <{self.open.tag}> is open")
+        self.open.end = len(self.open.order)
         self.open = self.open.parent
 
     def handle_data(self, data):
         self.open.children.append(data)
+
+
+@functools.lru_cache(maxsize=64)
+def parse(raw):
+    """The root of a page.  Refusals come again and again with the same bytes, and nobody changes an Element."""
+    parser = Parser()
+    parser.feed(raw.decode())
+    expect(parser.open is parser.root, f"<{parser.open.tag}> is never closed: {raw[:1500]}")
+    parser.root.end = len(parser.root.order)
+    return parser.root
 
 
 def default_values(form):
@@ -118,11 +132,7 @@ class Page:
     def __init__(self, visitor, path, answer):
         self.visitor, self.path = visitor, path
         self.status, self.headers, self.raw = answer.status, answer.headers, answer.read()
-        parser = Parser()
-        if "style-src 'self'" in self.headers.get("Content-Security-Policy", ""):
-            parser.feed(self.raw.decode())
-            expect(parser.open is parser.root, f"{path}: <{parser.open.tag}> is never closed")
-        self.root = parser.root
+        self.root = parse(self.raw if "style-src 'self'" in self.headers.get("Content-Security-Policy", "") else b"")
         self.main = next(self.root.all("main"), self.root)
 
     @property
@@ -189,7 +199,8 @@ class Visitor:
             self.cookie = "; ".join([one for one in self.cookie.split("; ") if one and not one.startswith(name)] + [line.split(";")[0]])
         if page.status == 303 and page.headers["Location"].startswith("/"):
             return self.get(page.headers["Location"].split("#")[0], status)
-        expect(status in (None, page.status), f"{method} {path} gets {page.status}, not {status}: {page.text[:1500] or page.raw[:1500]}")
+        if status not in (None, page.status):
+            raise Failure(f"{method} {path} gets {page.status}, not {status}: {page.text[:1500] or page.raw[:1500]}")
         return page
 
     def get(self, path, status=200):
