@@ -352,12 +352,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	If the new date is not past, reminders start over from it. Fees that were charged stay.
 
-*tally hold* NUMBER [--kind HOLD]
+*tally hold* NUMBER [--kind KIND]
 	Stop collection of an invoice or a customer.
 
 	A customer's hold also covers invoices that arrive later. To say why, use \`tally note\`.
 
-*tally hold release* NUMBER [--kind HOLD]
+*tally hold release* NUMBER [--kind KIND]
 	Release a hold.
 
 	It does not end a hold that comes from a dispute or a legal fact, and warns if one remains.

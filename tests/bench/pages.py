@@ -163,6 +163,7 @@ def pages_of(admin):
     found |= {route: link(admin, path, route.split("{")[0]) for route, path in LINKED_FROM.items()}
     found |= {f"/cases/{{id}}{end}": case + end for end in ("", "/statement", "/dossier")}
     found |= {f"/cases/{{id}}/{{form}} {form}": f"{case}/{form}" for form in ("call", "payment", "plan")}
+    found |= {"/forms/{form}": "/forms/invoice"}
     found |= {f"/search {what}": "/search?q=" + text for what, text in (
         ("number", "INV-301"), ("name", name_of(100).split()[0]), ("common word", "bakery"), ("phone", "200-555-0100"),
         ("email", "ap100@example.com"))}

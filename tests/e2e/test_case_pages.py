@@ -111,10 +111,10 @@ def money(ledger, clerk, paths):
 def slips(ledger, clerk, paths):
     """The form asks once about a payment that looks like a slip."""
     form = clerk.get(paths["F40"] + "/payment")
-    form.submit("Save payment", 422, amount_minor="3000").has("$3,000.00 is more than the $30.00 that is owed")
+    form.submit("Save payment", 422, amount_minor="3000").has("3,000.00 USD is more than the 30.00 USD that is owed")
     form.submit("Save payment", 422, amount_minor="1", date=today(-900)).has("is before the invoice date")
     form.submit("Save payment", amount_minor="1", date=today(-20)).lacks("Restatement", "naware")
-    asked = form.submit("Save payment", 422, amount_minor="10", date=today(-20)).has("A payment of $1.00", "is already recorded")
+    asked = form.submit("Save payment", 422, amount_minor="10", date=today(-20)).has("A payment of 1.00 USD", "is already recorded")
     form.submit("Save payment", 422, amount_minor="1", date=today(-21)).has("is already recorded")
     same(owed(ledger, "F40"), 2900, "the balance while the form asks")
     asked.submit("Save payment", sure="true").has("The balance is now $19.00")

@@ -24,7 +24,7 @@ static void read_back(const struct tl_arguments *in)
         const bool given = tl_in(in, p->name) != NULL;
 
         TL_CHECK(given || !p->required);
-        if (given && p->kind == TL_PARAM_NUMBER)
+        if (given && (p->kind == TL_PARAM_NUMBER || p->kind == TL_PARAM_AMOUNT))
             TL_CHECK(tl_in_number(in, p->name) >= p->min && tl_in_number(in, p->name) <= p->max);
         if (p->kind == TL_PARAM_DAY)
             TL_CHECK(tl_in_day(in, p->name).given == given);

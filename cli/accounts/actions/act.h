@@ -11,8 +11,9 @@
 #include "tl/actions.h"
 #include "tl/case.h"
 
-#define TL_ACT_REF (TL_EXT_REF_MAX + 1u)
-#define TL_ACT_HEX (2u * TL_ID_BYTES + 1u)
+#define TL_ACT_REF    (TL_EXT_REF_MAX + 1u)
+#define TL_ACT_DOUBTS (TL_WHY_MAX - 48u)
+#define TL_ACT_HEX    (2u * TL_ID_BYTES + 1u)
 
 struct tl_act_debt {
     struct tl_case c; /* borrows `record` */
@@ -67,6 +68,7 @@ struct tl_action_session {
     struct tl_json *installments;
     uint64_t mark; /* workspace/locks.h */
     bool locked;
+    char doubts[TL_ACT_DOUBTS]; /* sentences */
 };
 
 /* ---- target.c ---- */
@@ -95,6 +97,17 @@ const char *tl_act_hex(char out[TL_ACT_HEX], const struct tl_act_debt *debt);
 /* It has not ended, and something is owed. */
 bool tl_act_owes(const struct tl_act_debt *debt);
 
+/* ---- doubts.c: see enum tl_doubts ---- */
+
+/* tl_act_doubt notes one sentence, without a period. */
+void tl_act_doubt(struct tl_action_session *a, const char *format, ...) TL_PRINTF(2, 3);
+/* The same, if the target is one invoice and that is closed. */
+void tl_act_doubt_closed(struct tl_action_session *a);
+/* tl_act_ask fails if there are doubts and the caller wants to be asked.  tl_act_send calls it, and
+ * so must whatever stores something earlier.  tl_act_report calls tl_act_warn. */
+void tl_act_ask(struct tl_action_session *a);
+void tl_act_warn(const struct tl_action_session *a);
+
 /* ---- amount.c ---- */
 
 /* tl_act_amount settles the currency, drops a customer's debts in others, and reads the amount,
@@ -104,6 +117,8 @@ int64_t tl_act_amount(struct tl_action_session *a, const struct tl_amount *amoun
 int64_t tl_act_new_amount(struct tl_action_session *a, const struct tl_amount *amount,
                           uint16_t usual);
 const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_action_session *a, int64_t minor);
+/* Notes a doubt if the amount is more than the open debts. */
+void tl_act_doubt_excess(struct tl_action_session *a, int64_t amount);
 /* tl_act_divide adds to the shares as a payment goes, and returns what is left. */
 int64_t tl_act_divide(struct tl_action_session *a, int64_t amount);
 
@@ -117,6 +132,7 @@ struct tl_act_entry {
     int64_t amount_minor; /* above zero */
     int32_t on;
     bool mine;
+    bool entered_today;
     bool reversed;
     bool gives; /* credit, to another case */
 };
@@ -131,7 +147,8 @@ int64_t tl_act_entries_sum(const struct tl_act_entries *entries, const struct tl
 /* What the customer has put into the debts and not taken out again: payments and credit. */
 int64_t tl_act_put_in(struct tl_action_session *a);
 /* tl_act_is_new is false for a repeat, which gets its rows; and for a conflict, which fails.  An
- * amount of 0 equals any.  For a new entry, it drops the debts that have left the member. */
+ * amount of 0 equals any.  For a new entry, it drops the debts that have left the member, and
+ * notes a doubt if an earlier entry may be the same one. */
 bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool again);
 /* tl_act_check_once follows the planning.  It fails if a customer's repeated reference would add an
  * entry of this type: the first request cannot have meant the debts that fit only now. */

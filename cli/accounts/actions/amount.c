@@ -171,6 +171,21 @@ int64_t tl_act_new_amount(struct tl_action_session *a, const struct tl_amount *a
     return amount_read(a, amount);
 }
 
+void tl_act_doubt_excess(struct tl_action_session *a, int64_t amount)
+{
+    char money[2][TL_MONEY_TEXT];
+    int64_t owed = 0;
+
+    if (a->status != TL_OK)
+        return;
+    for (size_t i = 0; i < a->debts; i++)
+        if (tl_act_owes(&a->debt[i]))
+            owed += tl_case_owed(&a->debt[i].c, a->book->closed_on);
+    if (amount > owed)
+        tl_act_doubt(a, "%s is more than the %s that is owed", tl_act_money(money[0], a, amount),
+                     tl_act_money(money[1], a, owed));
+}
+
 /* ---- dividing ---- */
 
 static int64_t give(const struct tl_action_session *a, struct tl_act_debt *debt, int64_t most)

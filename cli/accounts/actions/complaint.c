@@ -2,6 +2,8 @@
  * the work list.  The ledger comes first, and a repeat completes what a crash left undone. */
 #include "tl/agency.h"
 
+#include "act.h"
+
 #include "base/mem.h"
 #include "base/today.h"
 #include "post/checked.h"
@@ -34,6 +36,7 @@ struct complaining {
     struct tl_records *records;
     struct tl_complaints known;
     struct tl_complaint one;
+    struct tl_action_session doubts; /* it has nothing else */
     int32_t on;
     struct tl_why *why;
 };
@@ -64,6 +67,8 @@ static enum tl_status make_new(struct complaining *c)
 {
     const struct tl_complaint_request *request = c->request;
     struct tl_complaint *one = &c->one;
+    bool known = false;
+    bool alike = false;
     char day[11];
 
     tl_date_text(day, c->on);
@@ -85,8 +90,13 @@ static enum tl_status make_new(struct complaining *c)
             return tl_why_field(c->why, TL_ERR_CONFLICT, "ref",
                                 "another complaint about this debt has the reference '%s'",
                                 one->ref);
+        known = known || strcmp(other->ref, one->ref) == 0;
+        alike = alike || (other->received_on == c->on && strcmp(other->source, one->source) == 0);
     }
-    return TL_OK;
+    if (alike && !known && request->target.automatic_ref)
+        tl_act_doubt(&c->doubts, "such a complaint is already recorded, and this one adds to it");
+    tl_act_ask(&c->doubts);
+    return c->doubts.status;
 }
 
 static enum tl_status find_open(struct complaining *c)
@@ -177,6 +187,7 @@ enum tl_status tl_complaint(struct tl_workspace *ws, const struct tl_complaint_r
 {
     struct complaining c = {.ws = ws,
                             .request = request,
+                            .doubts = {.ws = ws, .target = &request->target, .why = why},
                             .on = request->target.on.given ? request->target.on.days : tl_today(),
                             .why = why};
     enum tl_status status = check(&c);
@@ -198,5 +209,8 @@ enum tl_status tl_complaint(struct tl_workspace *ws, const struct tl_complaint_r
         status = post(&c);
     if (status == TL_OK)
         status = tl_complaint_keep(c.records, &c.one, why);
-    return status == TL_OK ? report(&c, sink) : status;
+    if (status != TL_OK)
+        return status;
+    tl_act_warn(&c.doubts);
+    return report(&c, sink);
 }

@@ -89,6 +89,7 @@ size_t tl_act_credit_case(struct tl_action_session *a, const char *number)
         tl_act_fail(
             a, TL_ERR_REFUSED, NULL,
             "only the creditor can hold credit that belongs to no invoice; name an invoice");
+    tl_act_ask(a);
     tl_db_few(a->book->db, "SELECT body, leaf FROM leaf WHERE leaf = ?", &leaf, 1,
               &(struct tl_db_visitor){take_sibling, &sibling});
     tl_label_of(a->records, &like.id, &(struct tl_label_visitor){take_source, &sibling});
@@ -115,6 +116,8 @@ static void place_credit(struct tl_action_session *a, const struct tl_act_step *
         return;
     if (a->whole)
         debt = tl_act_credit_case(a, ref);
+    else
+        tl_act_doubt_excess(a, step->amount_minor);
     a->debt[debt].share = step->amount_minor;
     tl_act_check_unlisted(a, step);
 }

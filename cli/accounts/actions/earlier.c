@@ -2,6 +2,7 @@
 #include "act.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "book/rows.h"
 #include "book/table.h"
 
@@ -13,6 +14,7 @@ struct reading {
     size_t debt;
     size_t first; /* of this debt's entries */
     uint16_t type;
+    char today[11];
 };
 
 static void text_of(char out[TL_ACT_REF], const struct tl_cell *cell)
@@ -54,6 +56,8 @@ static bool take(void *host, const struct tl_db_row *row)
     (void)snprintf(entry.name, sizeof entry.name, "%s",
                    payment != NULL && payment[0] != '\0' ? payment : entry.ref);
     entry.mine = tl_bytes_eq(row->cell[4].bytes, tl_bytes_str(r->a->ws->key.member));
+    entry.entered_today = row->cell[5].kind == TL_CELL_TEXT && row->cell[5].bytes.len >= 10 &&
+                          memcmp(row->cell[5].bytes.ptr, r->today, 10) >= 0;
     (void)tl_json_number(
         tl_json_get(body, r->type == TL_ENTRY_TAKEN_OVER ? "paid_minor" : "amount_minor"),
         &entry.amount_minor);
@@ -82,7 +86,8 @@ static void read_type(struct reading *r, uint16_t type)
 
     r->type = type;
     tl_db_few(r->a->book->db,
-              "SELECT body, leaf, date, ref, author FROM leaf WHERE case_id = ? AND leaf > ? AND"
+              "SELECT body, leaf, date, ref, author, recorded FROM leaf WHERE case_id = ? AND leaf "
+              "> ? AND"
               " type = ? AND void = 0 ORDER BY leaf",
               cells, 3, &(struct tl_db_visitor){take, r});
 }
@@ -91,6 +96,7 @@ struct tl_act_entries tl_act_entries(struct tl_action_session *a, uint16_t type)
 {
     struct reading r = {.a = a};
 
+    tl_date_text(r.today, tl_today());
     for (; a->status == TL_OK && r.debt < a->debts; r.debt++) {
         r.first = r.entries.count;
         read_type(&r, type);
@@ -154,6 +160,36 @@ static void check_repeat(struct tl_action_session *a, const struct tl_act_entrie
     a->on = one->on;
 }
 
+static bool is_equal(const struct tl_action_session *a, const struct tl_act_entries *entries,
+                     const struct tl_act_entry *one, int64_t amount)
+{
+    return !one->reversed && one->on == a->on &&
+           (one->amount_minor == amount || tl_act_entries_sum(entries, one) == amount);
+}
+
+/* People also type a payment again to correct its amount or its date. */
+static void doubt_earlier(struct tl_action_session *a, const struct tl_act_entries *entries,
+                          const struct tl_act_step *step)
+{
+    char money[TL_MONEY_TEXT];
+    char day[11];
+
+    for (size_t i = entries->count; i-- > 0;) {
+        const struct tl_act_entry *one = &entries->item[i];
+        const bool alike = step->type == TL_ENTRY_PAYMENT
+                               ? !one->reversed && (one->on == a->on || one->entered_today)
+                               : a->target->automatic_ref && !one->gives &&
+                                     is_equal(a, entries, one, step->amount_minor);
+
+        if (!alike)
+            continue;
+        tl_date_text(day, one->on);
+        tl_act_doubt(a, "a %s of %s on %s is already recorded, and this one adds to it", step->what,
+                     tl_act_money(money, a, tl_act_entries_sum(entries, one)), day);
+        return;
+    }
+}
+
 bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool again)
 {
     const struct tl_act_entries entries = tl_act_entries(a, step.type);
@@ -174,14 +210,14 @@ bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool ag
             known.debt = one->debt;
             known.amount_minor = one->amount_minor;
             tl_act_add(a, known, NULL);
-        } else if (ref == NULL && !again && !one->reversed && one->on == a->on &&
-                   (one->amount_minor == step.amount_minor ||
-                    tl_act_entries_sum(&entries, one) == step.amount_minor)) {
+        } else if (ref == NULL && !again && is_equal(a, &entries, one, step.amount_minor)) {
             tl_act_fail(a, TL_ERR_CONFLICT, "again",
                         "'%s' already has a %s of %s on that day, so nothing was recorded",
                         a->target->name, step.what, tl_act_money(money, a, step.amount_minor));
         }
     }
+    if (a->status == TL_OK && a->steps == before && !again)
+        doubt_earlier(a, &entries, &step);
     tl_mem_free(entries.item);
     if (a->steps == before)
         tl_act_drop_former(a);

@@ -25,6 +25,20 @@ static void divide(struct tl_action_session *a, int64_t amount)
         a->debt[last].share += left;
 }
 
+static void doubt_date(struct tl_action_session *a)
+{
+    int32_t opened_on = a->debt[0].c.opened_on;
+    char day[2][11];
+
+    for (size_t i = 1; i < a->debts; i++)
+        opened_on = a->debt[i].c.opened_on < opened_on ? a->debt[i].c.opened_on : opened_on;
+    if (a->on >= opened_on)
+        return;
+    tl_date_text(day[0], a->on);
+    tl_date_text(day[1], opened_on);
+    tl_act_doubt(a, "%s is before the invoice date, %s", day[0], day[1]);
+}
+
 enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *request,
                       struct tl_sink *sink, struct tl_why *why)
 {
@@ -38,6 +52,8 @@ enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *requ
     if (!tl_act_is_new(&a, step, request->again))
         return tl_act_end(&a, sink);
     if (!tl_act_is_listed(&a, &step, request->listed) && a.status == TL_OK) {
+        tl_act_doubt_excess(&a, amount);
+        doubt_date(&a);
         divide(&a, amount);
         tl_act_check_unlisted(&a, &step);
     }

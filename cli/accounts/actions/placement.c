@@ -8,6 +8,7 @@
 #include "workspace/customer_holds.h"
 
 #include "tl/agency.h"
+#include "tl/permit.h"
 #include "tl/policy.h"
 
 #include <string.h>
@@ -128,6 +129,24 @@ static void check_terms(struct tl_action_session *a, const struct tl_placement_r
                 lacking, request->agency);
 }
 
+/* Some rules deny permission although the contract takes the offer. */
+static void doubt_offer(struct tl_action_session *a, const struct tl_act_debt *debt)
+{
+    char hex[TL_ACT_HEX];
+    const struct tl_permit_request request = {.case_name.name = tl_act_hex(hex, debt),
+                                              .act = "placement"};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+
+    if (tl_permit_check(a->ws, &request, sink, &why) != TL_OK) {
+        const char *rules = tl_json_chars(tl_json_get(tl_sink_tree_value(sink), "rules"));
+
+        tl_act_doubt(a, "'%.100s' may not be placed now: %s%s", debt->number,
+                     rules != NULL ? "it breaks " : "", rules != NULL ? rules : why.text);
+    }
+    tl_sink_free(sink);
+}
+
 /* A second notice would begin the period again. */
 static void keep_notice(struct tl_action_session *a, struct tl_act_step step)
 {
@@ -144,6 +163,8 @@ static void plan_debt(struct tl_action_session *a, struct tl_act_step step,
 {
     const bool fit = fits(a, &a->debt[step.debt], what);
 
+    if (fit && what == TL_PLACE_OFFER && a->status == TL_OK)
+        doubt_offer(a, &a->debt[step.debt]);
     if (fit && what == TL_PLACE_ANNOUNCE && a->status == TL_OK &&
         a->debt[step.debt].c.recall_notice_on != TL_DATE_NONE)
         keep_notice(a, step);

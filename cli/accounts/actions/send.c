@@ -259,8 +259,10 @@ static void judge_all(struct tl_action_session *a, const struct tl_write *writes
 void tl_act_send(struct tl_action_session *a)
 {
     struct tl_write *writes = tl_mem_new(a->steps, sizeof *writes);
-    const size_t count = a->status == TL_OK ? submit(a, writes) : 0;
+    size_t count;
 
+    tl_act_ask(a);
+    count = a->status == TL_OK ? submit(a, writes) : 0;
     if (a->status == TL_OK && count > 0)
         judge_all(a, writes, count);
     tl_mem_free(writes);

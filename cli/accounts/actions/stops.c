@@ -48,6 +48,17 @@ static int64_t invoice_amount(struct tl_action_session *a, const struct tl_amoun
     return minor;
 }
 
+static void add_dispute(struct tl_action_session *a, struct tl_act_step step,
+                        const struct tl_body_dispute *body)
+{
+    const bool open = tl_act_is_disputed_so(&a->debt[step.debt].c, body);
+
+    if (open && a->target->automatic_ref && a->doubts[0] == '\0' &&
+        !tl_act_has_ref(a, step.debt, step.type, a->ref))
+        tl_act_doubt(a, "such a dispute is already recorded, and this one adds to it");
+    tl_act_add(a, step, open && a->target->ref == NULL ? NULL : body);
+}
+
 enum tl_status tl_dispute(struct tl_workspace *ws, const struct tl_dispute_request *request,
                           struct tl_sink *sink, struct tl_why *why)
 {
@@ -65,10 +76,9 @@ enum tl_status tl_dispute(struct tl_workspace *ws, const struct tl_dispute_reque
             (uint8_t)request->reason, step.amount_minor, request->written};
 
         if (!a.whole || tl_act_owes(&a.debt[step.debt]))
-            tl_act_add(&a, step,
-                       request->target.ref == NULL && tl_act_is_disputed_so(c, &body) ? NULL
-                                                                                      : &body);
+            add_dispute(&a, step, &body);
     }
+    tl_act_doubt_closed(&a);
     if (a.steps == 0)
         tl_act_fail(&a, TL_ERR_REFUSED, NULL, "the customer has no open invoice");
     return tl_act_end(&a, sink);
@@ -255,6 +265,8 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
         tl_act_fail(&a, TL_ERR_REFUSED, NULL,
                     "the hold is on all debts of customer '%s'; release the customer", a.customer);
     tl_act_name(&a, request->release ? "release" : "hold", kind);
+    if (!request->release)
+        tl_act_doubt_closed(&a);
     hold_debts(&a, request->release, kind);
     tl_act_check_once(&a, TL_ENTRY_HOLD_RELEASE);
     /* The records come first: after a crash, the next import completes a hold. */

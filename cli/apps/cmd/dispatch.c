@@ -3,6 +3,7 @@
 
 #include "help.h"
 
+#include "call/operation.h"
 #include "call/process_title.h"
 #include "call/sibling.h"
 
@@ -61,7 +62,7 @@ static int call_command(const struct tl_cmd *cmd, struct tl_call *call)
     int code;
 
     if (status == TL_OK)
-        status = cmd->act(call, &why);
+        status = cmd->act != NULL ? cmd->act(call, &why) : tl_cmd_operate(cmd, call, &why);
     /* Too late to refuse it, but an option is never dropped without a word. */
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
@@ -72,17 +73,23 @@ static int call_command(const struct tl_cmd *cmd, struct tl_call *call)
     return code;
 }
 
+static bool is_elsewhere(const struct tl_cmd *cmd)
+{
+    return cmd->act == NULL && cmd->operation == NULL;
+}
+
 static int run(const struct tl_cmd *cmd, int argc, char *const *argv)
 {
     struct tl_call call = {.out = {.format = TL_OUT_TABLE}};
+    struct tl_derived_options room;
 
-    if (tl_opt_parse(&call.args, cmd->options, argc, argv) != TL_OK)
+    if (tl_opt_parse(&call.args, tl_cmd_options(cmd, &room), argc, argv) != TL_OK)
         return tl_status_exit(TL_ERR_USAGE);
     if (tl_opt_given(&call.args, "help")) {
         tl_help_command(cmd);
         return 0;
     }
-    if (cmd->act == NULL) /* the last word was the value of an option */
+    if (is_elsewhere(cmd)) /* the last word was the value of an option */
         return tl_fail(TL_ERR_USAGE, NULL, "an option lacks its value");
     tl_vault_box_start();
     /* What a signature library lets pass is what an audit lets pass. */
@@ -172,7 +179,7 @@ static int dispatch(int argc, char **argv, const struct tl_program_act *acts)
     if (cmd == NULL)
         return no_command(argc - 1, argv + 1);
     own = with_act(cmd, acts);
-    if (own.act == NULL && !asks_for_help(argc, argv))
+    if (is_elsewhere(&own) && !asks_for_help(argc, argv))
         return hand_over(cmd, argv);
     return run(&own, argc - 1 - used, argv + 1 + used);
 }

@@ -1,6 +1,7 @@
 /* help.c -- the table of commands as people read it, and as JSON. */
 #include "help.h"
 
+#include "call/operation.h"
 #include "exit_codes.h"
 #include "tl/json.h"
 
@@ -195,13 +196,15 @@ static bool put_subjects(const char *topic)
 
 void tl_help_command(const struct tl_cmd *cmd)
 {
+    struct tl_derived_options room;
+
     put_usage(cmd);
     (void)printf("\n%s\n", cmd->summary);
     if (cmd->more != NULL) {
         (void)putchar('\n');
         put_text(cmd->more);
     }
-    put_options("options", cmd->options);
+    put_options("options", tl_cmd_options(cmd, &room));
     if (cmd->example != NULL) {
         (void)puts("\nexample");
         for (const char *line = cmd->example; *line != '\0';) {
@@ -249,6 +252,7 @@ static struct tl_json *options_json(const struct tl_opt *options)
 static struct tl_json *command_json(const struct tl_cmd *cmd)
 {
     struct tl_json *one = tl_json_object();
+    struct tl_derived_options room;
 
     tl_json_set_str(one, "name", cmd->name);
     tl_json_set_str(one, "usage", cmd->usage);
@@ -257,7 +261,9 @@ static struct tl_json *command_json(const struct tl_cmd *cmd)
         tl_json_set_str(one, "more", cmd->more);
     if (cmd->example != NULL)
         tl_json_set_str(one, "example", cmd->example);
-    tl_json_set(one, "options", options_json(cmd->options));
+    if (cmd->operation != NULL)
+        tl_json_set_str(one, "operation", cmd->operation->name);
+    tl_json_set(one, "options", options_json(tl_cmd_options(cmd, &room)));
     return one;
 }
 

@@ -120,13 +120,14 @@ static void stop(struct server *s)
     tl_mem_free(s->api.openapi);
 }
 
-static enum tl_status print_document(void)
+static enum tl_status print_document(const struct tl_call *call, struct tl_json *take)
 {
-    struct tl_json *document = tl_openapi_new();
+    const enum tl_status status = tl_opt_all_read(&call->args);
 
-    tl_json_print(document, stdout);
-    tl_json_free(document);
-    return TL_OK;
+    if (status == TL_OK)
+        tl_json_print(take, stdout);
+    tl_json_free(take);
+    return status;
 }
 
 enum tl_status tl_serve_act(struct tl_call *call, struct tl_why *why)
@@ -135,7 +136,9 @@ enum tl_status tl_serve_act(struct tl_call *call, struct tl_why *why)
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK && tl_opt_given(&call->args, "openapi"))
-        return tl_opt_all_read(&call->args) == TL_OK ? print_document() : TL_ERR_USAGE;
+        return print_document(call, tl_openapi_new());
+    if (status == TL_OK && tl_opt_given(&call->args, "pages"))
+        return print_document(call, tl_pages_describe());
     tl_process_prepare();
     if (status == TL_OK)
         status = start(&s, call, why);

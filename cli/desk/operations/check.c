@@ -19,6 +19,7 @@ struct checking {
     const char *top;              /* the parameter that they are part of, or NULL */
     struct tl_why *why;
     enum tl_status status;
+    bool typed; /* as in struct tl_arguments; never inside an object */
 };
 
 static enum tl_status must_be(const struct checking *c, const struct tl_param *param,
@@ -45,7 +46,8 @@ static enum tl_status check_text(const struct checking *c, const struct tl_param
     }
     if ((characters >= 1 || (text != NULL && param->may_be_empty)) && characters <= max)
         return TL_OK;
-    (void)snprintf(what, sizeof what, "text in quotes, of 1 to %" PRId64 " characters", max);
+    (void)snprintf(what, sizeof what, "text%s of %d to %" PRId64 " characters",
+                   c->typed ? "" : " in quotes,", !param->may_be_empty, max);
     return must_be(c, param, what);
 }
 
@@ -143,12 +145,13 @@ static enum tl_status check_members(struct checking c, const struct tl_json *obj
 static enum tl_status check_object(const struct checking *c, const struct tl_param *param,
                                    const struct tl_json *value)
 {
-    struct checking inner = {param->element, c->top, c->why, TL_OK};
+    struct checking inner = {.param = param->element, .top = c->top, .why = c->why};
 
     if (!tl_json_is_object(value))
         return must_be(c, param, "an object");
     if (param->kind == TL_PARAM_OBJECT)
-        return check_members((struct checking){param->members, c->top, c->why, TL_OK}, value);
+        return check_members(
+            (struct checking){.param = param->members, .top = c->top, .why = c->why}, value);
     tl_json_each(value, check_element, &inner);
     return inner.status;
 }
@@ -165,6 +168,8 @@ static enum tl_status check_value(const struct checking *c, const struct tl_para
         return check_text(c, param, text);
     case TL_PARAM_NUMBER:
         return check_number(c, param, value);
+    case TL_PARAM_AMOUNT:
+        return c->typed && text != NULL ? TL_OK : check_number(c, param, value);
     case TL_PARAM_FLAG:
         return tl_json_truth(value, &(bool){false}) ? TL_OK : must_be(c, param, "true or false");
     case TL_PARAM_DAY:
@@ -186,33 +191,55 @@ static enum tl_status check_value(const struct checking *c, const struct tl_para
     return check_object(c, param, value);
 }
 
+bool tl_operation_has_target(const struct tl_operation *operation)
+{
+    const struct tl_param *the_case = tl_param_named(operation->params, "case");
+
+    return the_case != NULL && !the_case->required && the_case->field != NULL &&
+           tl_param_named(operation->params, "customer") != NULL;
+}
+
 /* What holds for every operation with these parameters. */
 static enum tl_status check_common(const struct tl_arguments *in, struct tl_why *why)
 {
-    const struct tl_param *the_case = tl_param_named(in->operation->params, "case");
     const char *purpose = tl_in_text(in, TL_PURPOSE);
+    const int targets = (tl_in(in, "case") != NULL) + (tl_in(in, "customer") != NULL);
 
-    if (the_case != NULL && !the_case->required && the_case->field != NULL &&
-        tl_param_named(in->operation->params, "customer") != NULL &&
-        (tl_in(in, "case") != NULL) == (tl_in(in, "customer") != NULL))
-        return tl_why_field(why, TL_ERR_USAGE, "case", "give either \"case\" or \"customer\"");
+    if (tl_operation_has_target(in->operation) && targets != 1 && !tl_in_flag(in, "all"))
+        return tl_why_field(why, TL_ERR_USAGE, "case",
+                            in->typed ? "\"case\" is missing: an invoice or customer number"
+                                      : "give either \"case\" or \"customer\"");
     if (purpose != NULL && !tl_access_purpose_ok(tl_bytes_str(purpose)))
         return tl_why_field(why, TL_ERR_USAGE, TL_PURPOSE,
                             "\"" TL_PURPOSE "\" must be one word of a-z 0-9 - _");
     return TL_OK;
 }
 
-enum tl_status tl_operation_check(const struct tl_operation *operation, const struct tl_json *args,
-                                  struct tl_why *why)
+enum tl_status tl_operation_check(const struct tl_arguments *in, struct tl_why *why)
 {
+    const struct checking c = {.param = in->operation->params, .why = why, .typed = in->typed};
     enum tl_status status;
 
-    if (!tl_json_is_object(args))
+    if (!tl_json_is_object(in->args))
         return tl_why_set(why, TL_ERR_USAGE, "the request must be a JSON object");
-    status = check_members((struct checking){operation->params, NULL, why, TL_OK}, args);
-    return status == TL_OK
-               ? check_common(&(struct tl_arguments){.operation = operation, .args = args}, why)
-               : status;
+    /* A person gives the target first, so it is the first thing that can be missing. */
+    status = in->typed ? check_common(in, why) : TL_OK;
+    if (status == TL_OK)
+        status = check_members(c, in->args);
+    return status == TL_OK ? check_common(in, why) : status;
+}
+
+void tl_operation_relabel(struct tl_why *why, const char *label)
+{
+    const struct tl_why old = *why;
+    char quoted[80];
+    const char *at;
+
+    (void)snprintf(quoted, sizeof quoted, "\"%s\"", old.field != NULL ? old.field : "");
+    at = strstr(old.text, quoted);
+    if (at != NULL)
+        (void)tl_why_field(why, TL_ERR_USAGE, old.field, "%.*s%s%s", (int)(at - old.text), old.text,
+                           label, at + strlen(quoted));
 }
 
 /* ---- from a URL ---- */
@@ -224,7 +251,7 @@ static struct tl_json *scalar_from_text(const struct tl_param *param, const char
 
     if (param->kind == TL_PARAM_FLAG && (strcmp(text, "true") == 0 || strcmp(text, "false") == 0))
         return tl_json_bool(text[0] == 't');
-    if (param->kind != TL_PARAM_NUMBER || digits[0] == '\0' ||
+    if ((param->kind != TL_PARAM_NUMBER && param->kind != TL_PARAM_AMOUNT) || digits[0] == '\0' ||
         digits[strspn(digits, "0123456789")] != '\0')
         return tl_json_str(text);
     errno = 0;

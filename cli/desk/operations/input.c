@@ -3,6 +3,8 @@
 
 #include "post/request.h"
 
+#include "tl/check.h"
+
 #include <string.h>
 
 const struct tl_param tl_no_params[] = {TL_PARAM_END};
@@ -13,6 +15,18 @@ const struct tl_param *tl_param_named(const struct tl_param *params, const char 
         if (strcmp(params->name, name) == 0)
             return params;
     return NULL;
+}
+
+bool tl_param_is_among(const struct tl_param *param, const char *names)
+{
+    for (const char *at = names; at != NULL && *at != '\0'; at += strspn(at, " ")) {
+        const size_t len = strcspn(at, " ");
+
+        if (tl_bytes_eq(tl_bytes(at, len), tl_bytes_str(param->name)))
+            return true;
+        at += len;
+    }
+    return false;
 }
 
 size_t tl_param_words(const struct tl_param *param)
@@ -50,8 +64,11 @@ const char *tl_in_text(const struct tl_arguments *in, const char *name)
 
 int64_t tl_in_number(const struct tl_arguments *in, const char *name)
 {
+    const struct tl_param *param = in->typed ? tl_param_named(in->operation->params, name) : NULL;
     int64_t number;
 
+    /* A typed amount would read as 0; it needs tl_in_amount. */
+    TL_CHECK(param == NULL || param->kind != TL_PARAM_AMOUNT || tl_in_text(in, name) == NULL);
     return tl_json_number(tl_in(in, name), &number) ? number : 0;
 }
 
@@ -96,11 +113,14 @@ struct tl_target tl_in_target(const struct tl_arguments *in)
 {
     const bool whole = tl_in(in, "customer") != NULL;
     struct tl_target target = {.name = tl_in_text(in, whole ? "customer" : "case"),
-                               .kind = whole ? TL_TARGET_CUSTOMER : TL_TARGET_INVOICE,
+                               .kind = whole        ? TL_TARGET_CUSTOMER
+                                       : in->either ? TL_TARGET_EITHER
+                                                    : TL_TARGET_INVOICE,
                                .currency = tl_in_text(in, "currency"),
                                .on = tl_in_day(in, "date"),
                                .ref = tl_in_text(in, "ref"),
-                               .not_personal = tl_in_flag(in, "not_personal")};
+                               .not_personal = tl_in_flag(in, "not_personal"),
+                               .doubts = in->doubts};
 
     if (!target.on.given && in->operation->writes)
         target.on = in->today;
@@ -108,13 +128,16 @@ struct tl_target tl_in_target(const struct tl_arguments *in)
         tl_param_named(in->operation->params, "ref") != NULL) {
         target.ref = in->ref;
         target.not_personal = true;
+        target.automatic_ref = true;
     }
     return target;
 }
 
 struct tl_amount tl_in_amount(const struct tl_arguments *in)
 {
-    return (struct tl_amount){.minor = tl_in_number(in, "amount_minor")};
+    const char *typed = tl_in_text(in, "amount_minor");
+
+    return (struct tl_amount){typed, typed == NULL ? tl_in_number(in, "amount_minor") : 0};
 }
 
 struct tl_case_name tl_in_case(const struct tl_arguments *in)

@@ -6,6 +6,7 @@
 #define TL_OPERATIONS_INPUT_H
 
 #include "tl/actions.h"
+#include "tl/invoice.h"
 #include "tl/operations.h"
 #include "tl/post.h"
 
@@ -21,32 +22,33 @@ uint8_t tl_in_word(const struct tl_arguments *in, const char *name);
 /* Of "date" and "at". */
 struct tl_when tl_in_when(const struct tl_arguments *in);
 
-/* NULL: a gap.  tl_param_words is the number of places. */
-const char *tl_param_word(const struct tl_param *param, size_t index);
-size_t tl_param_words(const struct tl_param *param);
-bool tl_param_find(const struct tl_param *param, const char *word, uint8_t *index);
-
 /* ---- parameters that many operations have ---- */
 
 #define TL_AMOUNT_MINOR_MAX INT64_C(999999999999999) /* exact in every JSON reader */
+#define TL_NAME_MAX         TL_INVOICE_TEXT_MAX      /* of an account or customer number */
 #define TL_CASE_ABOUT       "the client account number, such as an invoice's, or the case id"
-#define TL_CASE_PARAM       TL_PARAM("case", TL_CASE_ABOUT, TEXT, .required = true, .field = "name")
+#define TL_CASE_PARAM                                                                              \
+    TL_PARAM("case", TL_CASE_ABOUT, TEXT, .required = true, .max = TL_NAME_MAX, .field = "name")
 #define TL_CUSTOMER_PARAM                                                                          \
-    TL_PARAM("customer", "the customer number", TEXT, .required = true, .field = "name")
+    TL_PARAM("customer", "the customer number", TEXT, .required = true, .max = TL_NAME_MAX,        \
+             .field = "name")
 #define TL_TARGET_PARAMS                                                                           \
-    TL_PARAM("case", TL_CASE_ABOUT "; give this or `customer`", TEXT, .field = "name"),            \
-        TL_PARAM("customer", "the customer number", TEXT, .field = "name")
+    TL_PARAM("case", TL_CASE_ABOUT "; give this or `customer`", TEXT, .max = TL_NAME_MAX,          \
+             .field = "name"),                                                                     \
+        TL_PARAM("customer", "the customer number", TEXT, .max = TL_NAME_MAX, .field = "name")
 #define TL_DATE_PARAM TL_PARAM("date", "the day it happened; default: today", DAY, .field = "on")
 #define TL_REF_PARAMS                                                                              \
-    TL_PARAM("ref", "your reference, which goes on the ledger; a repeat of it has no effect",      \
+    TL_PARAM("ref",                                                                                \
+             "your reference, such as a check number; it goes on the ledger, and a repeat has no " \
+             "effect",                                                                             \
              TEXT, .max = TL_EXT_REF_MAX),                                                         \
         TL_PARAM("not_personal", "the reference only looks like personal data", FLAG)
 #define TL_ENTRY_PARAMS TL_DATE_PARAM, TL_REF_PARAMS
 #define TL_AMOUNT_PARAM(ABOUT, REQUIRED)                                                           \
-    TL_PARAM("amount_minor", ABOUT, NUMBER, .min = 1, .max = TL_AMOUNT_MINOR_MAX,                  \
+    TL_PARAM("amount_minor", ABOUT, AMOUNT, .min = 1, .max = TL_AMOUNT_MINOR_MAX,                  \
              .required = (REQUIRED), .field = "amount")
 #define TL_CURRENCY_PARAM                                                                          \
-    TL_PARAM("currency", "such as USD; it must be the debt's, which is the default", TEXT, .max = 3)
+    TL_PARAM("currency", "such as USD; needed if a customer owes in several", TEXT, .max = 3)
 #define TL_PURPOSE_PARAM(REQUIRED)                                                                 \
     TL_PARAM(TL_PURPOSE, "why you read personal data, for the log: one word of a-z 0-9 - _", TEXT, \
              .max = 32, .required = (REQUIRED))

@@ -3,30 +3,34 @@
 
 #include "tl/invoice.h"
 
-#define DETAIL(NAME, ABOUT) TL_PARAM(NAME, ABOUT, TEXT)
+/* Empty, like a list's cell, it says nothing. */
+#define DETAIL(NAME, ABOUT)                                                                        \
+    TL_PARAM(NAME, ABOUT, TEXT, .max = TL_INVOICE_TEXT_MAX, .may_be_empty = true)
 
 static const struct tl_param params[] = {
     TL_PARAM("number", "the invoice's; it becomes the client account number", TEXT,
-             .required = true),
+             .max = TL_NAME_MAX, .required = true),
     TL_AMOUNT_PARAM("as invoiced, before any payment", true),
     TL_PARAM("currency", "default: as for your lists, or USD under a us- policy", TEXT, .max = 3),
     TL_PARAM("due_on", "the due date", DAY, .required = true),
-    TL_PARAM("date", "the invoice's; default: today, or the due date if that is past", DAY,
+    TL_PARAM("date", "the invoice's date; default: today, or the due date if that is past", DAY,
              .field = "issued_on"),
-    DETAIL("customer", "the customer number; give this, `name`, or both"),
-    DETAIL("name", "the customer's; without a number, it identifies the customer"),
+    DETAIL("customer", "the customer number; give this, the name, or both"),
+    DETAIL("name", "the customer's name; without a number, it identifies the customer"),
     DETAIL("email", "the customer's email address"),
     DETAIL("phone", "the customer's phone number"),
     DETAIL("street", "the street address"),
     DETAIL("city", "the city"),
-    DETAIL("state", "in the US, it gives the jurisdiction"),
+    DETAIL("state", "the state; in the US, it gives the jurisdiction"),
     DETAIL("zip", "the ZIP or postal code"),
     DETAIL("country", "for an address abroad"),
     DETAIL("language", "of messages, such as es"),
-    TL_PARAM("source", "the accounting system or entity, if you have several", TEXT, .max = 64),
+    TL_PARAM("source", "the accounting system or entity, if you have several", TEXT, .max = 64,
+             .may_be_empty = true),
     DETAIL("policy", "default: as for your lists, or the ledger's only policy"),
     TL_PARAM("debt_class", "default: by the policy", WORD, .words = &tl_debt_class_names),
-    TL_PARAM("jurisdiction", "for a customer without a state, such as US-NY", TEXT, .max = 8),
+    TL_PARAM("jurisdiction", "for a customer without a state, such as US-NY", TEXT, .max = 8,
+             .may_be_empty = true),
     TL_PARAM_END};
 
 static enum tl_status record(struct tl_workspace *ws, const struct tl_arguments *in,

@@ -7,9 +7,9 @@
 #define INVOICES_MAX 100
 
 #define AGAIN_PARAM                                                                                \
-    TL_PARAM("again", "without a reference: this is a second one that equals an earlier one", FLAG)
+    TL_PARAM("again", "without a reference: record a second one with the same day and amount", FLAG)
 #define LISTED_PARAM                                                                               \
-    TL_PARAM("in_list", "whether a list of open items has shown it; needed if one may have", FLAG, \
+    TL_PARAM("in_list", "a list of open items has already shown it; needed if one may have", FLAG, \
              .field = "listed")
 
 static enum tl_pay_listed listed(const struct tl_arguments *in)
@@ -92,7 +92,8 @@ static const struct tl_param credit_params[] = {
     TL_TARGET_PARAMS,
     TL_AMOUNT_PARAM("the credit, above zero", true),
     TL_CURRENCY_PARAM,
-    TL_PARAM("reason", "default: goodwill", WORD, .word_at = credit_reason, .max = UINT8_MAX),
+    TL_PARAM("reason", "why it is given; default: goodwill", WORD, .word_at = credit_reason,
+             .max = UINT8_MAX),
     TL_ENTRY_PARAMS,
     LISTED_PARAM,
     AGAIN_PARAM,
@@ -114,12 +115,13 @@ const struct tl_operation tl_op_credit = {TL_ACTION("give_credit", credit, credi
                                           .summary =
                                               "Lower an invoice, or give a customer a credit memo"};
 
-static const struct tl_param invoice = TL_PARAM("invoice", "an account number", TEXT);
+static const struct tl_param invoice =
+    TL_PARAM("invoice", "an account number", TEXT, .max = TL_NAME_MAX);
 static const struct tl_param apply_params[] = {
     TL_CUSTOMER_PARAM,
     TL_PARAM("invoices", "in order; default: the oldest undisputed first", LIST,
              .element = &invoice, .max = INVOICES_MAX),
-    TL_AMOUNT_PARAM("default: as much as possible", false),
+    TL_AMOUNT_PARAM("how much to apply; default: as much as possible", false),
     TL_CURRENCY_PARAM,
     TL_ENTRY_PARAMS,
     AGAIN_PARAM,
@@ -165,7 +167,8 @@ const struct tl_operation tl_op_refund = {TL_ACTION("record_refund", refund, ref
 
 static const struct tl_param void_params[] = {
     TL_CASE_PARAM,
-    TL_PARAM("keep_payments", "default: what was paid becomes the customer's credit", FLAG),
+    TL_PARAM("keep_payments",
+             "leave its payments on it; default: they become the customer's credit", FLAG),
     TL_ENTRY_PARAMS, TL_PARAM_END};
 
 static enum tl_status make_void(struct tl_workspace *ws, const struct tl_arguments *in,
@@ -213,11 +216,12 @@ const struct tl_operation tl_op_promise = {TL_ACTION("record_promise", promise, 
 
 static const struct tl_param plan_params[] = {
     TL_TARGET_PARAMS,
-    TL_PARAM("installments", "how many", NUMBER, .min = 1, .max = TL_DEAL_PARTS_MAX,
-             .required = true),
+    TL_PARAM("installments", "how many installments, up to 120", NUMBER, .min = 1,
+             .max = TL_DEAL_PARTS_MAX, .required = true),
     TL_PARAM("first_on", "when the first is due", DAY, .required = true),
-    TL_PARAM("every", "default: month", WORD, .words = &tl_plan_every_words),
-    TL_PARAM("grace_days", "how late an installment may be", NUMBER, .max = UINT8_MAX),
+    TL_PARAM("every", "how often; default: month", WORD, .words = &tl_plan_every_words),
+    TL_PARAM("grace_days", "how many days late an installment may be; default: 0", NUMBER,
+             .max = UINT8_MAX),
     TL_CURRENCY_PARAM,
     TL_ENTRY_PARAMS,
     TL_PARAM_END};

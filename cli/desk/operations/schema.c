@@ -71,6 +71,7 @@ struct tl_json *tl_param_schema(const struct tl_param *param)
     case TL_PARAM_LINES:
         return text_schema(param);
     case TL_PARAM_NUMBER:
+    case TL_PARAM_AMOUNT:
         return with(with(of_format("integer", "int64"), "minimum", tl_json_int(param->min)),
                     "maximum", tl_json_int(param->max));
     case TL_PARAM_FLAG:

@@ -5,13 +5,15 @@
 #include "tl/consumer.h"
 
 #define DISPUTE_PARAM                                                                              \
-    TL_PARAM("dispute", "its reference, if an invoice has several", TEXT, .max = TL_EXT_REF_MAX)
+    TL_PARAM("dispute", "its reference, if an invoice has several", TEXT, .max = TL_EXT_REF_MAX,   \
+             .may_be_empty = true)
 
 static const struct tl_param dispute_params[] = {
     TL_TARGET_PARAMS,
     TL_AMOUNT_PARAM("of one invoice; default: all of it", false),
     TL_CURRENCY_PARAM,
-    TL_PARAM("reason", "default: other", WORD, .words = &tl_dispute_reason_names),
+    TL_PARAM("reason", "what the customer says; default: other", WORD,
+             .words = &tl_dispute_reason_names),
     TL_PARAM("regime", "the law that applies; default: by the debt and its holder", WORD,
              .words = &tl_regime_names),
     TL_PARAM("written", "the dispute came in writing", FLAG),
@@ -72,10 +74,26 @@ const struct tl_operation tl_op_dispute_verify = {
     TL_ACTION("verify_debt", verify, verify_params),
     .summary = "Record that you sent verification of a disputed debt"};
 
+static const struct tl_param creditor_params[] = {TL_CASE_PARAM, TL_ENTRY_PARAMS, TL_PARAM_END};
+
+static enum tl_status creditor(struct tl_workspace *ws, const struct tl_arguments *in,
+                               struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_target target = tl_in_target(in);
+
+    return tl_creditor_request(ws, &target, sink, why);
+}
+
+const struct tl_operation tl_op_creditor_request = {
+    TL_ACTION("request_original_creditor", creditor, creditor_params),
+    .summary = "Record a written request for the original creditor",
+    .about = "Within the validation period, collection stops until you send verification."};
+
 /* ---- holds ---- */
 
 static const struct tl_param hold_params[] = {
-    TL_TARGET_PARAMS, TL_PARAM("kind", "default: manual", WORD, .words = &tl_hold_names),
+    TL_TARGET_PARAMS,
+    TL_PARAM("kind", "the kind of hold; default: manual", WORD, .words = &tl_hold_names),
     TL_ENTRY_PARAMS, TL_PARAM_END};
 
 static enum tl_status hold(struct tl_workspace *ws, const struct tl_arguments *in,
@@ -150,12 +168,14 @@ static enum tl_status undo(struct tl_workspace *ws, const struct tl_arguments *i
 }
 
 const struct tl_operation tl_op_consumer_undo = {
-    TL_ACTION("withdraw_consumer_fact", undo, undo_params), .summary = "Withdraw such a fact"};
+    TL_ACTION("withdraw_consumer_fact", undo, undo_params),
+    .summary = "Withdraw an opt-out or another fact about a consumer"};
 
 /* ---- complaints ---- */
 
 static const struct tl_param complaint_params[] = {
-    TL_CASE_PARAM, TL_PARAM("from", "default: consumer", WORD, .words = &tl_complainant_names),
+    TL_CASE_PARAM,
+    TL_PARAM("from", "who complained; default: consumer", WORD, .words = &tl_complainant_names),
     TL_PARAM("answer_by", "the deadline; default: in 15 days", DAY), TL_ENTRY_PARAMS, TL_PARAM_END};
 static const struct tl_param answer_params[] = {TL_CASE_PARAM,
                                                 TL_PARAM("complaint",
@@ -204,6 +224,7 @@ static const struct tl_param placement_params[] = {
     TL_PARAM("agency", "of an offer: the member's id", TEXT, .max = TL_MEMBER_ID_MAX),
     TL_PARAM("terms", "of an offer: the policy's commission terms; default: the agency's", TEXT),
     TL_PARAM("reason", "of a return", WORD, .words = &tl_return_reason_names),
+    TL_PARAM("all", "accept or reject every open offer, and name none", FLAG),
     TL_ENTRY_PARAMS,
     TL_PARAM_END};
 
@@ -212,6 +233,7 @@ static enum tl_status placement(struct tl_workspace *ws, const struct tl_argumen
 {
     const struct tl_placement_request request = {.target = tl_in_target(in),
                                                  .step = tl_in_word(in, "step"),
+                                                 .all = tl_in_flag(in, "all"),
                                                  .agency = tl_in_text(in, "agency"),
                                                  .terms = tl_in_text(in, "terms"),
                                                  .reason = tl_in_word(in, "reason")};

@@ -1,24 +1,10 @@
 /* Reads the value of a parameter as a person types it into a form. */
 #include "input.h"
 
-#include "actions/act.h"
+#include "base/mem.h"
 #include "work/result_when.h"
 
 #include <string.h>
-
-static enum tl_status read_amount(const char *text, uint16_t currency, struct tl_json **out,
-                                  struct tl_why *why)
-{
-    const struct tl_target target = {.name = NULL};
-    struct tl_action_session a = {.target = &target, .why = why};
-    const int64_t minor = tl_act_new_amount(&a, &(struct tl_amount){.text = text}, currency);
-
-    if (a.currency != currency)
-        tl_act_fail(&a, TL_ERR_USAGE, NULL, "the debt is in another currency");
-    if (a.status == TL_OK)
-        *out = tl_json_int(minor);
-    return a.status;
-}
 
 static enum tl_status read_day(const char *text, struct tl_json **out, struct tl_why *why)
 {
@@ -36,15 +22,32 @@ static enum tl_status read_day(const char *text, struct tl_json **out, struct tl
     return TL_OK;
 }
 
+/* People put a blank after each comma. */
+static struct tl_json *read_list(const struct tl_param *param, const char *text)
+{
+    char *tight = tl_mem_new(strlen(text) + 1u, 1);
+    struct tl_json *list;
+    size_t len = 0;
+
+    for (; *text != '\0'; text++)
+        if (*text != ' ' || len == 0 || tight[len - 1u] != ',')
+            tight[len++] = *text;
+    list = tl_param_from_text(param, tight);
+    tl_mem_free(tight);
+    return list;
+}
+
 enum tl_status tl_param_from_typed(const struct tl_param *param, const char *text,
-                                   uint16_t currency, struct tl_json **out, struct tl_why *why)
+                                   struct tl_json **out, struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
-    if (strstr(param->name, "_minor") != NULL)
-        status = read_amount(text, currency, out, why);
+    if (param->kind == TL_PARAM_AMOUNT)
+        *out = tl_json_str(text);
     else if (param->kind == TL_PARAM_DAY)
         status = read_day(text, out, why);
+    else if (param->kind == TL_PARAM_LIST)
+        *out = read_list(param, text);
     else
         *out = tl_param_from_text(param, text);
     if (status != TL_OK)

@@ -15,6 +15,10 @@
 
 enum tl_target_kind { TL_TARGET_EITHER, TL_TARGET_INVOICE, TL_TARGET_CUSTOMER };
 
+/* A doubt is something that is allowed but looks like a slip, such as a payment of more than is
+ * owed.  TL_DOUBTS_ASK records nothing, and fails with TL_ERR_USAGE and the field "sure". */
+enum tl_doubts { TL_DOUBTS_WARN, TL_DOUBTS_ASK, TL_DOUBTS_CONFIRMED };
+
 struct tl_target {
     const char *name;         /* an account number, case id or customer number */
     enum tl_target_kind kind; /* needed where the name is both */
@@ -22,6 +26,10 @@ struct tl_target {
     struct tl_day on;         /* default: today, on this machine's calendar */
     const char *ref;          /* such as a check number; it goes on the ledger.  Optional */
     bool not_personal;        /* the reference only looks like personal data */
+    /* The reference stands for one request, and no person chose it.  So it does not show that an
+     * entry that equals an earlier one is meant, and that raises a doubt. */
+    bool automatic_ref;
+    enum tl_doubts doubts;
 };
 
 /* In the debt's currency, and above zero.  Set one of the two, or neither for "none". */
@@ -43,7 +51,8 @@ enum tl_pay_listed { TL_PAY_LISTED_UNKNOWN, TL_PAY_LISTED_YES, TL_PAY_LISTED_NO 
 
 /* A customer's payment covers the next installment of a plan, then the oldest undisputed invoices.
  * The rest is credit.  TL_ERR_CONFLICT with the field "again": without a reference, it equals an
- * earlier payment; with "listed": a list may have shown it. */
+ * earlier payment; with "listed": a list may have shown it.  It raises a doubt if it is more than
+ * is owed, is older than the debt, or follows another that has its date or was recorded today. */
 struct tl_pay_request {
     struct tl_target target;
     struct tl_amount amount;

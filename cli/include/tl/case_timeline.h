@@ -50,20 +50,6 @@ TL_MUST_USE enum tl_status tl_case_story(struct tl_workspace *ws,
                                          const struct tl_story_request *request,
                                          struct tl_sink *sink, struct tl_why *why);
 
-struct tl_doubts_request {
-    struct tl_case_name name;
-    bool customer; /* the payment is for all the cases of that case's customer */
-    int64_t amount_minor;
-    int32_t paid_on;
-    const char *ref; /* a payment with this reference is the same one, and raises no doubt */
-};
-/* Call it before a typed payment is recorded.  TL_ERR_USAGE with the field "sure" names what looks
- * like a slip: the payment is more than is owed, is older than the debt, or follows another that
- * has the same date or was recorded today. */
-TL_MUST_USE enum tl_status tl_payment_doubts(struct tl_workspace *ws,
-                                             const struct tl_doubts_request *request,
-                                             struct tl_why *why);
-
 /* What people call a stage or a hold, from its name.  An unknown name comes back as it is. */
 const char *tl_stage_title(const char *stage);
 const char *tl_hold_title(const char *hold);

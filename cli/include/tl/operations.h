@@ -1,11 +1,13 @@
-/* tl/operations.h -- the library's operations, described as data, for callers that speak JSON.
+/* tl/operations.h -- the library's operations, described as data (docs/internals/operations.md).
  *
- * A description has an operation's parameters, the rights that it needs, and its result.  A server
- * checks requests against it and prints its schema from it, so the two cannot differ.
+ * A description has an operation's parameters, the rights that it needs, and its result.  The
+ * command's options, the API's schema and the page's fields all come from it, and all three check
+ * their arguments against it, so they cannot differ.
  * Descriptions are static.  tl/workspace.h has the rules for errors, ownership and threads. */
 #ifndef TL_OPERATIONS_H
 #define TL_OPERATIONS_H
 
+#include "tl/actions.h"
 #include "tl/record.h"
 #include "tl/result.h"
 #include "tl/tokens.h"
@@ -15,6 +17,7 @@ enum tl_param_kind {
     TL_PARAM_TEXT,   /* one line of 1 to `max` characters; 0: TL_PARAM_TEXT_MAX */
     TL_PARAM_LINES,  /* the same, with line ends and tabs */
     TL_PARAM_NUMBER, /* a whole number from `min` to `max` */
+    TL_PARAM_AMOUNT, /* the same in minor units; or as a person typed it, such as 1,500.00 */
     TL_PARAM_FLAG,
     TL_PARAM_DAY,    /* 2026-03-31 */
     TL_PARAM_MOMENT, /* 2026-03-31T10:00:00-05:00 */
@@ -61,6 +64,9 @@ struct tl_arguments {
      * optional. */
     struct tl_day today;
     const char *ref;
+    bool typed;  /* by a person, so an amount may be text, to be read in the debt's currency */
+    bool either; /* "case" may also be a customer's number */
+    enum tl_doubts doubts;
 };
 
 struct tl_operation {
@@ -83,14 +89,19 @@ struct tl_operation {
 
 /* NULL: no parameter has that name. */
 const struct tl_param *tl_param_named(const struct tl_param *params, const char *name);
+/* Whether `names`, which has blanks between them and may be NULL, has the parameter's. */
+bool tl_param_is_among(const struct tl_param *param, const char *names);
+/* NULL: a gap.  tl_param_words is the number of places. */
+const char *tl_param_word(const struct tl_param *param, size_t index);
+size_t tl_param_words(const struct tl_param *param);
+bool tl_param_find(const struct tl_param *param, const char *word, uint8_t *index);
 /* tl_param_from_text gives the caller the value that a text in a URL stands for.  Text that does
  * not fit the parameter stays text, which tl_operation_check refuses. */
 struct tl_json *tl_param_from_text(const struct tl_param *param, const char *text);
-/* tl_param_from_typed does so for a form, where people write $1,500 and 12/31/2026.  An amount is
- * in `currency` (ISO 4217).  TL_ERR_USAGE: an amount or day cannot be read, or has two readings. */
+/* tl_param_from_typed does so for a form, where people write 12/31/2026.  TL_ERR_USAGE: a day
+ * cannot be read, or has two readings. */
 TL_MUST_USE enum tl_status tl_param_from_typed(const struct tl_param *param, const char *text,
-                                               uint16_t currency, struct tl_json **out,
-                                               struct tl_why *why);
+                                               struct tl_json **out, struct tl_why *why);
 /* tl_param_schema and tl_params_schema give the caller a JSON Schema (2020-12). */
 struct tl_json *tl_param_schema(const struct tl_param *param);
 struct tl_json *tl_params_schema(const struct tl_param *params);
@@ -99,13 +110,17 @@ struct tl_json *tl_shape_schema(const struct tl_shape *shape);
 
 /* TL_ERR_USAGE: a member is unknown, missing, of another type or out of range.  A null counts as
  * missing. */
-TL_MUST_USE enum tl_status tl_operation_check(const struct tl_operation *operation,
-                                              const struct tl_json *args, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_operation_check(const struct tl_arguments *in, struct tl_why *why);
+/* In that failure's sentence, tl_operation_relabel calls the parameter by the name that a person
+ * sees. */
+void tl_operation_relabel(struct tl_why *why, const char *label);
+/* It needs one of the parameters "case" and "customer". */
+bool tl_operation_has_target(const struct tl_operation *operation);
 /* The rights that it needs with these arguments. */
 unsigned tl_operation_needs(const struct tl_operation *operation, const struct tl_json *args);
-/* The caller has checked the arguments and the rights.  An operation with `media` takes `file`, any
- * other `sink`.  A key that was revoked fails here, also if the operation would not ask the node.
- * why->field is the name of a parameter, or NULL. */
+/* For a server, which has checked the arguments and the rights.  An operation with `media` takes
+ * `file`, any other `sink`.  A key that was revoked fails here, also if the operation would not ask
+ * the node. why->field is the name of a parameter, "sure" (enum tl_doubts), or NULL. */
 TL_MUST_USE enum tl_status tl_operation_run(struct tl_workspace *ws, const struct tl_arguments *in,
                                             struct tl_sink *sink, FILE *file, struct tl_why *why);
 
@@ -116,8 +131,8 @@ struct tl_json *tl_result_rules(const struct tl_json *result);
 extern const struct tl_operation tl_op_pay, tl_op_pay_reverse, tl_op_credit, tl_op_credit_apply,
     tl_op_refund, tl_op_void, tl_op_due_date, tl_op_promise, tl_op_plan, tl_op_settle, tl_op_call;
 extern const struct tl_operation tl_op_dispute, tl_op_dispute_resolve, tl_op_dispute_verify,
-    tl_op_hold, tl_op_hold_release, tl_op_consumer_report, tl_op_consumer_undo, tl_op_complaint,
-    tl_op_complaint_answer, tl_op_placement;
+    tl_op_creditor_request, tl_op_hold, tl_op_hold_release, tl_op_consumer_report,
+    tl_op_consumer_undo, tl_op_complaint, tl_op_complaint_answer, tl_op_placement;
 extern const struct tl_operation tl_op_cases, tl_op_case, tl_op_case_history, tl_op_case_why,
     tl_op_permit;
 extern const struct tl_operation tl_op_customers, tl_op_customer, tl_op_statement, tl_op_person,

@@ -58,28 +58,6 @@ static const char *word(const struct tl_target_reader *r, size_t at)
 
 /* ---- facts ---- */
 
-static const struct tl_opt report_options[] = {
-    {"chapter", "N", "of a bankruptcy (default: 7)"},
-    {"since", "DATE", "the day of death, or the first day of military service"},
-    {"until", "DATE", "the last day of military service"},
-    DEBTOR_OPTION,
-    TL_KIND_OPTIONS,
-    TL_ENTRY_DAY_OPTIONS,
-    TL_OPT_END};
-
-static enum tl_status act_report(struct tl_call *call, struct tl_why *why)
-{
-    struct tl_target_reader r = {call, TL_OK};
-    struct tl_consumer_report_request request = {
-        .who = who_read(&r, 2, "an account or customer number, and a fact such as deceased")};
-
-    request.fact = tl_arg_choice(&r, word(&r, 1), &tl_consumer_fact_names);
-    request.chapter = small_number(&r, "chapter");
-    request.since = tl_arg_day(&r, tl_arg_value(&r, "since"));
-    request.until = tl_arg_day(&r, tl_arg_value(&r, "until"));
-    return tl_arg_done(&r) ? tl_consumer_report(call->ws, &request, call->sink, why) : r.status;
-}
-
 const struct tl_cmd tl_cmd_person_report = {
     .name = "person report",
     .usage = "NUMBER FACT",
@@ -90,23 +68,9 @@ const struct tl_cmd tl_cmd_person_report = {
         "protect the person's debts with every member. The next five count for all that you "
         "collect from the person. For a bankruptcy, --date is the day of filing.",
     .example = "tally person report INV-1001 bankrupt --chapter 13 --date 2026-03-02",
-    .options = report_options,
     .hints = hints,
-    .act = act_report};
-
-static const struct tl_opt plain_options[] = {DEBTOR_OPTION, TL_KIND_OPTIONS, TL_ENTRY_DAY_OPTIONS,
-                                              TL_OPT_END};
-
-static enum tl_status act_undo(struct tl_call *call, struct tl_why *why)
-{
-    struct tl_target_reader r = {call, TL_OK};
-    struct tl_consumer_undo_request request = {
-        .who = who_read(&r, 3, "a number, a fact, and error, ended or disproved")};
-
-    request.fact = tl_arg_choice(&r, word(&r, 1), &tl_consumer_fact_names);
-    request.reason = tl_arg_choice(&r, word(&r, 2), &tl_consumer_undo_words);
-    return tl_arg_done(&r) ? tl_consumer_undo(call->ws, &request, call->sink, why) : r.status;
-}
+    .operation = &tl_op_consumer_report,
+    .words = "case fact"};
 
 const struct tl_cmd tl_cmd_person_undo = {
     .name = "person undo",
@@ -117,9 +81,9 @@ const struct tl_cmd tl_cmd_person_undo = {
         "the court dismissed the case, the service or representation is over, or you have a new "
         "phone number. disproved means that you checked the report, whoever made it.",
     .example = "tally person undo INV-1001 stop-calling ended",
-    .options = plain_options,
     .hints = hints,
-    .act = act_undo};
+    .operation = &tl_op_consumer_undo,
+    .words = "case fact reason"};
 
 /* ---- hours, moves and third parties ---- */
 
@@ -150,6 +114,9 @@ const struct tl_cmd tl_cmd_person_hours = {
     .options = hours_options,
     .hints = hints,
     .act = act_hours};
+
+static const struct tl_opt plain_options[] = {DEBTOR_OPTION, TL_KIND_OPTIONS, TL_ENTRY_DAY_OPTIONS,
+                                              TL_OPT_END};
 
 static enum tl_status act_moved(struct tl_call *call, struct tl_why *why)
 {

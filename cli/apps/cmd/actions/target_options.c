@@ -1,4 +1,4 @@
-/* Reads the arguments that all everyday commands share. */
+/* Reads the arguments of the everyday commands that have no operation. */
 #include "target_options.h"
 
 #include "tl/entry.h"

@@ -1,16 +1,12 @@
-/* target_options.h -- the arguments that all everyday commands share. */
+/* target_options.h -- hints for the everyday commands, and readers for those that have no
+ * operation. */
 #ifndef TL_CMD_TARGET_OPTIONS_H
 #define TL_CMD_TARGET_OPTIONS_H
 
-#include "call/cmd.h"
+#include "call/operation.h"
 
 #include "tl/actions.h"
 
-#define TL_KIND_OPTIONS                                                                            \
-    {"customer", NULL, "the number is a customer's, if it is also an invoice's"},                  \
-    {                                                                                              \
-        "invoice", NULL, "the number is an invoice's, if it is also a customer's"                  \
-    }
 #define TL_ENTRY_DAY_OPTIONS                                                                       \
     {"date", "DATE", "the day it happened (default: today)"},                                      \
         {"ref", "REF", "your reference, such as a check number; a repeat has no effect"},          \
@@ -18,10 +14,6 @@
 #define TL_CURRENCY_OPTION                                                                         \
     {                                                                                              \
         "currency", "CODE", "for a customer with debts in several currencies"                      \
-    }
-#define TL_AGAIN_OPTION                                                                            \
-    {                                                                                              \
-        "again", NULL, "record a second one with the same day and amount"                          \
     }
 
 extern const struct tl_hint tl_target_hints[];

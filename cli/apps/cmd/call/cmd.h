@@ -3,6 +3,8 @@
  * The table drives dispatch and help, and docs/reference/commands.md and the man page are
  * made of it (tests/tools/make_commands.py), so none can forget a command.
  *
+ * A command that names an operation gets its options and its run from that (operation.h).
+ *
  * main parses the arguments, makes the workspace and the sink, calls the command, reports its
  * failure and closes everything.  A command turns arguments into a request and calls the library.
  * It returns a status; main prints the sentence in `why`, if there is one, with the hint for its
@@ -28,6 +30,9 @@ struct tl_call {
     struct tl_why context_why;
 };
 
+struct tl_binding;
+struct tl_operation;
+
 struct tl_cmd {
     const char *name;    /* one word or two: "case show" */
     const char *usage;   /* what follows the name */
@@ -38,6 +43,10 @@ struct tl_cmd {
     const struct tl_hint *hints; /* for fields that the library's messages name; or NULL */
     enum tl_status (*act)(struct tl_call *call, struct tl_why *why);
     const char *program; /* instead of `act`: the program beside tally that has the command */
+    const struct tl_operation *operation; /* instead of either; the rest goes with it */
+    const char *words;   /* the parameters that the plain words give, in order; blanks between */
+    const char *without; /* those that the command does not offer */
+    const struct tl_binding *bindings;
 };
 
 /* What leaves room for the longest name on a line of 80 columns. */
@@ -68,6 +77,11 @@ void tl_call_close(struct tl_call *call);
 #define TL_OPT_TO                                                                                  \
     {                                                                                              \
         "to", "MEMBER", "the member whose node to use (default: the key's member)"                 \
+    }
+#define TL_KIND_OPTIONS                                                                            \
+    {"customer", NULL, "the number is a customer's, if it is also an invoice's"},                  \
+    {                                                                                              \
+        "invoice", NULL, "the number is an invoice's, if it is also a customer's"                  \
     }
 #define TL_OPT_MAP                                                                                 \
     {                                                                                              \

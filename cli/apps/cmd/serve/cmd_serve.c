@@ -14,6 +14,7 @@ static const struct tl_opt serve_options[] = {
     {"listen", "IP:PORT", "where to listen (default: 127.0.0.1:7480)"},
     {"config", "FILE", "the settings (default: serve.yaml beside the genesis file, if it exists)"},
     {"openapi", NULL, "only print the OpenAPI document"},
+    {"pages", NULL, "only print the staff's pages and forms, as JSON"},
     TL_OPT_END};
 
 const struct tl_cmd tl_cmd_serve = {

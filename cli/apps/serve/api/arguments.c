@@ -108,9 +108,10 @@ bool tl_api_arguments(struct tl_api_request *r)
         tl_json_each(r->body, take_from_body, &g);
     if (!g.sound)
         return false;
-    status = tl_operation_check(r->route->operation, r->args, &why);
-    if (status == TL_OK)
-        status = tl_operation_check(&paging, r->page, &why);
     r->in = (struct tl_arguments){.operation = r->route->operation, .args = r->args};
+    status = tl_operation_check(&r->in, &why);
+    if (status == TL_OK)
+        status =
+            tl_operation_check(&(struct tl_arguments){.operation = &paging, .args = r->page}, &why);
     return status == TL_OK || tl_api_fail(r, status, &why);
 }

@@ -70,6 +70,7 @@ static const struct tl_route routes[] = {
     ROUTE(POST, "/v1/disputes", compliance, tl_op_dispute, 0),
     ROUTE(POST, "/v1/dispute-resolutions", compliance, tl_op_dispute_resolve, 0),
     ROUTE(POST, "/v1/dispute-verifications", compliance, tl_op_dispute_verify, 0),
+    ROUTE(POST, "/v1/creditor-requests", compliance, tl_op_creditor_request, 0),
     ROUTE(POST, "/v1/holds", compliance, tl_op_hold, 0),
     ROUTE(POST, "/v1/hold-releases", compliance, tl_op_hold_release, 0),
     ROUTE(POST, "/v1/consumer-facts", compliance, tl_op_consumer_report, 0),

@@ -5,6 +5,9 @@
 #include "web/site.h"
 
 extern const struct tl_web_pages tl_staff_pages;
+/* tl_pages_describe gives the caller an array of {path} for each page and form.  The form of an
+ * operation also has that one's name and summary. */
+struct tl_json *tl_pages_describe(void);
 
 extern const struct tl_page_route tl_sign_in_routes[];
 extern const struct tl_page_route tl_account_routes[];
@@ -17,6 +20,7 @@ extern const struct tl_page_route tl_node_routes[];
 extern const struct tl_page_route tl_today_routes[];
 
 extern const struct tl_page_route tl_case_routes[];
+extern const struct tl_page_route tl_form_routes[];
 /* An account number for people: a list's "credit-CM-7-9f3c01ab" is "Credit CM-7".  The caller's. */
 struct tl_json *tl_page_account(const char *number);
 /* A chore that fills the search index. */

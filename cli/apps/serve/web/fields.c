@@ -1,7 +1,7 @@
-/* Shows the fields of a form, and reads them as an operation's arguments. */
+/* Shows the fields of a form, and checks that those that need an answer have one. */
 #include "fields.h"
 
-#include "base/mem.h"
+#include "words.h"
 
 #include <string.h>
 
@@ -34,6 +34,19 @@ static void add_choice(struct tl_json *choices, const char *value, const char *l
     tl_json_add(choices, choice);
 }
 
+static void add_words(struct tl_json *choices, const struct tl_param *param, const char *chosen)
+{
+    if (!param->required)
+        add_choice(choices, "", "Default", chosen);
+    for (size_t i = 0; i < tl_param_words(param); i++) {
+        struct tl_json *label = tl_say_label(tl_param_word(param, i));
+
+        if (label != NULL)
+            add_choice(choices, tl_param_word(param, i), tl_json_chars(label), chosen);
+        tl_json_free(label);
+    }
+}
+
 static struct tl_json *choices_of(const struct tl_form *form, const struct tl_form_field *field,
                                   const char *chosen)
 {
@@ -42,7 +55,10 @@ static struct tl_json *choices_of(const struct tl_form *form, const struct tl_fo
 
     for (const char *const *at = field->choices; at != NULL && *at != NULL; at += 2)
         add_choice(choices, at[0], at[1], chosen);
-    for (size_t i = 0; field->choices == NULL && i < tl_json_count(offered); i++) {
+    if (field->choices == NULL && field->look != TL_INPUT_OFFERED && field->parameter != NULL &&
+        field->parameter->kind == TL_PARAM_WORD)
+        add_words(choices, field->parameter, chosen);
+    for (size_t i = 0; field->look == TL_INPUT_OFFERED && i < tl_json_count(offered); i++) {
         const char *value = tl_json_chars(tl_json_get(tl_json_at(offered, i), "value"));
 
         add_choice(choices, value, tl_json_chars(tl_json_get(tl_json_at(offered, i), "label")),
@@ -56,7 +72,7 @@ static bool is_shown(struct tl_page *page, const struct tl_form *form,
 {
     char word[48];
 
-    if (field->look >= TL_INPUT_RADIO && field->choices == NULL)
+    if (field->look == TL_INPUT_OFFERED)
         return tl_json_count(tl_json_get(form->offered, field->name)) > 0;
     (void)snprintf(word, sizeof word, " %s ", form->invalid != NULL ? form->invalid : "?");
     return field->asked_by == NULL || strstr(field->asked_by, word) != NULL ||
@@ -66,8 +82,8 @@ static bool is_shown(struct tl_page *page, const struct tl_form *form,
 static struct tl_json *field_tree(struct tl_page *page, const struct tl_form *form,
                                   const struct tl_form_field *field, bool invalid)
 {
-    static const char *const looks[] = {"line",  "line",    "line", "line",  "line",
-                                        "lines", "is_file", "tick", "radio", "select"};
+    static const char *const looks[] = {"line",  "line",    "line", "line",  "line",   "line",
+                                        "lines", "is_file", "tick", "radio", "select", "radio"};
     const char *value = value_of(page, form, field);
     struct tl_json *tree = tl_json_object();
 
@@ -125,56 +141,4 @@ enum tl_status tl_form_check(struct tl_page *page, const struct tl_form_field *f
                                                               : "“%s” is needed",
                                 field->label);
     return TL_OK;
-}
-
-/* An operation's text is one line. */
-static enum tl_status read_field(const struct tl_param *param, const char *value, uint16_t currency,
-                                 struct tl_json *args, struct tl_why *why)
-{
-    char *text = tl_mem_copy(value, strlen(value));
-    struct tl_json *read = NULL;
-    enum tl_status status;
-
-    for (char *at = text; param->kind == TL_PARAM_TEXT && *at != '\0'; at++)
-        if (*at == '\n' || *at == '\t')
-            *at = ' ';
-    status = tl_param_from_typed(param, text, currency, &read, why);
-    tl_json_set(args, param->name, read);
-    tl_mem_free(text);
-    return status;
-}
-
-/* The check's sentence names the parameter, which a person knows by its label. */
-static void use_label(const struct tl_form_field *fields, struct tl_why *why)
-{
-    for (const struct tl_form_field *f = fields; f->name != NULL && why->field != NULL; f++) {
-        const struct tl_why old = *why;
-        const char *at = strstr(old.text, f->name);
-
-        if (strcmp(f->name, old.field) == 0 && at != NULL && at > old.text)
-            (void)tl_why_field(why, TL_ERR_USAGE, f->name, "“%s”%s", f->label,
-                               at + strlen(f->name) + (at[strlen(f->name)] != '\0'));
-    }
-}
-
-enum tl_status tl_form_read(struct tl_page *page, const struct tl_form_field *fields,
-                            const struct tl_operation *operation, uint16_t currency,
-                            struct tl_json *args, struct tl_why *why)
-{
-    enum tl_status status = TL_OK;
-
-    for (const struct tl_form_field *f = fields; status == TL_OK && f->name != NULL; f++) {
-        const struct tl_param *param =
-            tl_param_named(operation->params, f->param != NULL ? f->param : f->name);
-        const char *value = tl_page_value(page, f->name);
-
-        if (param != NULL && value != NULL)
-            status = read_field(param, value, currency, args, why);
-    }
-    if (status != TL_OK)
-        return status;
-    status = tl_operation_check(operation, args, why);
-    if (status != TL_OK)
-        use_label(fields, why);
-    return status;
 }

@@ -1,6 +1,8 @@
 /* fields.h -- a form from a list of fields, for templates/parts/fields.html.
  *
- * A field with the name of an operation's parameter (tl/operations.h) gives that argument. */
+ * The form of an operation (tl/operations.h) has a field for each parameter, which gives the field
+ * its kind and its checks.  The page adds the wording and the order.  Wording that does not fit its
+ * operation is a bug, and stops the program. */
 #ifndef TL_SERVE_FIELDS_H
 #define TL_SERVE_FIELDS_H
 
@@ -9,6 +11,7 @@
 #include "tl/operations.h"
 
 enum tl_input_look {
+    TL_INPUT_AUTO, /* as the parameter's kind suggests */
     TL_INPUT_TEXT,
     TL_INPUT_SHORT,
     TL_INPUT_AMOUNT,
@@ -18,7 +21,8 @@ enum tl_input_look {
     TL_INPUT_FILE,
     TL_INPUT_TICK,
     TL_INPUT_RADIO,
-    TL_INPUT_SELECT
+    TL_INPUT_SELECT,
+    TL_INPUT_OFFERED /* radio buttons for what is `offered`; left out if that is nothing */
 };
 
 struct tl_form_field {
@@ -26,18 +30,33 @@ struct tl_form_field {
     const char *label;
     const char *note;
     const char *param; /* the parameter, if it has another name */
-    /* Values and their labels in turn, up to a NULL.  A choice without them takes those of
-     * `offered`, and is left out if there are none. */
+    /* Values and their labels in turn, up to a NULL.  Default: all of the parameter's words. */
     const char *const *choices;
     const char *preset;
     /* The field appears only once an error has named one of these, which have blanks around them.
      */
     const char *asked_by;
     enum tl_input_look look;
-    bool required;
-    bool rare; /* it stands under "More options" */
+    bool required;                    /* even if the parameter is not */
+    bool rare;                        /* it stands under "More options" */
+    const struct tl_param *parameter; /* tl_form_fields sets it */
 };
 #define TL_CHOICES(...) .choices = ((const char *const[]){__VA_ARGS__, NULL})
+
+#define TL_FORM_FIELDS_MAX 32u
+struct tl_form_fields {
+    size_t count;
+    struct tl_form_field at[TL_FORM_FIELDS_MAX + 1u];
+    char label[TL_FORM_FIELDS_MAX][40];
+    char note[TL_FORM_FIELDS_MAX][160];
+};
+/* tl_form_fields completes `wording` from the operation, and returns the list, which is in `room`.
+ * A parameter without wording goes under "More options" unless it is required or one of `without`.
+ * The page's own reference stands for "ref", and a box to confirm doubts for "again". */
+const struct tl_form_field *tl_form_fields(struct tl_form_fields *room,
+                                           const struct tl_operation *operation,
+                                           const struct tl_form_field *wording,
+                                           const char *without);
 
 struct tl_form {
     const struct tl_form_field *fields;
@@ -51,10 +70,10 @@ struct tl_json *tl_form_tree(struct tl_page *page, const struct tl_form *form);
 /* tl_form_check: TL_ERR_USAGE, a required field is empty. */
 TL_MUST_USE enum tl_status tl_form_check(struct tl_page *page, const struct tl_form_field *fields,
                                          struct tl_why *why);
-/* tl_form_read adds the operation's arguments to `args`, and checks all of them.  Amounts are in
- * `currency`.  A failure names the field. */
-TL_MUST_USE enum tl_status tl_form_read(struct tl_page *page, const struct tl_form_field *fields,
-                                        const struct tl_operation *operation, uint16_t currency,
-                                        struct tl_json *args, struct tl_why *why);
+/* tl_form_run adds what was typed to `args`, checks it and runs the operation.  Fields come from
+ * tl_form_fields.  It returns TL_OK also if only a part was recorded; a failure names the field. */
+TL_MUST_USE enum tl_status tl_form_run(struct tl_page *page, const struct tl_form_field *fields,
+                                       const struct tl_operation *operation, struct tl_json *args,
+                                       struct tl_sink *sink, struct tl_why *why);
 
 #endif

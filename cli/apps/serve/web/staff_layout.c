@@ -19,7 +19,7 @@ static const struct {
     const char *paths; /* their first segments, between blanks */
 } menu[] = {
     {"Today", "/", "inbox", TL_CAN_VIEW, "  next work lists replies approvals sending setup "},
-    {"Cases", "/cases", "folder", TL_CAN_VIEW, " cases customers search "},
+    {"Cases", "/cases", "folder", TL_CAN_VIEW, " cases customers search forms "},
     {"Money", "/money", "bank", TL_CAN_BOOKKEEP, " money "},
     {"Portfolio", "/portfolio", "chart", TL_CAN_VIEW, " portfolio "},
     {"Compliance", "/compliance", "shield", TL_CAN_VIEW, " compliance "},

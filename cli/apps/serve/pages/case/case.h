@@ -56,7 +56,9 @@ enum {
     TL_IS_OFFERED_IN = 128,
     TL_IS_PLACED_IN = 256,
     TL_IS_OWNED = 512,
-    TL_IS_CONSUMERS = 1024
+    TL_IS_CONSUMERS = 1024,
+    TL_IS_IN_CREDIT = 2048,
+    TL_IS_ONE_OF_SEVERAL = 4096
 };
 enum tl_form_group { TL_FORMS_COLLECT, TL_FORMS_MONEY, TL_FORMS_PROTECT, TL_FORMS_CASE };
 
@@ -68,7 +70,8 @@ struct tl_case_form {
     const char *done; /* NULL: `run` says it */
     const struct tl_form_field *fields;
     const struct tl_operation *operation;
-    const char *step; /* a fixed argument of that name; optional */
+    const char *without; /* parameters that get no field; the case gives its own and its currency */
+    const char *step;    /* a fixed argument of that name; optional */
     /* Instead of an operation. */
     enum tl_status (*run)(const struct tl_open_case *c, struct tl_why *why);
     enum tl_form_group group;

@@ -1,4 +1,4 @@
-/* The forms of a case. */
+/* The forms of a case: their wording and order.  The operations give the rest (web/fields.h). */
 #include "case.h"
 
 #define END                                                                                        \
@@ -7,135 +7,162 @@
     }
 #define SCOPE                                                                                      \
     {                                                                                              \
-        "scope", "This applies to", .look = TL_INPUT_RADIO                                         \
+        "scope", "This applies to", .look = TL_INPUT_OFFERED                                       \
     }
 #define DATE                                                                                       \
     {                                                                                              \
-        "date", "Received on", .look = TL_INPUT_DAY, .note = "Leave it empty for today."           \
+        "date", "Received on", .note = "Leave it empty for today."                                 \
     }
 #define RARE_DATE(label)                                                                           \
     {                                                                                              \
-        "date", label, .look = TL_INPUT_DAY, .rare = true, .note = "Leave it empty for today."     \
+        "date", label, .rare = true, .note = "Leave it empty for today."                           \
     }
 #define DEBTOR                                                                                     \
     {                                                                                              \
-        "debtor", "Who", .look = TL_INPUT_RADIO, .preset = "0"                                     \
+        "debtor", "Who", .look = TL_INPUT_OFFERED, .preset = "0"                                   \
     }
 #define WHICH_DISPUTE                                                                              \
     {                                                                                              \
-        "dispute", "Which dispute", .look = TL_INPUT_RADIO                                         \
+        "dispute", "Which dispute", .look = TL_INPUT_OFFERED                                       \
+    }
+#define REFERENCE                                                                                  \
+    {"ref", "Check or reference number", .look = TL_INPUT_SHORT,                                   \
+     .note = "Optional. Other members can see it, so enter no name or bank account number."},      \
+    {                                                                                              \
+        "not_personal", "This reference holds no personal data", .asked_by = " not_personal "      \
     }
 #define IN_LIST                                                                                    \
     {                                                                                              \
         "in_list", "Did an uploaded list of open items already show it?",                          \
-            .look = TL_INPUT_RADIO, .asked_by = " in_list ",                                       \
+            .asked_by = " in_list ",                                                               \
             TL_CHOICES("true", "Yes, the balance already went down", "false", "No, this is new")   \
     }
 
 static const struct tl_form_field call_fields[] = {
-    {"result", "What happened?", .look = TL_INPUT_RADIO, .required = true,
+    {"result", "What happened?",
      TL_CHOICES("no_answer", "No answer", "voicemail", "Left a voicemail", "busy", "Busy",
                 "not_in_service", "Number not in service", "wrong_person", "Somebody else answered",
                 "wrong_number", "Wrong number", "talked", "Spoke with the customer", "promise",
                 "Spoke: promised to pay", "says_paid", "Spoke: says it is paid", "dispute",
                 "Spoke: disputes the debt", "stop_calling", "Spoke: asked for no more calls")},
-    {"amount_minor", "Amount promised", .look = TL_INPUT_AMOUNT, .note = "Only for a promise."},
-    {"pay_by", "Promised by", .look = TL_INPUT_DAY, .note = "Only for a promise."},
-    {"others", "The call was about", .look = TL_INPUT_RADIO, .preset = "true"},
+    {"amount_minor", "Amount promised", .note = "Only for a promise."},
+    {"pay_by", "Promised by", .note = "Only for a promise."},
+    {"others", "The call was about", .look = TL_INPUT_OFFERED, .preset = "true"},
     DEBTOR,
-    {"inbound", "The customer called us", .look = TL_INPUT_TICK},
-    {"date", "Date of the call", .look = TL_INPUT_DAY, .rare = true,
+    {"inbound", .label = "The customer called us"},
+    {"date", "Date of the call", .rare = true,
      .note = "Leave both empty if the call was just now."},
     {"time", "Time of the call", .look = TL_INPUT_TIME, .rare = true,
      .note = "In the customer's time zone."},
     END};
 
-static const struct tl_form_field promise_fields[] = {
-    {"amount_minor", "Amount", .look = TL_INPUT_AMOUNT, .required = true},
-    {"pay_by", "To be paid by", .look = TL_INPUT_DAY, .required = true},
-    SCOPE,
-    RARE_DATE("Promised on"),
-    END};
+static const struct tl_form_field promise_fields[] = {{"amount_minor", .label = "Amount"},
+                                                      {"pay_by", .label = "To be paid by"},
+                                                      SCOPE,
+                                                      RARE_DATE("Promised on"),
+                                                      END};
 
 static const struct tl_form_field plan_fields[] = {
-    {"installments", "Number of installments", .look = TL_INPUT_SHORT, .required = true},
-    {"first_on", "First one is due on", .look = TL_INPUT_DAY, .required = true},
-    {"every", "How often", .look = TL_INPUT_RADIO, .preset = "month",
+    {"installments", .label = "Number of installments"},
+    {"first_on", .label = "First one is due on"},
+    {"every", "How often", .preset = "month",
      TL_CHOICES("month", "Every month", "two-weeks", "Every two weeks", "week", "Every week")},
     SCOPE,
-    {"grace_days", "Days of grace", .look = TL_INPUT_SHORT, .rare = true,
-     .note = "How late an installment may be."},
+    {"grace_days", "Days of grace", .rare = true, .note = "How late an installment may be."},
     RARE_DATE("Agreed on"),
     END};
 
 static const struct tl_form_field settlement_fields[] = {
-    {"amount_minor", "Amount to be paid", .look = TL_INPUT_AMOUNT},
-    {"pay_by", "To be paid by", .look = TL_INPUT_DAY},
+    {"amount_minor", .label = "Amount to be paid"},
+    {"pay_by", .label = "To be paid by"},
     RARE_DATE("Agreed on"),
     END};
 
 static const struct tl_form_field payment_fields[] = {
-    {"amount_minor", "Amount", .look = TL_INPUT_AMOUNT, .required = true},
+    {"amount_minor", .label = "Amount"},
     {"method", "Paid by", .look = TL_INPUT_SELECT,
      TL_CHOICES("check", "Check", "transfer", "Bank transfer", "card", "Card", "direct_debit",
                 "Direct debit", "cash", "Cash", "other", "Other")},
-    {"date", "Paid on", .look = TL_INPUT_DAY, .note = "Leave it empty for today."},
-    {"ref", "Check or reference number", .look = TL_INPUT_SHORT,
-     .note = "Optional. Other members can see it, so enter no name or bank account number."},
-    {"not_personal", "This reference holds no personal data", .look = TL_INPUT_TICK,
-     .asked_by = " not_personal "},
-    {"sure", "I have checked it: record this payment", .look = TL_INPUT_TICK, .asked_by = " sure "},
+    {"date", "Paid on", .note = "Leave it empty for today."},
+    REFERENCE,
     IN_LIST,
     SCOPE,
     END};
 
 static const struct tl_form_field reversal_fields[] = {
-    {"payment", "Which payment", .look = TL_INPUT_RADIO, .required = true},
-    {"reason", "Reason", .look = TL_INPUT_RADIO, .required = true,
+    {"payment", "Which payment", .look = TL_INPUT_OFFERED, .required = true},
+    {"reason", "Reason",
      TL_CHOICES("bounced", "It bounced", "chargeback", "It was charged back", "unauthorized",
                 "The customer did not authorize it", "error", "It was entered in error")},
     RARE_DATE("Reversed on"),
     END};
 
 static const struct tl_form_field credit_fields[] = {
-    {"amount_minor", "Amount", .look = TL_INPUT_AMOUNT, .required = true},
-    {"reason", "Reason", .look = TL_INPUT_RADIO, .preset = "goodwill",
+    {"amount_minor", .label = "Amount"},
+    {"reason", "Reason", .preset = "goodwill",
      TL_CHOICES("goodwill", "Goodwill", "returned_goods", "Returned goods", "insurance",
                 "Insurance paid")},
     IN_LIST,
     RARE_DATE("Given on"),
     END};
 
+static const struct tl_form_field apply_fields[] = {
+    {"amount_minor", "Amount", .note = "Leave it empty for as much as possible."},
+    {"invoices", "Invoices",
+     .note = "With commas between them. Leave it empty for the oldest undisputed ones."},
+    RARE_DATE("Applied on"),
+    END};
+
+static const struct tl_form_field refund_fields[] = {
+    {"amount_minor", "Amount", .note = "Leave it empty for all of the credit."},
+    {"date", "Refunded on", .note = "Leave it empty for today."},
+    REFERENCE,
+    SCOPE,
+    END};
+
+static const struct tl_form_field due_date_fields[] = {
+    {"due_on", .label = "New due date"}, RARE_DATE("Agreed on"), END};
+
+static const struct tl_form_field void_fields[] = {
+    {"keep_payments", "Leave its payments on it",
+     .note = "Otherwise they become the customer's credit."},
+    RARE_DATE("Voided on"),
+    END};
+
+static const struct tl_form_field creditor_fields[] = {DATE, END};
+
 static const struct tl_form_field dispute_fields[] = {
-    {"reason", "What does the customer say?", .look = TL_INPUT_RADIO, .required = true,
+    {"reason", "What does the customer say?", .required = true,
      TL_CHOICES("not_mine", "It is not their debt", "paid", "It is already paid", "amount",
                 "The amount is wrong", "goods", "The goods were faulty or missing", "service",
                 "The service was faulty or missing", "idtheft", "Identity theft", "timebarred",
                 "It is too old", "other", "Something else")},
-    {"amount_minor", "Disputed amount", .look = TL_INPUT_AMOUNT,
-     .note = "Leave it empty if all of it is disputed."},
-    {"written", "The dispute came in writing", .look = TL_INPUT_TICK},
+    {"amount_minor", "Disputed amount", .note = "Leave it empty if all of it is disputed."},
+    {"written", .label = "The dispute came in writing"},
     SCOPE,
     DATE,
+    {"regime", "Which law applies", .look = TL_INPUT_SELECT, .rare = true,
+     TL_CHOICES("", "As usual for this debt", "contract", "The contract", "commercial",
+                "Commercial law", "fdcpa", "FDCPA", "fcba", "FCBA billing error", "fcra_direct",
+                "FCRA, from the consumer", "fcra_acdv", "FCRA, through a bureau", "appeal",
+                "Appeal to an authority or a court")},
     END};
 
 static const struct tl_form_field dispute_end_fields[] = {
     WHICH_DISPUTE,
-    {"outcome", "How did it end?", .look = TL_INPUT_RADIO, .required = true,
+    {"outcome", "How did it end?",
      TL_CHOICES("rejected", "Rejected: the debt is valid", "upheld",
                 "Upheld: the customer is right", "withdrawn", "The customer withdrew it")},
-    {"amount_minor", "Amount to take off", .look = TL_INPUT_AMOUNT,
+    {"amount_minor", "Amount to take off",
      .note = "Only if it is upheld. Leave it empty for all that was disputed."},
     RARE_DATE("Ended on"),
     END};
 
 static const struct tl_form_field verification_fields[] = {
-    WHICH_DISPUTE,
-    {"date", "Mailed on", .look = TL_INPUT_DAY, .note = "Leave it empty for today."},
-    END};
+    WHICH_DISPUTE, {"date", "Mailed on", .note = "Leave it empty for today."}, END};
 
 static const struct tl_form_field hold_fields[] = {
-    {"kind", "Reason", .look = TL_INPUT_RADIO, .preset = "manual",
+    {"kind", "Reason", .preset = "manual",
      TL_CHOICES("manual", "We need to look into something", "hardship", "Hardship", "litigation",
                 "Litigation", "fraud_investigation", "Fraud investigation", "disaster", "Disaster",
                 "regulator", "A regulator asked for it")},
@@ -144,13 +171,13 @@ static const struct tl_form_field hold_fields[] = {
     END};
 
 static const struct tl_form_field release_fields[] = {
-    {"kind", "Which hold", .look = TL_INPUT_RADIO, .required = true},
+    {"kind", "Which hold", .look = TL_INPUT_OFFERED, .required = true},
     SCOPE,
     RARE_DATE("Released on"),
     END};
 
 static const struct tl_form_field report_fields[] = {
-    {"fact", "What have you learned?", .look = TL_INPUT_RADIO, .required = true,
+    {"fact", "What have you learned?",
      TL_CHOICES("stop-calling", "Stop calling", "stop-texts", "Stop texts", "stop-email",
                 "Stop email", "stop-letters", "Stop letters", "wrong-number",
                 "The phone number is wrong", "cease", "Stop all contact (asked in writing)",
@@ -159,22 +186,21 @@ static const struct tl_form_field report_fields[] = {
                 "Identity theft")},
     DEBTOR,
     SCOPE,
-    {"chapter", "Bankruptcy chapter", .look = TL_INPUT_SHORT, .rare = true,
-     .note = "Leave it empty for chapter 7."},
-    {"since", "Day of death, or first day of duty", .look = TL_INPUT_DAY, .rare = true},
-    {"until", "Last day of duty", .look = TL_INPUT_DAY, .rare = true},
+    {"chapter", "Bankruptcy chapter", .rare = true, .note = "Leave it empty for chapter 7."},
+    {"since", "Day of death, or first day of duty", .rare = true},
+    {"until", "Last day of duty", .rare = true},
     RARE_DATE("Learned on, or bankruptcy filed on"),
     END};
 
 static const struct tl_form_field report_end_fields[] = {
-    {"fact", "What no longer applies?", .look = TL_INPUT_RADIO, .required = true,
+    {"fact", "What no longer applies?",
      TL_CHOICES("stop-calling", "Stop calling", "stop-texts", "Stop texts", "stop-email",
                 "Stop email", "stop-letters", "Stop letters", "wrong-number",
                 "The phone number is wrong", "cease", "Stop all contact (asked in writing)",
                 "attorney", "Has an attorney", "bankrupt", "Filed for bankruptcy", "deceased",
                 "Has died", "military", "Is on active military duty", "identity-theft",
                 "Identity theft")},
-    {"reason", "Reason", .look = TL_INPUT_RADIO, .required = true,
+    {"reason", "Reason",
      TL_CHOICES("ended", "It has ended, or the customer withdrew it", "disproved",
                 "We checked, and it is not true", "error", "It was entered in error")},
     DEBTOR,
@@ -183,20 +209,19 @@ static const struct tl_form_field report_end_fields[] = {
     END};
 
 static const struct tl_form_field complaint_fields[] = {
-    {"source", "Who complained?", .param = "from", .look = TL_INPUT_RADIO, .preset = "consumer",
+    {"source", "Who complained?", .param = "from", .preset = "consumer",
      TL_CHOICES("consumer", "The customer", "cfpb", "The CFPB", "state", "A state agency",
                 "creditor", "The creditor", "other", "Somebody else")},
-    {"date", "Received on", .look = TL_INPUT_DAY, .note = "Leave it empty for today."},
-    {"answer_by", "Answer by", .look = TL_INPUT_DAY, .note = "Leave it empty for 15 days later."},
+    {"date", "Received on", .note = "Leave it empty for today."},
+    {"answer_by", "Answer by", .note = "Leave it empty for 15 days later."},
     END};
 
 static const struct tl_form_field complaint_answer_fields[] = {
-    {"complaint", "Which complaint", .look = TL_INPUT_RADIO, .required = true},
-    {"date", "Answered on", .look = TL_INPUT_DAY, .note = "Leave it empty for today."},
+    {"complaint", "Which complaint", .look = TL_INPUT_OFFERED, .required = true},
+    {"date", "Answered on", .note = "Leave it empty for today."},
     END};
 
-static const struct tl_form_field note_fields[] = {
-    {"text", "Note", .look = TL_INPUT_LINES, .required = true}, END};
+static const struct tl_form_field note_fields[] = {{"text", "Note", .look = TL_INPUT_LINES}, END};
 
 static const struct tl_form_field document_fields[] = {
     {"file", "File", .look = TL_INPUT_FILE, .required = true, .note = "Up to 20 MB."},
@@ -220,28 +245,32 @@ static const struct tl_form_field address_fields[] = {
     {"city", "City", .look = TL_INPUT_SHORT},
     {"state", "State", .look = TL_INPUT_SHORT},
     {"zip", "ZIP code", .look = TL_INPUT_SHORT},
-    {"moved", "Has the customer moved to another state?", .look = TL_INPUT_RADIO,
+    {"moved", "Has the customer moved to another state?", .look = TL_INPUT_OFFERED,
      .preset = "false"},
     SCOPE,
     END};
 
 static const struct tl_form_field place_fields[] = {
-    {"agency", "Agency", .look = TL_INPUT_RADIO, .required = true}, END};
+    {"agency", "Agency", .look = TL_INPUT_OFFERED, .required = true},
+    {"terms", "Commission terms", .look = TL_INPUT_SHORT, .rare = true,
+     .note = "Their name in the policy. Leave it empty for the agency's usual ones."},
+    END};
 
 static const struct tl_form_field recall_fields[] = {
-    {"step", "When", .look = TL_INPUT_RADIO, .required = true,
+    {"step", "When",
      TL_CHOICES("recall", "Now", "announce_recall", "After notice, so that the agency can object")},
     END};
 
-static const struct tl_form_field no_fields[] = {END};
-
 static const struct tl_form_field return_fields[] = {
-    {"reason", "Reason", .look = TL_INPUT_RADIO, .required = true,
+    {"reason", "Reason", .required = true,
      TL_CHOICES("uncollectible", "It cannot be collected", "paid", "It is paid", "skip",
                 "The customer cannot be found", "bankruptcy", "Bankruptcy", "deceased",
                 "The customer has died", "cease", "The customer asked to stop all contact",
                 "dispute", "Dispute", "fraud", "Fraud", "request", "The creditor asked for it")},
     END};
+
+/* Each step words the parameters that it takes. */
+#define PLACEMENT .operation = &tl_op_placement, .without = "step agency terms reason all"
 
 const struct tl_case_form tl_case_forms[] = {
     {"call", "Record a call", .button = "Save call", .done = "The call is recorded.",
@@ -267,12 +296,31 @@ const struct tl_case_form tl_case_forms[] = {
     {"reversal", "Reverse a payment",
      .about = "A payment that covered several of the customer's cases is reversed on all of them.",
      .button = "Reverse payment", .done = "The payment is reversed.", .fields = reversal_fields,
-     .operation = &tl_op_pay_reverse, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
-     .is = TL_IS_PAID_ON, .whole = true},
+     .operation = &tl_op_pay_reverse, .without = "amount_minor paid_on", .group = TL_FORMS_MONEY,
+     .can = TL_CAN_BOOKKEEP, .is = TL_IS_PAID_ON, .whole = true},
     {"credit", "Give a credit", .about = "It lowers the balance without a payment.",
      .button = "Save credit", .done = "The credit is recorded.", .fields = credit_fields,
      .operation = &tl_op_credit, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
      .is = TL_IS_OPEN | TL_IS_OWNED},
+    {"apply", "Apply credit", .about = "It moves the customer's credit to open invoices.",
+     .button = "Apply credit", .done = "The credit is applied.", .fields = apply_fields,
+     .operation = &tl_op_credit_apply, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
+     .is = TL_IS_ONE_OF_SEVERAL, .whole = true},
+    {"refund", "Record a refund",
+     .about = "You have paid credit back to the customer. This moves no money.",
+     .button = "Save refund", .done = "The refund is recorded.", .fields = refund_fields,
+     .operation = &tl_op_refund, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
+     .is = TL_IS_IN_CREDIT},
+    {"due-date", "Change the due date",
+     .about =
+         "If the new date is not past, reminders start over from it. Fees that were charged stay.",
+     .button = "Save due date", .done = "The due date is changed.", .fields = due_date_fields,
+     .operation = &tl_op_due_date, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
+     .is = TL_IS_OPEN | TL_IS_OWNED},
+    {"void", "Void the invoice",
+     .about = "For an invoice that was issued in error. Nothing is owed on it afterward.",
+     .button = "Void invoice", .done = "The invoice is void.", .fields = void_fields,
+     .operation = &tl_op_void, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP, .is = TL_IS_OWNED},
     {"dispute", "Record a dispute",
      .about = "Collection of the disputed amount stops until the dispute is answered.",
      .button = "Save dispute", .done = "The dispute is recorded.", .fields = dispute_fields,
@@ -281,6 +329,12 @@ const struct tl_case_form tl_case_forms[] = {
     {"dispute-end", "End a dispute", .button = "End dispute", .done = "The dispute is ended.",
      .fields = dispute_end_fields, .operation = &tl_op_dispute_resolve, .group = TL_FORMS_PROTECT,
      .can = TL_CAN_DECIDE, .is = TL_IS_DISPUTED},
+    {"creditor-request", "Request for the original creditor",
+     .about = "The customer has asked in writing. Within the validation period, collection stops "
+              "until you record a verification.",
+     .button = "Save request", .done = "The request is recorded.", .fields = creditor_fields,
+     .operation = &tl_op_creditor_request, .group = TL_FORMS_PROTECT, .can = TL_CAN_PROTECT,
+     .is = TL_IS_OPEN | TL_IS_CONSUMERS},
     {"verification", "Record a verification",
      .about = "You have mailed the customer verification of the debt, so collection may go on. "
               "The rule is 12 CFR 1006.38.",
@@ -334,30 +388,26 @@ const struct tl_case_form tl_case_forms[] = {
      .about = "The agency gets an offer. Once it accepts, it collects the debt and sees the "
               "customer's data.",
      .button = "Offer case", .done = "The case is offered to the agency.", .fields = place_fields,
-     .operation = &tl_op_placement, .step = "offer", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE,
+     PLACEMENT, .step = "offer", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE,
      .is = TL_IS_OPEN | TL_IS_OWNED | TL_IS_PLACEABLE},
     {"recall", "Recall from the agency",
      .about = "This also withdraws an offer that has no answer yet.", .button = "Recall",
-     .done = "The recall is recorded.", .fields = recall_fields, .operation = &tl_op_placement,
-     .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE, .is = TL_IS_OWNED | TL_IS_PLACED_OUT},
+     .done = "The recall is recorded.", .fields = recall_fields, PLACEMENT, .group = TL_FORMS_CASE,
+     .can = TL_CAN_MANAGE, .is = TL_IS_OWNED | TL_IS_PLACED_OUT},
     {"accept", "Accept the case",
      .about = "Your agency then collects this debt, and gets the customer's name, contact details "
               "and documents.",
-     .button = "Accept case", .done = "The case is yours.", .fields = no_fields,
-     .operation = &tl_op_placement, .step = "accept", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE,
-     .is = TL_IS_OFFERED_IN},
+     .button = "Accept case", .done = "The case is yours.", PLACEMENT, .step = "accept",
+     .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE, .is = TL_IS_OFFERED_IN},
     {"decline", "Decline the case",
      .about = "The case stays with the creditor, and you will no longer see it.",
-     .button = "Decline case", .done = "The case is declined.", .fields = no_fields,
-     .operation = &tl_op_placement, .step = "reject", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE,
-     .is = TL_IS_OFFERED_IN},
+     .button = "Decline case", .done = "The case is declined.", PLACEMENT, .step = "reject",
+     .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE, .is = TL_IS_OFFERED_IN},
     {"keep", "Object to a recall",
      .about = "If the creditor has announced a recall, you can ask to keep the case.",
-     .button = "Ask to keep it", .done = "Your objection is recorded.", .fields = no_fields,
-     .operation = &tl_op_placement, .step = "keep", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE,
-     .is = TL_IS_OPEN | TL_IS_PLACED_IN},
+     .button = "Ask to keep it", .done = "Your objection is recorded.", PLACEMENT, .step = "keep",
+     .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE, .is = TL_IS_OPEN | TL_IS_PLACED_IN},
     {"return", "Return to the creditor", .about = "You will no longer see this case.",
-     .button = "Return case", .done = "The case is returned.", .fields = return_fields,
-     .operation = &tl_op_placement, .step = "return", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE,
-     .is = TL_IS_PLACED_IN},
+     .button = "Return case", .done = "The case is returned.", .fields = return_fields, PLACEMENT,
+     .step = "return", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE, .is = TL_IS_PLACED_IN},
     {.path = NULL}};

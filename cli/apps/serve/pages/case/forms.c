@@ -1,9 +1,6 @@
 /* Shows and saves any form of a case. */
 #include "case.h"
 
-#include "base/date_read.h"
-#include "base/today.h"
-
 #include "tl/permit.h"
 
 #include <inttypes.h>
@@ -36,6 +33,8 @@ static const char *obstacle_of(const struct tl_case_form *form, const struct tl_
         {TL_IS_OWNED, owned, "Only the creditor can do this."},
         {TL_IS_CONSUMERS, tl_row_is(s, "consumer"), "This is only for a consumer's debt."},
         {TL_IS_PAID_ON, tl_json_count(tl_json_get(s, "payments")) > 0, "This case has no payment."},
+        {TL_IS_IN_CREDIT, tl_row_number(s, "net_minor") < 0, "This case has no credit."},
+        {TL_IS_ONE_OF_SEVERAL, tl_row_number(s, "cases") > 1, "The customer has no other case."},
         {TL_IS_DISPUTED, has_flag(s, "dispute"), "No dispute is open."},
         {TL_IS_ON_HOLD, has_flag(s, "hold"), "Staff have set no hold on this case."},
         {TL_IS_COMPLAINED_OF, has_flag(s, "complaint"), "No complaint waits for an answer."},
@@ -56,9 +55,21 @@ static bool takes_scope(const struct tl_case_form *form)
 {
     const struct tl_form_field *field = form->fields;
 
-    while (field->name != NULL && strcmp(field->name, "scope") != 0)
+    while (field != NULL && field->name != NULL && strcmp(field->name, "scope") != 0)
         field++;
-    return field->name != NULL;
+    return field != NULL && field->name != NULL;
+}
+
+static const struct tl_form_field *fields_of(struct tl_form_fields *room,
+                                             const struct tl_case_form *form)
+{
+    char without[160];
+
+    if (form->operation == NULL)
+        return form->fields;
+    (void)snprintf(without, sizeof without, "case customer currency %s",
+                   form->without != NULL ? form->without : "");
+    return tl_form_fields(room, form->operation, form->fields, without);
 }
 
 /* For a customer, the state of the one case in the path says nothing. */
@@ -68,8 +79,8 @@ static bool is_offered(const struct tl_open_case *c, const struct tl_case_form *
         return false;
     if (whole && tl_row_number(c->standing, "cases") > 1)
         return (takes_scope(form) || form->operation == &tl_op_note ||
-                form->operation == &tl_op_call) &&
-               (form->is & ~(unsigned)TL_IS_OPEN) == 0;
+                form->operation == &tl_op_call || form->operation == &tl_op_credit_apply) &&
+               (form->is & ~(unsigned)(TL_IS_OPEN | TL_IS_IN_CREDIT | TL_IS_ONE_OF_SEVERAL)) == 0;
     return obstacle_of(form, c->standing) == NULL;
 }
 
@@ -240,6 +251,7 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
     struct tl_json *data = c->page->data;
     struct tl_json *offered = offered_for(c->page, c->standing);
     struct tl_json *presets = tl_json_object();
+    struct tl_form_fields room;
     char path[96];
 
     for (const struct tl_form_field *f = form->fields; form->run != NULL && f->name != NULL; f++)
@@ -253,7 +265,8 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
     tl_json_set(data, "back", way_back(c));
     tl_json_set(data, "upload", tl_json_bool(form->run == tl_case_save_document));
     tl_json_set(data, "form",
-                tl_form_tree(c->page, &(struct tl_form){form->fields, offered, presets, invalid}));
+                tl_form_tree(c->page,
+                             &(struct tl_form){fields_of(&room, form), offered, presets, invalid}));
     if (form->operation == &tl_op_call)
         warn_of_call(c);
     tl_page_show(c->page, "case/form", form->title);
@@ -353,7 +366,7 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
         tl_json_set_str(args, "step", form->step);
     if (form->operation == &tl_op_pay_reverse)
         set_paid_on(c, args);
-    /* A customer may owe in several currencies, and the amount was read in this case's.  A
+    /* A customer may owe in several currencies, and the amount is in this case's.  A
      * customer's dispute has no amount, and covers all of them. */
     if (whole && form->operation != &tl_op_dispute &&
         tl_param_named(form->operation->params, "currency") != NULL)
@@ -364,20 +377,6 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
     return args;
 }
 
-static enum tl_status ask_of_payment(const struct tl_open_case *c, const struct tl_json *args,
-                                     bool whole, struct tl_why *why)
-{
-    const char *ref = tl_json_chars(tl_json_get(args, "ref"));
-    struct tl_doubts_request request = {.name.name = c->id,
-                                        .customer = whole,
-                                        .amount_minor = tl_row_number(args, "amount_minor"),
-                                        .ref = ref != NULL ? ref : tl_page_ref(c->page)};
-
-    if (!tl_date_parse(tl_bytes_str(tl_row_text(args, "date")), &request.paid_on))
-        request.paid_on = tl_today();
-    return tl_payment_doubts(c->page->ws, &request, why);
-}
-
 static enum tl_status operate(const struct tl_open_case *c, const struct tl_case_form *form,
                               struct tl_why *why)
 {
@@ -385,22 +384,10 @@ static enum tl_status operate(const struct tl_open_case *c, const struct tl_case
                                                     tl_row_number(c->standing, "cases") > 1);
     struct tl_json *args = target_of(c, form, whole);
     struct tl_sink *sink = tl_sink_tree();
-    enum tl_status status =
-        tl_form_read(c->page, form->fields, form->operation,
-                     (uint16_t)tl_row_number(c->standing, "currency"), args, why);
+    struct tl_form_fields room;
+    const enum tl_status status =
+        tl_form_run(c->page, fields_of(&room, form), form->operation, args, sink, why);
 
-    if (status == TL_OK && form->operation == &tl_op_pay && tl_page_value(c->page, "sure") == NULL)
-        status = ask_of_payment(c, args, whole, why);
-    if (status == TL_OK)
-        status = tl_operation_run(c->page->ws,
-                                  &(struct tl_arguments){.operation = form->operation,
-                                                         .args = args,
-                                                         .ref = tl_page_ref(c->page)},
-                                  sink, NULL, why);
-    if (status == TL_ERR_PARTIAL && why->text[0] == '\0')
-        status = TL_OK;
-    if (status == TL_ERR_REFUSED && why->text[0] == '\0')
-        (void)tl_why_set(why, status, "this had no effect, for the reason below");
     if (status == TL_OK)
         tell(c, form, tl_sink_tree_value(sink), whole);
     tl_sink_free(sink);
@@ -411,11 +398,12 @@ static enum tl_status operate(const struct tl_open_case *c, const struct tl_case
 static void save(const struct tl_open_case *c, const struct tl_case_form *form)
 {
     struct tl_why why = {0};
-    enum tl_status status = tl_form_check(c->page, form->fields, &why);
+    enum tl_status status =
+        form->run != NULL ? tl_form_check(c->page, form->fields, &why) : operate(c, form, &why);
     struct tl_json *back;
 
-    if (status == TL_OK)
-        status = form->run != NULL ? form->run(c, &why) : operate(c, form, &why);
+    if (status == TL_OK && form->run != NULL)
+        status = form->run(c, &why);
     if (status != TL_OK) {
         tl_page_error_of(c->page, status, &why);
         show(c, form, why.field);

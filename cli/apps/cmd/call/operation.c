@@ -1,0 +1,284 @@
+/* Makes a command's options from its operation's parameters, and the arguments from those. */
+#include "operation.h"
+
+#include "tl/check.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#define SEE_HELP "see the command's --help"
+
+static const struct tl_param *param_of(const struct tl_cmd *cmd, const char *name)
+{
+    const struct tl_param *param = tl_param_named(cmd->operation->params, name);
+
+    TL_CHECK(param != NULL);
+    return param;
+}
+
+static bool takes_either(const struct tl_cmd *cmd)
+{
+    return tl_operation_has_target(cmd->operation) &&
+           tl_param_is_among(param_of(cmd, "case"), cmd->words);
+}
+
+/* ---- options ---- */
+
+/* What the help calls the parameter's value. */
+static void name_value(char out[32], const struct tl_param *param, const char *name)
+{
+    if (param->kind == TL_PARAM_DAY)
+        name = "date";
+    else if (param->kind == TL_PARAM_AMOUNT)
+        name = "amount";
+    else if (param->kind == TL_PARAM_NUMBER)
+        name = "n";
+    else if (strcmp(name, "case") == 0)
+        name = "number";
+    (void)snprintf(out, 32, "%s", name);
+    for (; *out != '\0'; out++)
+        *out = (char)toupper((unsigned char)*out);
+}
+
+static struct tl_derived_option *add(struct tl_derived_options *all, struct tl_opt opt)
+{
+    TL_CHECK(all->count < TL_DERIVED_OPTIONS_MAX);
+    all->opt[all->count] = opt;
+    all->opt[all->count + 1u] = (struct tl_opt)TL_OPT_END;
+    all->of[all->count] = (struct tl_derived_option){.param = NULL};
+    return &all->of[all->count++];
+}
+
+static void describe(char *out, size_t cap, const struct tl_param *param)
+{
+    const char *before = " (";
+
+    (void)snprintf(out, cap, "%s", param->about);
+    if (param->kind != TL_PARAM_WORD)
+        return;
+    for (size_t i = 0; i < tl_param_words(param); i++) {
+        if (tl_param_word(param, i) == NULL)
+            continue;
+        (void)snprintf(out + strlen(out), cap - strlen(out), "%s%s", before,
+                       tl_param_word(param, i));
+        before = ", ";
+    }
+    (void)snprintf(out + strlen(out), cap - strlen(out), ")");
+}
+
+static void add_param(struct tl_derived_options *all, const struct tl_param *param,
+                      const char *name)
+{
+    struct tl_derived_option *one = add(all, (struct tl_opt)TL_OPT_END);
+    const bool flag = param->kind == TL_PARAM_FLAG;
+
+    one->param = param;
+    one->value = flag ? "true" : NULL;
+    (void)snprintf(one->name, sizeof one->name, "%s", name);
+    for (char *at = strchr(one->name, '_'); at != NULL; at = strchr(at, '_'))
+        *at = '-';
+    name_value(one->value_name, param, name);
+    describe(one->help, sizeof one->help, param);
+    all->opt[all->count - 1u] =
+        (struct tl_opt){one->name, flag ? NULL : one->value_name, one->help};
+}
+
+/* NULL: the parameter has no option of its own. */
+static const char *option_of(const struct tl_cmd *cmd, const struct tl_param *param)
+{
+    if (tl_param_is_among(param, cmd->words) || tl_param_is_among(param, cmd->without) ||
+        (takes_either(cmd) && strcmp(param->name, "customer") == 0))
+        return NULL;
+    for (const struct tl_binding *b = cmd->bindings; b != NULL && b->param != NULL; b++)
+        if (param_of(cmd, b->param) == param && b->help == NULL)
+            return b->option;
+    return strcmp(param->name, "amount_minor") == 0 ? "amount" : param->name;
+}
+
+static void add_switches(struct tl_derived_options *all, const struct tl_cmd *cmd,
+                         const struct tl_param *param)
+{
+    for (const struct tl_binding *b = cmd->bindings; b != NULL && b->param != NULL; b++) {
+        struct tl_derived_option *one;
+
+        if (param_of(cmd, b->param) != param || b->help == NULL)
+            continue;
+        one = add(all, (struct tl_opt){b->option, NULL, b->help});
+        one->param = param;
+        one->value = b->value;
+    }
+}
+
+const struct tl_opt *tl_cmd_options(const struct tl_cmd *cmd, struct tl_derived_options *room)
+{
+    static const struct tl_opt kinds[] = {TL_KIND_OPTIONS, TL_OPT_END};
+    static const struct tl_opt usual[] = {TL_BOOK_OPTIONS, TL_OPT_END};
+
+    if (cmd->operation == NULL)
+        return cmd->options;
+    room->count = 0;
+    room->opt[0] = (struct tl_opt)TL_OPT_END;
+    for (const struct tl_param *param = cmd->operation->params; param->name != NULL; param++) {
+        if (option_of(cmd, param) != NULL)
+            add_param(room, param, option_of(cmd, param));
+        add_switches(room, cmd, param);
+    }
+    for (const struct tl_opt *opt = kinds; takes_either(cmd) && opt->name != NULL; opt++)
+        (void)add(room, *opt);
+    for (const struct tl_opt *opt = cmd->options != NULL ? cmd->options : usual; opt->name != NULL;
+         opt++)
+        (void)add(room, *opt);
+    return room->opt;
+}
+
+/* ---- arguments ---- */
+
+struct reading {
+    const struct tl_cmd *cmd;
+    const struct tl_args *given;
+    struct tl_derived_options options;
+    struct tl_json *args;
+    struct tl_arguments in;
+};
+
+static struct tl_json *value_of(const struct tl_param *param, const char *text)
+{
+    if (param->kind == TL_PARAM_AMOUNT)
+        return tl_json_str(text);
+    if (param->kind == TL_PARAM_NUMBER) { /* as tl_opt_number reads one */
+        text += strspn(text, " \t");
+        text += text[0] == '+';
+    }
+    return tl_param_from_text(param, text);
+}
+
+/* A JSON text would turn other bytes into their hex digits. */
+static bool is_unicode(const char *text)
+{
+    struct tl_json *value = tl_json_str(text);
+    const bool same = strcmp(tl_json_chars(value), text) == 0;
+
+    tl_json_free(value);
+    return same;
+}
+
+static enum tl_status check_encoding(const struct reading *r)
+{
+    bool sound = true;
+
+    for (size_t i = 0; i < r->given->words; i++)
+        sound = sound && is_unicode(r->given->word[i]);
+    for (size_t i = 0; i < r->options.count; i++)
+        if (r->options.of[i].param != NULL && r->options.opt[i].value != NULL &&
+            tl_opt_given(r->given, r->options.opt[i].name))
+            sound = sound && is_unicode(tl_opt_value(r->given, r->options.opt[i].name));
+    if (sound)
+        return TL_OK;
+    (void)tl_fail(TL_ERR_USAGE, "check the encoding of the terminal or the script",
+                  "an argument is not UTF-8 text");
+    return TL_ERR_USAGE;
+}
+
+static void read_word(struct reading *r, const struct tl_param *param, size_t *at)
+{
+    struct tl_json *list;
+
+    if (takes_either(r->cmd) && strcmp(param->name, "case") == 0) {
+        if (tl_opt_given(r->given, "customer"))
+            param = param_of(r->cmd, "customer");
+        else
+            r->in.either = !tl_opt_given(r->given, "invoice");
+    }
+    if (param->kind != TL_PARAM_LIST) {
+        tl_json_set(r->args, param->name, value_of(param, r->given->word[(*at)++]));
+        return;
+    }
+    list = tl_json_array();
+    while (*at < r->given->words)
+        tl_json_add(list, value_of(param->element, r->given->word[(*at)++]));
+    tl_json_set(r->args, param->name, list);
+}
+
+/* Returns how many words it took. */
+static size_t read_words(struct reading *r)
+{
+    const char *names = r->cmd->words != NULL ? r->cmd->words : "";
+    size_t at = 0;
+
+    while (*names != '\0' && at < r->given->words) {
+        char name[32];
+
+        (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(names, " "), names);
+        read_word(r, param_of(r->cmd, name), &at);
+        names += strlen(name);
+        names += strspn(names, " ");
+    }
+    return at;
+}
+
+/* An option that would have no effect stays unread, and so is refused. */
+static void read_option(struct reading *r, const struct tl_opt *opt,
+                        const struct tl_derived_option *one)
+{
+    const bool is_mute = opt->value == NULL && one->value == NULL;
+
+    if (one->param == NULL || (!is_mute && tl_json_get(r->args, one->param->name) != NULL) ||
+        (strcmp(opt->name, "not-personal") == 0 && !tl_opt_given(r->given, "ref")))
+        return;
+    if (tl_opt_given(r->given, opt->name) && !is_mute)
+        tl_json_set(r->args, one->param->name,
+                    value_of(one->param,
+                             opt->value != NULL ? tl_opt_value(r->given, opt->name) : one->value));
+}
+
+static void read_options(struct reading *r)
+{
+    for (size_t i = 0; i < r->options.count; i++)
+        read_option(r, &r->options.opt[i], &r->options.of[i]);
+    for (const struct tl_binding *b = r->cmd->bindings; b != NULL && b->param != NULL; b++)
+        if (b->option == NULL && tl_json_get(r->args, b->param) == NULL)
+            tl_json_set(r->args, b->param, value_of(param_of(r->cmd, b->param), b->value));
+}
+
+static enum tl_status check(const struct reading *r)
+{
+    struct tl_why why = {0};
+    const enum tl_status status = tl_operation_check(&r->in, &why);
+    const struct tl_param *param;
+    char label[40];
+
+    if (status == TL_OK)
+        return TL_OK;
+    param = param_of(r->cmd, why.field);
+    name_value(label, param, param->name);
+    for (size_t i = r->options.count; i-- > 0;)
+        if (r->options.of[i].param == param)
+            (void)snprintf(label, sizeof label, "--%s", r->options.opt[i].name);
+    tl_operation_relabel(&why, label);
+    (void)tl_fail(status, SEE_HELP, "%s", why.text);
+    return status;
+}
+
+/* It does without tl_operation_run: the hints go by the library's own names for fields, and the
+ * workspace ends with the command. */
+enum tl_status tl_cmd_operate(const struct tl_cmd *cmd, struct tl_call *call, struct tl_why *why)
+{
+    struct reading r = {.cmd = cmd, .given = &call->args, .args = tl_json_object()};
+    enum tl_status status;
+
+    r.in = (struct tl_arguments){.operation = cmd->operation, .args = r.args, .typed = true};
+    (void)tl_cmd_options(cmd, &r.options);
+    status = check_encoding(&r);
+    if (status == TL_OK)
+        status = tl_cmd_words(call, 0, read_words(&r), "");
+    if (status == TL_OK) {
+        read_options(&r);
+        status = check(&r);
+    }
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    if (status == TL_OK)
+        status = cmd->operation->run(call->ws, &r.in, call->sink, why);
+    tl_json_free(r.args);
+    return status;
+}

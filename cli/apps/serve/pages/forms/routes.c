@@ -1,0 +1,78 @@
+/* Shows and saves any form that belongs to no case. */
+#include "forms.h"
+
+#include "pages/areas.h"
+
+#include <string.h>
+
+static void show(struct tl_page *page, const struct tl_plain_form *form,
+                 const struct tl_form_field *fields, const char *invalid)
+{
+    tl_json_set_str(page->data, "title", form->title);
+    tl_json_set_str(page->data, "about", form->about != NULL ? form->about : "");
+    tl_json_set_str(page->data, "button", form->button);
+    tl_json_set_str(page->data, "path", form->path);
+    tl_json_set_str(page->data, "back", form->back);
+    tl_json_set(page->data, "form",
+                tl_form_tree(page, &(struct tl_form){.fields = fields, .invalid = invalid}));
+    tl_page_show(page, "forms/form", form->title);
+}
+
+/* The library has warned of an entry that was refused or flagged. */
+static void leave(struct tl_page *page, const struct tl_plain_form *form,
+                  const struct tl_json *result)
+{
+    const struct tl_json *entry = tl_json_at(tl_json_get(result, "entries"), 0);
+    const char *outcome = tl_json_chars(tl_json_get(entry, "outcome"));
+    const char *id = tl_json_chars(tl_json_get(entry, "case"));
+    const bool repeat = outcome != NULL && strcmp(outcome, "unchanged") == 0;
+
+    tl_page_notice(page, "%s", repeat ? "this was already recorded" : form->done);
+    if (id != NULL)
+        tl_page_go(page, "/cases/%s", id);
+    else
+        tl_page_go(page, "%s", form->back);
+}
+
+static void save(struct tl_page *page, const struct tl_plain_form *form,
+                 const struct tl_form_field *fields)
+{
+    struct tl_json *args = tl_json_object();
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_form_run(page, fields, form->operation, args, sink, &why);
+
+    if (status == TL_OK) {
+        leave(page, form, tl_sink_tree_value(sink));
+    } else {
+        tl_page_error_of(page, status, &why);
+        show(page, form, fields, why.field);
+    }
+    tl_sink_free(sink);
+    tl_json_free(args);
+}
+
+static void use_form(struct tl_page *page)
+{
+    const char *path = tl_page_exact(page, "form");
+    const struct tl_plain_form *form = tl_plain_forms;
+    struct tl_form_fields room;
+
+    while (form->path != NULL && strcmp(form->path, path) != 0)
+        form++;
+    if (form->path == NULL)
+        (void)tl_page_fail(page, TL_ERR_NOT_FOUND, &(struct tl_why){0});
+    else if ((form->can & ~page->can) != 0)
+        (void)tl_page_refuse(page, 403,
+                             "your role, %s, does not allow this.  An admin can change it",
+                             tl_staff_role_words.at[page->me.role]);
+    else if (strcmp(page->ask->method, "POST") == 0)
+        save(page, form, tl_form_fields(&room, form->operation, form->fields, form->without));
+    else
+        show(page, form, tl_form_fields(&room, form->operation, form->fields, form->without), NULL);
+}
+
+/* A form checks the abilities that it needs. */
+const struct tl_page_route tl_form_routes[] = {{"GET", "/forms/{form}", use_form, TL_CAN_VIEW, 0},
+                                               {"POST", "/forms/{form}", use_form, TL_CAN_VIEW, 0},
+                                               {.method = NULL}};

@@ -1,0 +1,343 @@
+"""Each operation that a command is made from gives the same refusals, warnings and records as a command, a route and a form.
+
+One story is told three times, each time on debts of its own.  Every such command needs a step that it records, and every
+such operation one that it refuses.
+"""
+import dataclasses
+import itertools
+import json
+import shlex
+
+from agencies import Agencies, after, same
+from consortium import MEMBERS, expect
+from paging import Form, sign_in
+from serving import Creditor, Server, today
+from test_agency_day import debt
+
+AGENCY = "agency-a"
+WAYS = ("command", "api", "page")
+# They name a debt, or follow from its id, from a reference or from the order of the three stories.
+OWN = {"case", "number", "customer", "ref", "payment", "dispute", "from_case", "to_case", "subject", "commitment"}
+
+
+@dataclasses.dataclass
+class Step:
+    """`args` are the API's, and give the form's fields too.  {A}, {B} and {C} are invoices of the customer {K}."""
+
+    line: str
+    args: dict
+    refused: str = ""  # what all three say, without recording anything
+    warned: str = ""  # what all three say after recording it
+    doubted: str = ""  # the page asks first; the others record it and warn
+    form: str = ""  # the end of its path, if the operation has several
+    fields: dict = dataclasses.field(default_factory=dict)  # what the form takes otherwise; None: nothing
+    member: str = ""
+
+
+def invoice(name, amount, **expected):
+    person = {"name": "Zed Works {K}", "email": "ap.{K}@example.com", "street": "12 Elm Street", "city": "Austin", "state": "TX",
+              "zip": "78701", "date": today(-60)}
+    return Step(f"invoice {name} {amount / 100:.2f} --due {today(-30)} --customer {{K}} --class consumer "
+                + " ".join(f"--{key} '{value}'" for key, value in person.items()),
+                {"number": name, "amount_minor": amount, "due_on": today(-30), "customer": "{K}", "debt_class": "consumer", **person},
+                **expected)
+
+
+def story():
+    a, b, c, k = {"case": "{A}"}, {"case": "{B}"}, {"case": "{C}"}, {"customer": "{K}"}
+    past, soon = today(-9), today(9)
+    return [
+        invoice("{A}", 10000), invoice("{B}", 50000), invoice("{C}", 90000),
+        invoice("{A}", 20000, refused="amount"),
+
+        Step(f"pay {{A}} 40 --date {soon}", a | {"amount_minor": 4000, "date": soon}, refused="in the future"),
+        Step("pay {A} 40 --ref 'Jane Doe'", a | {"amount_minor": 4000, "ref": "Jane Doe"}, refused="is a name or an address"),
+        Step("pay {A} $10,000 --method check --ref CHK-1", a | {"amount_minor": 1000000, "method": "check", "ref": "CHK-1"},
+             doubted="10,000.00 USD is more than the 100.00 USD that is owed", fields={"amount_minor": "$10,000"}),
+        Step("customer apply {K} {A}", k | {"invoices": ["{A}"]}, refused="is not an open invoice"),
+        Step("customer apply {K} {C} {B} --amount 50", k | {"invoices": ["{C}", "{B}"], "amount_minor": 5000}),
+        Step("customer refund {A} 20000", a | {"amount_minor": 2000000}, refused="has a credit of only 9,850.00 USD"),
+        Step("customer refund {K}", k),
+        Step(f"pay {{B}} 10 --method cash --date {today(-61)} --ref CHK-2",
+             b | {"amount_minor": 1000, "method": "cash", "date": today(-61), "ref": "CHK-2"},
+             doubted="is before the invoice date"),
+        Step("pay {B} 20 --method card --ref CHK-3", b | {"amount_minor": 2000, "method": "card", "ref": "CHK-3"},
+             doubted=f"payment of 10.00 USD on {today(-61)} is already recorded"),
+        Step(f"pay reverse {{B}} --ref CHK-3 --reason bounced --date {past}", b | {"payment": "CHK-3", "reason": "bounced", "date": past},
+             refused="cannot be dated before its payment"),
+        Step("pay reverse {B} --ref CHK-3 --reason bounced", b | {"payment": "CHK-3", "reason": "bounced"}),
+        Step(f"credit {{B}} 5 --date {soon}", b | {"amount_minor": 500, "date": soon}, refused="in the future"),
+        Step("credit {B} '5 USD' --reason insurance", b | {"amount_minor": 500, "reason": "insurance"}, fields={"amount_minor": "5 USD"}),
+        Step(f"due {{B}} {today(-99)}", b | {"due_on": today(-99)}, refused="before the invoice's own"),
+        Step(f"due {{B}} {soon}", b | {"due_on": soon}),
+        Step(f"promise {{B}} 9000 {soon}", b | {"amount_minor": 900000, "pay_by": soon}, refused="owes only"),
+        Step(f"promise {{K}} 30 {soon}", k | {"amount_minor": 3000, "pay_by": soon}),
+
+        Step("dispute {B} 9000 --reason goods", b | {"amount_minor": 900000, "reason": "goods"}, refused="is more than the invoice"),
+        Step("dispute {B} 70 --reason goods", b | {"amount_minor": 7000, "reason": "goods"}),
+        Step("dispute verify {B}", b, refused="no such open FDCPA dispute"),
+        Step("dispute resolve {B} rejected 5", b | {"outcome": "rejected", "amount_minor": 500}, refused="only an upheld dispute"),
+        Step("dispute resolve {B} upheld 5", b | {"outcome": "upheld", "amount_minor": 500}),
+        Step("dispute {B} --reason paid --regime fdcpa --written", b | {"reason": "paid", "regime": "fdcpa", "written": True}),
+        Step("dispute verify {B}", b),
+        Step(f"dispute creditor {{B}} --date {soon}", b | {"date": soon}, refused="in the future"),
+        Step("dispute creditor {B}", b, warned="no validation notice is on record"),
+        Step(f"complaint {{B}} --answer-by {past}", b | {"answer_by": past}, refused="the deadline is before"),
+        Step("complaint {B} --from cfpb", b | {"from": "cfpb"}, fields={"from": None, "source": "cfpb"}),
+        Step(f"complaint answer {{B}} --date {past}", b | {"date": past}, refused="came after that day"),
+        Step("complaint answer {B}", b),
+        Step(f"note {{B}} Called --date {soon}", b | {"text": "Called", "date": soon}, refused="in the future"),
+        Step("note {B} 'Asked for a copy'", b | {"text": "Asked for a copy"}),
+
+        Step(f"plan {{C}} --installments 121 --first {soon}", c | {"installments": 121, "first_on": soon},
+             refused="must be a whole number from 1 to 120"),
+        Step(f"settle {{C}} 800 {past}", c | {"amount_minor": 80000, "pay_by": past}, refused="not in the past"),
+        Step(f"settle {{C}} 800 {soon}", c | {"amount_minor": 80000, "pay_by": soon}),
+        Step(f"plan {{B}} --installments 3 --first {soon} --every week --grace 2",
+             b | {"installments": 3, "first_on": soon, "every": "week", "grace_days": 2}),
+        Step(f"hold {{K}} --date {soon}", k | {"date": soon}, refused="in the future"),
+        Step("hold {K} --kind hardship", k | {"kind": "hardship"}),
+        Step("hold release {B} --kind hardship", b | {"kind": "hardship"}, refused="the hold is on all debts of customer"),
+        Step("hold release {K} --kind hardship", k | {"kind": "hardship"}),
+        Step("person report {K} bankrupt --chapter 8", k | {"fact": "bankrupt", "chapter": 8}, refused="the chapter is 7, 9"),
+        Step("person undo {K} cease error", k | {"fact": "cease", "reason": "error"}, refused="is not on record"),
+        Step("person report {B} cease", b | {"fact": "cease"}, warned="does not cover 1 other open debt"),
+        Step("person undo {B} cease ended", b | {"fact": "cease", "reason": "ended"}),
+        Step("credit {C} 9000", c | {"amount_minor": 900000}, doubted="9,000.00 USD is more than the 850.00 USD that is owed"),
+        Step(f"void {{B}} --date {soon}", b | {"date": soon}, refused="in the future"),
+        Step("void {B} --keep-payments", b | {"keep_payments": True}),
+    ]
+
+
+def placement_story():
+    def step(line, word, form, member="", refused="", **args):
+        return Step(f"placement {line}", {"case": "{A}", "step": word, **args}, refused, form=form, member=member,
+                    fields={} if form == "recall" else {"step": None})
+
+    offer = step(f"offer {{A}} {AGENCY}", "offer", "place", agency=AGENCY)
+    accept = step("accept {A}", "accept", "accept", AGENCY)
+    return [step(f"offer {{A}} {AGENCY} --terms none", "offer", "place", refused="no commission terms", agency=AGENCY, terms="none"),
+            offer, step("reject {A}", "reject", "decline", AGENCY), offer, step("recall {A}", "recall", "recall"), offer, accept,
+            step("keep {A}", "keep", "keep", AGENCY, refused="whose recall was announced"),
+            step("recall {A} --announce", "announce_recall", "recall"), step("keep {A}", "keep", "keep", AGENCY),
+            step("return {A} skip", "return", "return", AGENCY, reason="skip")]
+
+
+class Offers:
+    """Where the programs say that each operation is offered."""
+
+    def __init__(self, consortium):
+        def said(*words):
+            return json.loads(consortium.tool(*words).stdout)
+
+        self.commands = {command["name"]: command["operation"] for subject in said("help", "--json")["subjects"]
+                         for command in subject["commands"] if "operation" in command}
+        self.routes = {route["operationId"]: path for path, methods in said("serve", "--openapi")["paths"].items()
+                       for route in methods.values()}
+        self.forms = [(page["operation"], page["path"]) for page in said("serve", "--pages") if "operation" in page]
+
+    def command(self, step):
+        return max((name for name in self.commands if step.line.startswith(name + " ")), key=len)
+
+    def operation(self, step):
+        return self.commands[self.command(step)]
+
+    def form(self, step):
+        [path] = [path for name, path in self.forms if name == self.operation(step) and path.endswith(step.form)]
+        return path
+
+    def check_covered(self, steps):
+        """reading() covers the one command that records nothing."""
+        recorded = {self.command(step) for step in steps if not step.refused} | {"note list"}
+        refused = {self.operation(step) for step in steps if step.refused} | {"list_notes"}
+        same(self.commands.keys() - recorded, set(), "commands without a step that they record")
+        same(set(self.commands.values()) - refused, set(), "operations without a step that they refuse")
+
+
+@dataclasses.dataclass
+class Answer:
+    recorded: bool
+    says: str  # the refusal or the warnings
+    result: object = None
+
+
+def filled(value, names):
+    if isinstance(value, dict):
+        return {key: filled(one, names) for key, one in value.items()}
+    if isinstance(value, list):
+        return [filled(one, names) for one in value]
+    return value.format(**names) if isinstance(value, str) else value
+
+
+def typed(name, value):
+    if isinstance(value, list):
+        return ", ".join(value)
+    return f"{value / 100:.2f}" if name == "amount_minor" else "true" if value is True else value and str(value)
+
+
+class Desk:
+    """A member's three ways to an operation.  `owner` is the desk that can read every debt."""
+
+    def __init__(self, server, offers, owner=None):
+        self.node, self.offers, self.owner = server.node, offers, owner or self
+        self.client, self.staff, self.ids = server.client(), sign_in(server, "manager"), {}
+
+    def case_id(self, name):
+        if name not in self.ids:
+            self.ids[name] = self.client.get(f"/v1/cases/{name}")["case"]
+        return self.ids[name]
+
+    def command(self, step, names):
+        done = self.node.run(*shlex.split(step.line.format(**names)), json=True, check=False)
+        result = json.loads(done.stdout)
+        if done.returncode != 0:
+            return Answer(False, result.get("error", {}).get("text", str(result)))
+        return Answer(True, done.stderr, result)
+
+    def api(self, step, names):
+        reply = self.client.send("POST", self.offers.routes[self.offers.operation(step)], filled(step.args, names))
+        body = reply.json
+        if reply.status != 201:
+            return Answer(False, body.get("detail", str(body)))
+        return Answer(True, " ".join(body.pop("warnings")), body.get("data", body))
+
+    def open_form(self, step, names):
+        path, values = self.offers.form(step), filled(step.args, names)
+        if "{id}" in path:
+            scope = "case" if "case" in values else "customer"
+            case = self.owner.case_id(values.pop("case", names.get("B")))
+            values.pop("customer", None)
+            path = path.format(id=case) + ("?from=customer" if scope == "customer" else "")
+        page = self.staff.get(path)
+        if any(field.get("name") == "scope" for field in page.main.all("input")):
+            values["scope"] = scope
+        values = {name: typed(name, value) for name, value in values.items()} | step.fields
+        return page, {name: value for name, value in values.items() if value is not None}
+
+    @staticmethod
+    def send(page, values):
+        page = Form(page, next(page.find("form", "Cancel").all("button")), values).send(None)
+        expect(page.status in (200, 422), f"{page.path} gets {page.status}: {page.text[:500]}")
+        return page, " ".join(one.text for one in page.root.all("p") if one.get("class") in ("banner bad", "banner warn"))
+
+    def page(self, step, names):
+        page, says = self.send(*self.open_form(step, names))
+        if step.doubted:
+            expect(page.status == 422, f"{step.line}: the page does not ask first: {says}")
+            page, more = self.send(page, {"sure": "true"})
+            same(more, "", f"{step.line}: the warning after the person has confirmed it")
+        return Answer(page.status == 200, says)
+
+    def records(self, names):
+        return [[(row["type"], row.get("date"), row.get("body")) for row in self.client.rows(f"/v1/cases/{name}/history")]
+                for key, name in names.items() if key != "K"]
+
+
+def common(value):
+    """What does not depend on whose debts the story was told on."""
+    if isinstance(value, dict):
+        return {key: common(one) for key, one in value.items() if key not in OWN or isinstance(one, list)}
+    return [common(one) for one in value] if isinstance(value, list | tuple) else value
+
+
+def take(desk, step, names_by_way, settle):
+    answers = {}
+    wanted = (step.refused or step.warned or step.doubted).lower()
+    for way, names in names_by_way.items():
+        answer = answers[way] = getattr(desk, way)(step, names)
+        settle(step)
+        says = " ".join(answer.says.lower().split())
+        expect(answer.recorded != bool(step.refused) and (wanted in says if wanted else not says), f"{step.line}, by the {way}: {answer}")
+        if step.member and answer.result:  # an agency learns the customer's number a moment after it accepts
+            del answer.result["customer"]
+    same(common(answers["api"].result), common(answers["command"].result), f"{step.line}: the API's result")
+
+
+def tell(desks, steps, names_by_way, settle=lambda step: None):
+    for step in steps:
+        take(desks[step.member], step, names_by_way, settle)
+    records = {way: common(desks[""].records(names)) for way, names in names_by_way.items()}
+    for way in ("api", "page"):
+        for ours, theirs in zip(records[way], records["command"], strict=True):
+            for one, other in itertools.zip_longest(ours, theirs):
+                same(one, other, f"a record of the {way}")
+
+
+def reading(desk, names):
+    notes = desk.node.ask("note", "list", names["B"])
+    same(desk.client.rows("/v1/notes", case=names["B"], purpose="test"), notes, "the API's notes")
+    desk.staff.get(f"/cases/{notes[0]['case']}?show=everything").has(notes[0]["text"])
+    same(desk.node.run("note", "list", "nobody", check=False).returncode, 3, "the exit code for the notes of nobody")
+    desk.client.get("/v1/notes", 404, case="nobody", purpose="test")
+
+
+def twins(desk):
+    """A form and an Idempotency-Key bring a new reference each time, which must not hide that an entry equals an earlier one."""
+    names = {"A": "T-1", "K": "T"}
+    desk.api(invoice("{A}", 10000), names)
+    for step in (Step("credit {A} 5", {"case": "{A}", "amount_minor": 500}),
+                 Step("dispute {A} --reason goods", {"case": "{A}", "reason": "goods"}),
+                 Step("complaint {A}", {"case": "{A}"})):
+        desk.command(step, names)
+        before = desk.records(names)
+        page, says = desk.send(*desk.open_form(step, names))
+        expect(page.status == 422 and "is already recorded" in says, f"{step.line}: the page does not ask: {says}")
+        same(desk.records(names), before, f"the records after a second '{step.line}'")
+        path = desk.offers.routes[desk.offers.operation(step)]
+        warnings = desk.client.post(path, key=path, **filled(step.args, names))["warnings"]
+        expect("is already recorded" in " ".join(warnings), f"{step.line}: the API warns {warnings}")
+
+
+def closed(desk):
+    """The page offers no form for these on a closed case, so the command and the API warn."""
+    names = {"A": "Z-1", "K": "Z"}
+    desk.api(invoice("{A}", 10000), names)
+    case = desk.client.post("/v1/payments", case="Z-1", amount_minor=10000)["entries"][0]["case"]
+    for word, path, more in (("dispute", "/v1/disputes", {"reason": "goods"}), ("hold", "/v1/holds", {"kind": "hardship"})):
+        desk.staff.get(f"/cases/{case}/{word}").has("This case is closed")
+        said = desk.node.run(word, "Z-1", check=False).stderr, json.dumps(desk.client.send("POST", path, {"case": "Z-1", **more}).json)
+        expect(all("this case is closed" in one for one in said), f"{word} on a closed case: {said}")
+
+
+def forbidden_offer(desk, ledger):
+    """X-1 and X-2 are reopened without their customer's hold, so the contract takes an offer that is not permitted."""
+    for number in ("X-1", "X-2"):
+        desk.client.post("/v1/payments", case=number, amount_minor=70000, ref="check")
+    desk.client.post("/v1/holds", customer="C-Dee")
+    for number in ("X-1", "X-2"):
+        ledger.run("creditor", "submit", "PAYMENT_REVERSAL", "--case", number, "--date", today(), "--set", "payment=check")
+    desk.staff.get(f"/cases/{desk.case_id('X-1')}/place").has("lacks its customer's hold").lacks("Offer case")
+    said = (desk.node.run("placement", "offer", "X-1", AGENCY).stderr,
+            *desk.client.post("/v1/placements", case="X-2", step="offer", agency=AGENCY)["warnings"])
+    expect(len(said) == 2 and all("may not be placed now" in one for one in said), f"the warnings: {said}")
+
+
+def placements(build, offers):
+    with Agencies(build, today(-1), MEMBERS[:2]) as ledger:
+        ledger.environment["TZ"] = "UTC"
+        ledger.begin("US-TX")
+        ledger.load([debt(number, name, "TX", after(ledger.today, -40)) for number, name in
+                     zip((*WAYS, "X-1", "X-2", "X-3"), ("Ann", "Bob", "Cyd", "Dee", "Dee", "Dee"), strict=True)])
+        ids = {row["number"]: row["case"] for row in ledger.ask("creditor", "query")}
+        with Server(ledger["creditor"]) as ours, Server(ledger[AGENCY]) as theirs:
+            owner = Desk(ours, offers)
+
+            def settle(step):
+                writer, reader = (AGENCY, "creditor") if step.member else ("creditor", AGENCY)
+                ledger.level(writer, reader)
+
+            tell({"": owner, AGENCY: Desk(theirs, offers, owner)}, placement_story(), {way: {"A": ids[way]} for way in WAYS}, settle)
+            forbidden_offer(owner, ledger)
+
+
+def operations(build, _):
+    with Creditor(build) as acme, Server(acme.node) as server:
+        offers = Offers(acme)
+        offers.check_covered(story() + placement_story())
+        desk = Desk(server, offers)
+        names = {way: {"A": f"{way}-1", "B": f"{way}-2", "C": f"{way}-3", "K": way} for way in WAYS}
+        tell({"": desk}, story(), names)
+        reading(desk, names["page"])
+        twins(desk)
+        closed(desk)
+    placements(build, offers)
