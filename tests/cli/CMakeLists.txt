@@ -18,6 +18,10 @@ add_test(NAME portfolio_is_as_generated
 add_test(NAME commands_are_documented
     COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/tools/make_commands.py --check $<TARGET_FILE:tally>
         ${CMAKE_SOURCE_DIR})
+add_test(NAME operations_are_documented
+    COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/tools/make_operations.py --check $<TARGET_FILE:tally>
+        ${CMAKE_SOURCE_DIR})
+set_tests_properties(operations_are_documented PROPERTIES LABELS cli)
 add_test(NAME cli_demo COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/test_demo.py
     $<TARGET_FILE:tally> $<TARGET_FILE:tallyd>)
 add_test(NAME cli_remote COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/test_remote.py ${CMAKE_BINARY_DIR})
