@@ -313,7 +313,7 @@ def forbidden_offer(desk, ledger):
 
 
 def placements(build, offers):
-    with Agencies(build, today(-1), MEMBERS[:2]) as ledger:
+    with Agencies(build, today(-1), MEMBERS[:2], seats=1) as ledger:
         ledger.environment["TZ"] = "UTC"
         ledger.begin("US-TX")
         ledger.load([debt(number, name, "TX", after(ledger.today, -40)) for number, name in
