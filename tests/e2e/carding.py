@@ -27,7 +27,7 @@ def page_for(s, **amounts):
     if len(amounts) == 1:
         review = visitor.get(f"/pay?debt={visitor.debt[7:]}").submit("Review payment", amount=next(iter(amounts.values())))
     else:
-        fields = {"amount-" + s.node.ask("case", "show", number)["case"]: amount for number, amount in amounts.items()}
+        fields = {"amount-" + s.portal.case(number): amount for number, amount in amounts.items()}
         review = visitor.get("/pay").submit("Review payment", **fields)
     return hosted(review, "Continue to pay")
 
@@ -72,7 +72,8 @@ class Shop:
         return sum(case[f"{part}_minor"] for part in ("principal", "interest", "fee")) - case["unapplied_minor"]
 
     def owes(self, number, minor):
-        expect(self.net(number) == minor, f"{number} has the balance {self.net(number)}, not {minor}")
+        net = self.net(number)
+        expect(net == minor, f"{number} has the balance {net}, not {minor}")
 
     def entries(self, number, kind):
         return [row for row in self.node.ask("case", "history", number) if row["type"] == kind]

@@ -3,9 +3,12 @@ import csv
 import datetime
 import json
 import os
+import pathlib
+import re
 from collections import Counter
 
-from consortium import Consortium, expect, sized
+from consortium import MEMBERS, Consortium, expect, sized
+from one_member import written
 from small import EXAMPLES
 
 DAY = datetime.date(2001, 3, 1)
@@ -53,13 +56,14 @@ def happened(creditor):
 
 def openitems(build, rng):
     """Converted open items take the steps that were announced."""
-    with Consortium(build) as consortium:
+    with Consortium(build, members=MEMBERS[:2]) as consortium:
         creditor = consortium.start()["creditor"]
         path = os.path.join(consortium.base, "open-items")
         with open(path + ".csv", "w", encoding="utf-8", newline="") as file:
             rows = [row(rng, number) for number in range(sized(200, 2000))]
             csv.writer(file).writerows((COLUMNS, *rows, *WRONG))
-        creditor.run("policy", "publish", os.path.join(EXAMPLES, "policies", "us-commercial.yaml"))
+        policy = pathlib.Path(EXAMPLES, "policies", "us-commercial.yaml").read_text(encoding="utf-8")
+        creditor.run("policy", "publish", written(creditor, "policy.yaml", re.sub(r"\n  agency-b:.*", "", policy)))
         creditor.run("day", "close", until=DAY - datetime.timedelta(days=1))
         consortium.tool("import", path + ".csv", "--suggest-map", "--policy", "us-commercial", "--currency", "USD",
                         "--out", path + ".yaml")

@@ -4,7 +4,7 @@ import random
 import stat
 
 import small
-from consortium import Consortium, expect
+from consortium import ALONE, Consortium, expect
 
 
 def mode(path):
@@ -59,9 +59,10 @@ def written(consortium, umask):
 
 def owner(build, rng):
     """Files about cases are private to their owner under any umask."""
-    with Consortium(build) as consortium:
+    with Consortium(build, members=ALONE) as consortium:
         consortium.start()
-        small.fill(consortium, 5, rng)
+        small.prepare_plain(consortium)
+        small.import_log(consortium, small.log(consortium, "small.csv", 5, rng))
         for umask in (0, 0o022, 0o077):
             written(consortium, umask)
         consortium.stop()

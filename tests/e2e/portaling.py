@@ -22,6 +22,12 @@ class Portal(Server):
     def __init__(self, node, more="", name="Hollis Furniture"):
         """`more` is added to portal.yaml."""
         super().__init__(node, f"name: {name}\n{SETTINGS}{more}")
+        self.cases = {}
+
+    def case(self, number):
+        if number not in self.cases:
+            self.cases[number] = self.node.ask("case", "show", number)["case"]
+        return self.cases[number]
 
     def link(self, number, **options):
         """The path of a new link."""
@@ -31,7 +37,7 @@ class Portal(Server):
         """A paging.Visitor; `visitor.debt` is the path of that debt."""
         visitor = paging.Visitor(self)
         answer(visitor.get(f"{self.link(number)}?lang={language}"))
-        visitor.debt = "/debts/" + self.node.ask("case", "show", number)["case"]
+        visitor.debt = "/debts/" + self.case(number)
         return visitor
 
 

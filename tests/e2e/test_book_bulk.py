@@ -1,4 +1,5 @@
 """A large update of the reporting database gives what small ones give, and does not wait for a ledger that grows."""
+import collections
 import contextlib
 import json
 import os
@@ -27,20 +28,24 @@ def pay(ledger, number, ref):
 
 def contents(ledger, name):
     """Every table and view, without the block at which it was read."""
-    found = {"indexes": rows(ledger, name, INDEXES)}
-    for table, in rows(ledger, name, "SELECT name FROM sqlite_master WHERE type IN ('table', 'view')"):
-        columns = [row[1] for row in rows(ledger, name, f"PRAGMA table_info({table})") if (table, row[1]) not in MOMENT]
-        found[table] = sorted(rows(ledger, name, f"SELECT {', '.join(columns)} FROM {table}"), key=repr)
+    with contextlib.closing(sqlite3.connect(os.path.join(ledger.base, name))) as base:
+        base.execute("PRAGMA cache_size = -65536")
+        found = {"indexes": base.execute(INDEXES).fetchall()}
+        for table, in base.execute("SELECT name FROM sqlite_master WHERE type IN ('table', 'view')").fetchall():
+            columns = [row[1] for row in base.execute(f"PRAGMA table_info({table})") if (table, row[1]) not in MOMENT]
+            found[table] = dict(collections.Counter(base.execute(f"SELECT {', '.join(columns)} FROM {table}")))
     return found
 
 
-def same(ledger, *names):
-    for name in names:
+def same(ledger, *names, first=None):
+    """Gives the contents, which may come back as `first` while the ledger has not changed."""
+    for name in names[first is not None:]:
         ledger.tally("book", "--book", name)
-    first = contents(ledger, names[0])
+    first = first or contents(ledger, names[0])
     for name in names[1:]:
         differ = [table for table, found in contents(ledger, name).items() if found != first[table]]
         expect(not differ, f"{name} and {names[0]} differ in {differ}")
+    return first
 
 
 def in_bulk(ledger):
@@ -50,14 +55,14 @@ def in_bulk(ledger):
         ledger.tally("book", "--book", "steps.db")
     ledger.tally("day", "close", "--until", "2025-05-19")
     pay(ledger, 1, "first")
-    same(ledger, "steps.db", "bulk.db", "cut.db")
+    whole = same(ledger, "steps.db", "bulk.db", "cut.db")
     expect(rows(ledger, "bulk.db", "SELECT count(*) FROM leaf")[0][0] > 8192, "the ledger is too small for a bulk build")
     stored = rows(ledger, "bulk.db", "SELECT case_id FROM case_now ORDER BY rowid")
     expect(stored == sorted(stored), "a first build should store the cases in the order of their ids")
     sql(ledger, "cut.db", "DROP INDEX leaf_of_case; DROP INDEX case_by_days; DELETE FROM timer; DELETE FROM next_step;"
                           " DELETE FROM payment; UPDATE progress SET closed_on = NULL;"
                           " INSERT INTO case_pending SELECT 1, case_id FROM case_now")
-    same(ledger, "steps.db", "cut.db")
+    same(ledger, "steps.db", "cut.db", first=whole)
 
 
 def held_up(ledger, name, pause, meanwhile):

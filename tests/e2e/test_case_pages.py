@@ -43,8 +43,7 @@ def found(visitor, text):
         page = visitor.get("/search?" + urllib.parse.urlencode({"q": text}))
         return page if "may be incomplete" not in page.text else None
 
-    wait_until(search, 60, "the search index")
-    return [row.text for body in search().main.all("tbody") for row in body.all("th")]
+    return [row.text for body in wait_until(search, 60, "the search index").main.all("tbody") for row in body.all("th")]
 
 
 def searching(clerk, viewer, paths):

@@ -53,7 +53,8 @@ def lose_vaults(consortium, *nodes):
 
 
 def lost_people(build, rng):
-    with Consortium(build, members=MEMBERS) as consortium:
+    # The ledger must go on while the agency is down.
+    with Consortium(build, members=MEMBERS[:3], genesis_options=("--quorum", "2", "--accept-weak-quorum")) as consortium:
         creditor, agency = consortium.start()["creditor"], consortium["agency-a"]
         prepare(consortium)
         names = ("unplaced", "typed", "erased", "placed")

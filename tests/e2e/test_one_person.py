@@ -5,6 +5,7 @@ import os
 import privacy
 import work
 from consortium import Consortium, expect, wait_until
+from receivables import same
 
 MEMBERS = (("creditor", "creditor,servicer"), ("lender", "creditor"), ("agency-a", "agency"))
 MAPPING = """format: 1
@@ -82,7 +83,8 @@ def listed(agency, *wanted):
 def person(node, *words, code=0):
     done = node.run("person", *words, check=False, **({} if words[0] in ("match", "key", "locate") else {"date": DAY}))
     expect(done.returncode == code, f"person {words} ends with {done.returncode}: {done.stdout}{done.stderr}")
-    node.consortium.agree()
+    if node.roles != "agency":  # only the creditors read each other's writes at once
+        node.consortium.agree()
     return done.stdout + done.stderr
 
 
@@ -164,18 +166,19 @@ def stop_by_text(agency):
 
     for channel in ("sms", "voice"):
         agency.run("submit", "OPT_OUT", "--set", f"channel={channel}", case="F1", date=DAY)
-    expect(all(refused()), f"after STOP: {refused()}")
+    same(refused(), [True] * 4, "after STOP")
     person(agency, "report", "F1", "stop-calling")
     person(agency, "undo", "F1", "stop-calling", "ended")
-    expect(all(refused()) and not cites(permit(agency, "F2"), "1006.14(h)"), f"after calls by staff resumed: {refused()}")
+    same((refused(), cites(permit(agency, "F2"), "1006.14(h)")), ([True] * 4, False), "after calls by staff resumed")
     person(agency, "undo", "F1", "stop-texts", "ended")
-    expect(not any(refused()), f"after its undo: {refused()}")
+    same(refused(), [False] * 4, "after its undo")
 
 
 def across_members(consortium):
     """With the agency's keys gone, only the consortium's key ties the two creditors' debts."""
     creditor, lender = consortium["creditor"], consortium["lender"]
     key = os.path.join(consortium.base, "person.key")
+    consortium.agree()
     person(lender, "separate", "A3")
     person(creditor, "report", "C1", "bankrupt", "--chapter", "13")
     expect(stayed(creditor, "A2") and not stayed(lender, "A3"), "before the match")

@@ -7,6 +7,7 @@ import portaling
 from carding import hosted, shop, signature
 from consortium import expect, sized, wait_until
 from one_member import ends
+from receivables import same
 
 DEBTS = (("A-1", "C1", "Maya Able", 45, "1248.00"), ("B-1", "C2", "Luis Baker", 70, "300.00"), ("B-2", "C2", "Luis Baker", 20, "100.00"),
          ("C-1", "C3", "Ann Cole", 30, "80.00"), ("D-1", "C4", "Bo Dunn", 30, "9000.00"), ("E-1", "C5", "Eve East", 30, "512.34"),
@@ -128,14 +129,14 @@ def refunds_a_second_payment(s):
 
 
 def holds_a_disputed_share(s):
-    luis, first, second = s.portal.sign_in("B-1"), *(s.node.ask("case", "show", number)["case"] for number in ("B-1", "B-2"))
+    luis, first, second = s.portal.sign_in("B-1"), *map(s.portal.case, ("B-1", "B-2"))
     luis.get("/pay").submit("Pay them all").has("$400.00")
     url = hosted(luis.get("/pay").submit("Review payment", **{f"amount-{first}": "20", f"amount-{second}": "70"}), "Continue to pay")
     s.node.run("dispute", "B-2")
     s.processor.pay(url)
     s.owes("B-1", 28000)
     s.owes("B-2", 10000)
-    expect(list(notes(s).values()) == ["70.00 USD is not posted: one of its debts is disputed"], notes(s))
+    same(list(notes(s).values()), ["70.00 USD is not posted: one of its debts is disputed"], "the notes")
     for path in ("/account", f"/debts/{second}"):
         luis.get(path).has("holding $70.00 that you paid")
     luis.get(f"/debts/{first}").lacks("holding")
@@ -143,7 +144,7 @@ def holds_a_disputed_share(s):
     s.go(1)
     s.chores("B-1").get("/account").lacks("holding")
     s.owes("B-2", 3000)
-    expect(not notes(s), notes(s))
+    same(notes(s), {}, "the notes")
 
 
 def pays_the_undisputed_part(s):
@@ -177,7 +178,7 @@ def shows_what_went_back(s, payment, rest):
 
 def lists(s, **amounts):
     """The open debts as the ledger has them, but for `amounts`.  MEMO is a row of Ida's."""
-    rows = [(*row[:4], amounts.get(row[0].replace("-", ""), f"{s.net(row[0]) / 100:.2f}")) for row in DEBTS]
+    rows = [(*row[:4], amounts.get(row[0].replace("-", "")) or f"{s.net(row[0]) / 100:.2f}") for row in DEBTS]
     rows.append(("M-1", "C9", "Ida Ito", 0, amounts.get("MEMO", "0.00")))
     s.lender.load([row for row in rows if row[4] != "0.00"], "--as-of", str(s.date(s.day)), "--lag", "1", "--allow-closing")
 
@@ -236,13 +237,13 @@ def refunds_credit_that_a_list_moved(s):
     waiting = notes(s)
     expect("only 250.00 USD" in s.node.run("card", "refund", second, "250.01", check=False).stderr, "more than the credit is refunded")
     refunds(s, "I-1", second, "100")
-    expect(net_of(s, "C9") == 9999 - 16000, f"Ida's balance is {net_of(s, 'C9')}")
+    same(net_of(s, "C9"), 9999 - 16000, "Ida's balance")
     refunds(s, "I-1", second)
     for name in (first, second):
         expect("only 0.00 USD" in s.node.run("card", "refund", name, check=False).stderr, "the credit is refunded twice")
     lists(s, MEMO="-260.00")
     s.owes("I-1", 0)
-    expect(net_of(s, "C9") == 9999 - 1000 and notes(s) == waiting, f"Ida's balance is {net_of(s, 'C9')}; {notes(s)}")
+    same((net_of(s, "C9"), notes(s)), (9999 - 1000, waiting), "Ida's balance, and the notes")
     ida = s.portal.sign_in("I-1")
     ida.get(ida.debt).has("Paid in full", "Payments − $250.00").lacks("You paid more")
     ida.get(ida.debt + "/history").has("Refund to you")

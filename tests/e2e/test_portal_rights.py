@@ -91,7 +91,8 @@ def reports(portal):
         send(debtor, path, **values).has("Your receipt").lacks("could not apply")
         same(len(entries(node, f"{name}-1", kind)), 1, kind)
         for n in (1, 2):
-            expect(hold in holds(node, f"{name}-{n}"), f"{name}-{n} lacks the hold {hold}: {holds(node, f'{name}-{n}')}")
+            found = holds(node, f"{name}-{n}")
+            expect(hold in found, f"{name}-{n} lacks the hold {hold}: {found}")
         same(len(queue(node, f"{name}-1")), int(name != "Cleo"), f"{name}'s items in the queue")
     same(entries(node, "Theo-1", "DISPUTE_OPENED")[0]["body"]["reason"], "idtheft", "the dispute of a theft")
     debtor.get("/tell/death").submit("Review", 422, reporter="Sam", died=today(3)).has("not in the future")
@@ -140,7 +141,7 @@ def staff_see_it(portal):
         admin = paging.sign_in(server)
         for number, on_case, in_queue in (("A-0418", "debtor-dispute-", "Zanzibar"), ("Lena-1", "attorney", "Quimby & Co"),
                                           ("Boris-1", "bankruptcy", "Chapter: 13")):
-            case = admin.get("/cases/" + node.ask("case", "show", number)["case"])
+            case = admin.get("/cases/" + portal.case(number))
             expect(on_case in case.text.lower(), f"the page of {number} lacks {on_case}: {case.text}")
             texts = [admin.get("/replies/" + row["id"]).text for row in queue(node, number)]
             expect(any(in_queue in text for text in texts), f"the queue lacks {in_queue}: {texts}")
