@@ -171,6 +171,8 @@ def pages_of(admin):
               "/cases/{id}/proof/{record}": link(admin, case, f"{case}/proof/"),
               "/cases/{id}/documents/{number}": link(admin, case, f"{case}/documents/"),
               "/sending/letters/{batch}/pdf": found["/sending/letters/{batch}"] + "/pdf",
+              "/help/{folder}": "/help/guides", "/help/{folder}/{name}": "/help/staff/today",
+              "/help/search": "/help/search?words=bounced+check",
               "/money/uploads/{upload}": upload(admin)}
     missing = get_routes() - {name.split()[0] for name in found} - NOT_TIMED.keys()
     if missing:

@@ -236,7 +236,7 @@ def kind_of(path):
 
 
 def crawl(visitor, *starts, each=2):
-    """Every page and download that links lead to, but only `each` of a kind."""
+    """Every page and download that links lead to, but only `each` of a kind.  It follows no link into the manual."""
     waiting, seen, kinds = ["/", *starts], set(), collections.Counter()
     while waiting:
         path = waiting.pop(0)
@@ -246,4 +246,5 @@ def crawl(visitor, *starts, each=2):
         kinds[kind_of(path)] += 1
         page = visitor.get(path, None)
         yield page
-        waiting += page.links + [frame.get("src") for frame in page.root.all("iframe") if frame.get("src")]
+        waiting += [link for link in page.links if not link.startswith("/help")]
+        waiting += [frame.get("src") for frame in page.root.all("iframe") if frame.get("src")]

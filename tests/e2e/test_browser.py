@@ -11,7 +11,7 @@ import urllib.parse
 
 import paging
 import quickbooks
-from browsing import NARROW, WIDE, Chromium
+from browsing import NARROW, SMALLEST, WIDE, Chromium
 from consortium import COMMAND_SECONDS, expect, wait_until
 from test_demo_loop import SCRIPT
 
@@ -37,7 +37,7 @@ class Person:
 
     def __init__(self, chromium, seen, link, width, name):
         self.chromium, self.seen, self.width = chromium, seen, width
-        self.tab = chromium.tab(link.split("/welcome/")[0], width, dark=width == NARROW)
+        self.tab = chromium.tab(link.split("/welcome/")[0], width, dark=width != WIDE)
         self.go(link)
         for label, text in (("Your name", name), ("Email or login", "owner")):
             if self.tab.get_by_label(label).count() and self.tab.get_by_label(label).is_editable():
@@ -176,6 +176,18 @@ def compliance(person, n):
     person.type("Password", paging.PASSWORD).press("Sign in").sees("Today")
 
 
+def manual(person):
+    """Asks for help on a page, searches, and reads the pages that have pictures, wide tables and long commands."""
+    person.menu("Node").menu("Help")
+    expect(person.tab.locator(":target").inner_text() == "Check the node", f"Help leads to {person.tab.url}")
+    person.type("Search the manual", "zzyzx").press("Search").sees("No section has")
+    person.type("Search the manual", "bounced check").press("Search")
+    person.chromium.check(person.tab, "help-results")
+    person.open("Record a bounced check").sees("It bounced").open("Glossary")
+    for path in ("", "/guides", "/guides/printing", "/guides/bank-files", "/staff/replies", "/start/tour"):
+        person.go("/help" + path)
+
+
 def other_pages(person):
     """Whatever links lead to that nobody's day has shown."""
     address = urllib.parse.urlsplit(person.tab.url)
@@ -202,5 +214,7 @@ def browser(build, _):
                 day(Person(chromium, seen, invite(agent if day is collector else owner, role, f"{role} {n}"), width, None), n)
         other_pages(owner)
         other_pages(Person(chromium, seen, invite(owner, "Admin", "Second Admin"), NARROW, None))
+        manual(owner)
+        manual(Person(chromium, seen, invite(owner, "Viewer", "Phone Reader"), SMALLEST, None))
         agent.menu("Cases").sees("OLD-").menu("Portfolio").sees("By creditor")
         print(f"axe checked {chromium.checked} pages")

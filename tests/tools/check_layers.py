@@ -36,7 +36,8 @@ LAYERS = {
     "cli/apps/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
                 "policy", "vault", "work", "send", "serve", "setup", "actions", "bank", "demo", ""),
     "cli/apps/send": ("paper", "mail", "provider", "settings", "deliver", "run", ""),
-    "cli/apps/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", "web", "pages", ""),
+    "cli/apps/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", "manual",
+                       "web", "pages", ""),
     "cli/apps/portal": ("settings", "site", "pages", ""),
 }
 ROOMS = tuple(LAYERS)

@@ -8,6 +8,23 @@ target_compile_definitions(tl_serve PRIVATE TL_VERSION="${PROJECT_VERSION}")
 
 tl_embed_folder(tl_serve templates web/templates.h tl_page_file tl_page_files)
 
+# The manual at /help.  The staff's own pages come first, so that the search prefers them.
+find_package(Python3 REQUIRED COMPONENTS Interpreter)
+find_program(CMARK_GFM cmark-gfm REQUIRED)
+set(docs ${CMAKE_SOURCE_DIR}/docs)
+set(manual "")
+foreach(pattern IN ITEMS staff/*.md guides/*.md start/*.md reference/glossary.md)
+    file(GLOB pages CONFIGURE_DEPENDS RELATIVE ${docs} ${docs}/${pattern})
+    list(APPEND manual ${pages})
+endforeach()
+list(TRANSFORM manual PREPEND ${docs}/ OUTPUT_VARIABLE manual_files)
+file(GLOB pictures CONFIGURE_DEPENDS ${docs}/pictures/*.png)
+set(render ${CMAKE_CURRENT_SOURCE_DIR}/manual/render.py)
+add_custom_command(OUTPUT manual.embedded.c
+    COMMAND Python3::Interpreter ${render} ${CMARK_GFM} ${docs} manual.embedded.c ${manual}
+    DEPENDS ${render} ${manual_files} ${pictures} VERBATIM)
+target_sources(tl_serve PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/manual.embedded.c)
+
 add_executable(tally-serve $<TARGET_OBJECTS:tl_panic> main.c)
 target_link_libraries(tally-serve PRIVATE tl_flags tl_serve)
 set_target_properties(tally-serve PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/cli)

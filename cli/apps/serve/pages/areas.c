@@ -24,6 +24,9 @@ static const struct tl_page_route *const areas[] = {
     /* settings */
     tl_settings_routes,
 
+    /* the manual */
+    tl_help_routes,
+
     NULL};
 /* clang-format on */
 

@@ -35,4 +35,6 @@ extern const struct tl_page_route tl_settings_routes[];
 const struct tl_json *tl_page_members(struct tl_page *page);
 const char *tl_page_member(struct tl_page *page, const char *id);
 
+extern const struct tl_page_route tl_help_routes[];
+
 #endif

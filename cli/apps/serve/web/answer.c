@@ -5,6 +5,7 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "call/say.h"
+#include "wording/draft.h"
 
 #include "tl/check.h"
 
@@ -12,7 +13,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define HTML "text/html; charset=utf-8"
+#define HTML      "text/html; charset=utf-8"
+#define HTML_MARK "<!--html-->"
 #define PAGE_POLICY                                                                                \
     "default-src 'none'; style-src 'self'; img-src data:; frame-src 'self'; base-uri 'none'; "     \
     "frame-ancestors 'none'; form-action 'self'"
@@ -188,6 +190,28 @@ void tl_page_show(struct tl_page *page, const char *name, const char *title)
     tl_warning("cannot show a page: %s", why.text);
     (void)tl_why_wrap(&why, TL_ERR_USAGE, "this page cannot be shown");
     (void)tl_visit_refuse(page, 500, why.text);
+}
+
+/* Data cannot forge the mark, because templates escape it. */
+void tl_page_show_html(struct tl_page *page, const char *name, const char *title, const char *html)
+{
+    struct tl_http_answer *answer = page->visit->answer;
+    struct tl_draft whole = {0};
+    const char *frame;
+    const char *mark;
+
+    tl_page_show(page, name, title);
+    if (answer->code == 500)
+        return;
+    frame = answer->body;
+    mark = strstr(frame, HTML_MARK);
+    TL_CHECK(mark != NULL);
+    tl_draft_put(&whole, frame, (size_t)(mark - frame));
+    tl_draft_add(&whole, html);
+    tl_draft_add(&whole, mark + strlen(HTML_MARK));
+    tl_mem_free(answer->body);
+    answer->len = whole.len;
+    answer->body = tl_draft_take(&whole);
 }
 
 static const char *title_of(unsigned code)

@@ -79,6 +79,9 @@ void tl_page_saw(struct tl_page *page, const char *case_id);
 /* tl_page_show renders templates/NAME.html with page->data, inside the layout.  Keep personal data
  * out of the title, because browsers store it. */
 void tl_page_show(struct tl_page *page, const char *name, const char *title);
+/* The same with `html`, unescaped, in place of the template's <!--html-->.  It must be a constant
+ * of the program, and never hold anything from a request or a database. */
+void tl_page_show_html(struct tl_page *page, const char *name, const char *title, const char *html);
 /* These put a sentence at the top of the page that is shown next.  An error also sets the status
  * 422, and page.invalid.FIELD for the template if `field` is not NULL. */
 void tl_page_error(struct tl_page *page, const char *field, const char *format, ...)

@@ -3,6 +3,7 @@
 #include "words.h"
 
 #include "base/mem.h"
+#include "manual/topics.h"
 
 #include "tl/health.h"
 #include "tl/member_names.h"
@@ -13,7 +14,7 @@
 
 static const struct {
     const char *title;
-    const char *link;
+    const char *link; /* NULL: the manual's part for the page that is shown */
     const char *icon;
     unsigned needs_any;
     const char *paths; /* their first segments, between blanks */
@@ -24,7 +25,15 @@ static const struct {
     {"Portfolio", "/portfolio", "chart", TL_CAN_VIEW, " portfolio "},
     {"Compliance", "/compliance", "shield", TL_CAN_VIEW, " compliance "},
     {"Settings", "/settings", "sliders", TL_CAN_MANAGE | TL_CAN_ADMIN, " settings "},
-    {"Node", "/node", "server", TL_CAN_VIEW, " node "}};
+    {"Node", "/node", "server", TL_CAN_VIEW, " node "},
+    {"Help", NULL, "help", TL_CAN_VIEW, " help "}};
+
+static const char *help_for(const struct tl_page *page)
+{
+    const char *link = tl_help_link(page->ask->target);
+
+    return link != NULL ? link : "/help";
+}
 
 static struct tl_json *menu_of(const struct tl_page *page)
 {
@@ -40,7 +49,7 @@ static struct tl_json *menu_of(const struct tl_page *page)
             continue;
         item = tl_json_object();
         tl_json_set_str(item, "title", menu[i].title);
-        tl_json_set_str(item, "link", menu[i].link);
+        tl_json_set_str(item, "link", menu[i].link != NULL ? menu[i].link : help_for(page));
         tl_json_set_str(item, "icon", menu[i].icon);
         tl_json_set(item, "current", tl_json_bool(strstr(menu[i].paths, word) != NULL));
         tl_json_add(items, item);

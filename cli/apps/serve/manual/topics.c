@@ -1,0 +1,73 @@
+/* Names the part of the manual that explains each page. */
+#include "topics.h"
+
+#include "base/mem.h"
+
+#include <fnmatch.h>
+#include <string.h>
+
+const struct tl_help_topic tl_help_topics[] = {
+    {"/", "/help/staff/today"},
+    {"/next*", "/help/staff/today#call-the-next-account"},
+    {"/work", "/help/guides/work-lists#see-what-is-due"},
+    {"/lists*", "/help/guides/work-lists"},
+    {"/replies/*", "/help/staff/replies#answer-a-reply"},
+    {"/replies", "/help/staff/replies"},
+    {"/approvals*", "/help/staff/today#approve-or-refuse"},
+    {"/sending/letters/*", "/help/staff/today#mail-a-batch-of-letters"},
+    {"/sending/messages/*", "/help/staff/today#settle-an-unclear-message"},
+    {"/sending/blocked/*", "/help/guides/sending#who-gets-what-and-when"},
+    {"/sending*", "/help/staff/today#pause-sending"},
+    {"/setup*", "/help/start/creditor#send-your-first-reminders"},
+
+    {"/search", "/help/staff/cases#find-a-case"},
+    {"/cases/*/payment", "/help/guides/payments#record-a-payment"},
+    {"/cases/*/reversal", "/help/guides/payments#record-a-bounced-check"},
+    {"/cases/*/report", "/help/guides/people#record-an-opt-out-bankruptcy-or-death"},
+    {"/cases/*/report-end", "/help/guides/people#undo-a-fact"},
+    {"/cases/*/address", "/help/guides/people#record-a-move"},
+    {"/cases/*/code", "/help/guides/portal#help-a-debtor-who-cannot-sign-in"},
+    {"/cases/*/accept", "/help/start/agency#accept-and-return-placements"},
+    {"/cases/*/decline", "/help/start/agency#accept-and-return-placements"},
+    {"/cases/*/keep", "/help/start/agency#accept-and-return-placements"},
+    {"/cases/*/return", "/help/start/agency#accept-and-return-placements"},
+    {"/cases/*/*", "/help/staff/cases#record-a-call-payment-or-dispute"},
+    {"/cases/*", "/help/staff/cases#read-a-case"},
+    {"/cases*", "/help/staff/cases"},
+    {"/customers/*", "/help/staff/cases#see-what-a-customer-owes"},
+
+    {"/money/uploads/*", "/help/staff/money#upload-a-file"},
+    {"/money/inbox", "/help/staff/money#match-a-receipt"},
+    {"/money/entries/*", "/help/staff/money#match-a-receipt"},
+    {"/money/entries", "/help/staff/money#undo-a-match-or-an-upload"},
+    {"/money/loads*", "/help/staff/money#undo-a-match-or-an-upload"},
+    {"/money*", "/help/staff/money"},
+
+    {"/portfolio/cases*", "/help/staff/portfolio#see-the-cases-behind-a-figure"},
+    {"/portfolio*", "/help/staff/portfolio"},
+    {"/compliance/reads", "/help/staff/compliance#see-who-read-whose-data"},
+    {"/compliance*", "/help/staff/compliance"},
+    {"/node", "/help/staff/compliance#check-the-node"},
+
+    {"/settings/sending*", "/help/staff/settings#start-sending"},
+    {"/settings/schedule", "/help/staff/settings#change-the-schedule"},
+    {"/settings/templates*", "/help/staff/settings#change-a-messages-wording"},
+    {"/settings/members", "/help/staff/settings#name-the-members"},
+    {"/settings/staff*", "/help/staff/users"},
+    {"/settings/tokens*", "/help/staff/users#give-a-program-access"},
+    {"/settings", "/help/staff/settings"},
+    {"/account*", "/help/staff/users#sign-in"},
+    {"/sign-out", "/help/staff/users#sign-in"},
+    {"/help*", "/help"},
+    {NULL, NULL}};
+
+const char *tl_help_link(const char *target)
+{
+    char *path = tl_mem_copy(target, strcspn(target, "?"));
+    const struct tl_help_topic *topic = tl_help_topics;
+
+    while (topic->paths != NULL && fnmatch(topic->paths, path, 0) != 0)
+        topic++;
+    tl_mem_free(path);
+    return topic->link;
+}
