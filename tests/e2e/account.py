@@ -6,7 +6,7 @@ import re
 import bureau
 import figures
 import small
-from consortium import Consortium, expect
+from consortium import TRIO, Consortium, expect
 
 LAST = "2025-03-31"
 BUCKETS = ("principal", "interest", "fee", "cost", "tax")
@@ -66,7 +66,7 @@ def check_reason(consortium, name, export, step, leaves):
 def accounts(build, rng):
     """Statements add up, and `case why` names the right facts."""
     rows = [r for r in bureau.sample(0) if r["date"] <= LAST]
-    with Consortium(build, genesis_options=bureau.RECENT) as consortium:
+    with Consortium(build, members=TRIO, genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         bureau.prepare(consortium)
         bureau.import_until(consortium, LAST, rows)

@@ -11,7 +11,7 @@ import sqlite3
 import bureau
 import feed
 import privacy
-from consortium import MEMBERS, Consortium, expect
+from consortium import TRIO, Consortium, expect
 
 MIDDLE, LAST = "2023-11-15", "2024-03-31"
 SENT = {"CONTACT_ATTEMPT": "attempt", "CONTACT_INBOUND": "inbound", "NOTICE": "notice", "DEMAND_LETTER": "demand letter",
@@ -132,11 +132,11 @@ def come_again(creditor, case):
 
 def booktables(build, rng):
     """Each table of the reporting database matches the leaves."""
-    with Consortium(build, members=MEMBERS, after_keys=privacy.with_clerks, genesis_options=bureau.RECENT) as consortium:
+    with Consortium(build, members=TRIO, after_keys=privacy.with_clerks, genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         bureau.prepare(consortium)
         rows = bureau.sample()
-        auditor, agency = consortium["bureau"], consortium["agency-a"]
+        auditor, agency = consortium["agency-b"], consortium["agency-a"]
         book, key = os.path.join(consortium.base, "auditor.db"), privacy.clerk(agency)
         own = os.path.join(consortium.base, "agency.db")
         bureau.import_until(consortium, MIDDLE, rows)

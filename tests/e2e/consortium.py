@@ -16,6 +16,8 @@ import time
 
 MEMBERS = (("creditor", "creditor,servicer"), ("agency-a", "agency"), ("agency-b", "agency"), ("bureau", "bureau"))
 ALONE = MEMBERS[:1]  # for tests in which neither agreement nor an agency is the subject
+PAIR = MEMBERS[:2]  # a creditor and an agency; neither goes on without the other
+TRIO = MEMBERS[:3]  # the shipped policies name two agencies; nothing is final while one of the three is down
 READY_SECONDS = 30
 COMMAND_SECONDS = 300
 large = False  # set by `run.py --large`, before it imports a test
@@ -156,7 +158,7 @@ class Node:
 
     def status(self, timeout=5):
         """What the node says of itself, or None while it says nothing."""
-        if not self.running():
+        if not self.running() or not os.path.exists(self.socket):
             return None
         try:
             done = self.run("status", check=False, seconds=timeout + 10, json=True, timeout=timeout)
@@ -226,8 +228,9 @@ class Consortium:
             plan = ["--config", os.path.join(self.base, "plan.yaml")]
             with open(plan[1], "w") as file:
                 file.write(f"rules: {self.rules}\n")
+        weak = ["--accept-weak-quorum"] if len(self.nodes) in (2, 3) else []
         self.tool("genesis", "create", "--out", self.genesis, "--name", "test.example/ledger",
-                  "--first-date", "1999-12-31", *plan, *self.genesis_options,
+                  "--first-date", "1999-12-31", *plan, *weak, *self.genesis_options,
                   *[n.dir for n in self.nodes])
         for node in self.nodes:
             shutil.copy(self.genesis, os.path.join(node.dir, "genesis.tally"))
@@ -254,12 +257,18 @@ class Consortium:
 
     def agree(self, seconds=60):
         """Waits until all running nodes stand at one height, and gives that status of one of them."""
+        order = list(self.nodes)
 
         def level():
-            found = [n.status() for n in self.nodes if n.running()]
-            if None in found or len({s["height"] for s in found}) != 1:
-                return None
-            return found
+            """Stops at the first difference. The next poll starts with that node, because each status is a program."""
+            found = {}
+            for node in [n for n in order if n.running()]:
+                status = node.status()
+                if status is None or any(status["height"] != other["height"] for other in found.values()):
+                    order.sort(key=lambda n, late=node: n is not late)
+                    return None
+                found[node] = status
+            return [found[n] for n in self.nodes if n in found]
 
         found = wait_until(level, seconds, "all nodes to stand at one height")
         for field in ("log_size", "log_root", "state_root"):

@@ -8,7 +8,7 @@ import struct
 import subprocess
 
 import small
-from consortium import Consortium, expect, sized
+from consortium import TRIO, Consortium, expect, sized
 
 FLIPS = sized(30, 1000)
 
@@ -39,7 +39,7 @@ def one_flip(consortium, source, number, at, bit):
 
 def flip(build, rng):
     """An audit fails on any changed bit of an export."""
-    with Consortium(build) as consortium:
+    with Consortium(build, genesis_options=sized(small.LAST_YEAR, ())) as consortium:
         consortium.start()
         small.fill(consortium, 25, rng)
         export = os.path.join(consortium.base, "ledger.export")
@@ -100,14 +100,14 @@ def replay(build, rng):
     """A replay derives every decision and names a forged one.
 
     Every decision follows again from the rules; one that does not is named, leaf and both versions."""
-    with Consortium(build) as consortium:
+    with Consortium(build, members=TRIO, genesis_options=small.FIRST_FINE) as consortium:
         consortium.start()
         small.fill(consortium, 25, rng)
         consortium.agree()
-        consortium.stop()
+        expect(consortium["agency-b"].stop() == 0, "agency-b did not stop well")
         middle = os.path.join(consortium.base, "middle")
-        shutil.copytree(consortium["bureau"].dir, middle, ignore=shutil.ignore_patterns("*.sock"))
-        consortium.start()
+        shutil.copytree(consortium["agency-b"].dir, middle, ignore=shutil.ignore_patterns("*.sock"))
+        consortium.start("agency-b")
         small.import_log(consortium, small.log(consortium, "more.csv", 10, rng))
         export = os.path.join(consortium.base, "ledger.export")
         small.export(consortium, export)
@@ -206,7 +206,7 @@ def archive(build, rng):
     """Archives and tiles verify offline, and fail when changed.
 
     An archive and tiles hold without any node, by two readers, and stop to hold when a byte is changed."""
-    with Consortium(build) as consortium:
+    with Consortium(build, genesis_options=sized(small.LAST_YEAR, ())) as consortium:
         consortium.start()
         whole, tiles, stick, earlier = (os.path.join(consortium.base, name)
                                         for name in ("archive", "tiles", "stick", "earlier.export"))

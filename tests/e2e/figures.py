@@ -7,7 +7,7 @@ import os
 import bureau
 import privacy
 import small
-from consortium import Consortium, expect
+from consortium import TRIO, Consortium, expect
 
 FIRST, LAST = "2025-02-28", "2025-03-31"
 ENDED = {"paid", "settled", "sold", "discharged", "cancelled", "uncollectible"}
@@ -295,7 +295,7 @@ def ownreports(build, rng):
     """A clerk's reports cover only the member's own cases.
 
     A key without the right to the whole ledger has reports of its member's cases, and of nobody else's."""
-    with Consortium(build, after_keys=privacy.with_clerks) as consortium:
+    with Consortium(build, members=TRIO, genesis_options=small.FIRST_FINE, after_keys=privacy.with_clerks) as consortium:
         consortium.start()
         small.fill(consortium, 50, rng)
         consortium["creditor"].run("day", "close", until="2004-12-31")
@@ -325,11 +325,11 @@ def reports(build, rng):
     """Each report equals a count made from the CSV."""
     paying = [r["case_id"] for r in bureau.portfolio() if r["event"] == "payment" and "2025-03-01" <= r["date"] <= "2025-03-10"]
     rows = [r for r in bureau.sample(also=paying) if r["date"] <= LAST]  # promises need debts that are paid in those days
-    with Consortium(build, genesis_options=bureau.RECENT) as consortium:
+    with Consortium(build, members=TRIO, genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         bureau.prepare(consortium)
         height = bureau.import_until(consortium, FIRST, rows)
-        node = consortium["bureau"]
+        node = consortium["agency-b"]
         then = node.ask("query")
         check_ageing(node, then)
         wanted, kept = write_conduct(consortium, rows, then, rng)

@@ -13,7 +13,7 @@ import tempfile
 
 import crash
 import small
-from consortium import Consortium, expect, shared, sized
+from consortium import TRIO, Consortium, expect, shared, sized
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 COUNT = os.path.join(HERE, "..", "tools", "fines_matrix.py")
@@ -108,7 +108,7 @@ class Penalties:
 
 def imported(build, path, policy, wanted):
     """The cases after the log was imported under `policy`; every row is accounted for, all nodes agree."""
-    with Consortium(build) as consortium:
+    with Consortium(build, members=TRIO) as consortium:
         consortium.start()
         small.prepare(consortium, policy)
         said = json.loads(small.import_log(consortium, path, json=True).stdout)
@@ -163,7 +163,7 @@ def policydiff(build, _rng):
     """`policy diff` lists the cases on which two counts differ.
 
     The cases that another policy would hand over, or would not, are those of two independent counts."""
-    with sized_log() as path, Consortium(build) as consortium:
+    with sized_log() as path, Consortium(build, members=TRIO) as consortium:
         consortium.start()
         small.prepare(consortium)
         small.import_log(consortium, path)

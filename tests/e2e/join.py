@@ -300,7 +300,7 @@ def restore(build, rng):
     """A restored member votes only after a fenced rejoin.
 
     A backup has no journal and no keys; what is made of it votes only after a fenced rejoin."""
-    with Consortium(build) as consortium:
+    with Consortium(build, genesis_options=small.LAST_YEAR) as consortium:
         agency = consortium["agency-a"]
         ledger, checkpoint = os.path.join(consortium.base, "ledger"), os.path.join(consortium.base, "checkpoint")
         configure(agency, data=ledger)

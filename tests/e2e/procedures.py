@@ -13,7 +13,7 @@ import crash
 import join
 import privacy
 import small
-from consortium import Consortium, expect, tail, wait_until
+from consortium import PAIR, TRIO, Consortium, expect, tail, wait_until
 from join import configure, refuses
 from privacy import CASE, OTHER, PERSON
 
@@ -62,7 +62,7 @@ def unmounted(build, rng):
 
     A copy of the keys is on a disk that is away: the node says so, and makes none in its place."""
     del rng
-    with Consortium(build) as consortium:
+    with Consortium(build, members=PAIR) as consortium:
         creditor, agency = consortium["creditor"], consortium["agency-a"]
         disk, away = os.path.join(consortium.base, "mnt"), os.path.join(consortium.base, "away")
         configure(creditor, vault_keys_b=os.path.join(disk, "keys"))
@@ -180,7 +180,7 @@ def rebuild(consortium, node):
 def lostledger(build, rng):
     """Personal data survives a lost or rebuilt ledger."""
     del rng
-    with Consortium(build) as consortium:
+    with Consortium(build, members=TRIO) as consortium:
         custody = people(consortium)
         for lose in (lose_ledger, rebuild):
             for member in ("creditor", "agency-a"):

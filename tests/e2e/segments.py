@@ -11,7 +11,7 @@ import os
 import bureau
 import feed
 import small
-from consortium import Consortium, expect, sized
+from consortium import TRIO, Consortium, expect, sized
 
 POLICY = "us-consumer-segments"
 CARD = os.path.join(small.EXAMPLES, "scorecards", "us-consumer-segments.yaml")
@@ -120,7 +120,7 @@ def follows_its_segment(case, steps, seen):
 def segments(build, rng):
     """Score bands, test arms and agencies match a recomputation."""
     del rng
-    with Consortium(build, genesis_options=bureau.RECENT) as consortium:
+    with Consortium(build, members=TRIO, genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         publish(consortium)
         shown(consortium)
@@ -184,7 +184,7 @@ def skeleton(build, rng):
     del rng
     denied = 0
     for reviewed in (False, True):
-        with Consortium(build, genesis_options=("--first-date", "2020-12-01")) as consortium:
+        with Consortium(build, members=TRIO, genesis_options=("--first-date", "2020-12-01")) as consortium:
             consortium.start()
             open_cases(consortium, reviewed)
             creditor = consortium["creditor"]

@@ -9,6 +9,9 @@ from consortium import Failure
 
 EXAMPLES = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "docs", "examples")
 MAP = os.path.join(EXAMPLES, "maps", "road-traffic-fines.yaml")
+# Genesis options.  An import closes every day up to 2013-12-31, and each day is a leaf that every replay executes.
+FIRST_FINE = ("--first-date", "2005-12-31")  # each fine is recorded on its day
+LAST_YEAR = ("--first-date", "2012-12-31")  # all are recorded late; 365 days still fill a tile of 256 leaves
 
 
 def log(consortium, name, cases, rng):

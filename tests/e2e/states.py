@@ -12,7 +12,7 @@ import re
 import bureau
 import small
 import walk
-from consortium import MEMBERS, Consortium, expect, sized
+from consortium import TRIO, Consortium, expect, sized
 
 MADE_UP = "US-XX"
 STATES = ("AL AK AZ AR CA CO CT DE DC FL GA HI ID IL IN IA KS KY LA ME MD MA MI MN MS MO MT NE NV NH NJ NM NY NC ND OH OK OR "
@@ -57,7 +57,7 @@ class Tables:
 def adopt(consortium, rng):
     files = sorted(glob.glob(os.path.join(small.EXAMPLES, "law", "*.yaml")))
     change = consortium["creditor"].ask("law", "propose", *files, accept_unreviewed=True)["change"]
-    for member in ("agency-a", "agency-b", "bureau"):
+    for member in ("agency-a", "agency-b"):
         consortium[member].run("law", "approve", change)
     tables = Tables(consortium["creditor"], rng)
     expect(len(tables.rows) == len(files), f"{len(files)} tables shipped, adopted {sorted(tables.rows)}")
@@ -178,7 +178,7 @@ def leave_says_it_too(node, tables):
 
 def states(build, rng):
     """Under each state's table a debt proceeds or names the gap."""
-    with Consortium(build, members=(*MEMBERS, walk.BUYER), genesis_options=bureau.RECENT) as consortium:
+    with Consortium(build, members=(*TRIO, walk.BUYER), genesis_options=bureau.RECENT) as consortium:
         consortium.start()
         bureau.prepare(consortium)
         tables = adopt(consortium, rng)

@@ -80,8 +80,8 @@ def updates(ledger, name, rebuilt, owed):
     expect(found == sorted([150000, 8050, 22000, 31025, 9900, *owed]), f"{name} has the debts {found}")
 
 
-def restored(ledger, imports, code):
-    """Two imports are lost, and others take their place."""
+def restored(ledger):
+    """Two imports are lost, and none to three others take their place. Each length meets copies of the same books."""
     for number in (1, 2):
         add(ledger, debt(number))
     for name in ("new.db", "old.db"):
@@ -91,11 +91,13 @@ def restored(ledger, imports, code):
     cursor = ("--from", str(page["next"]), "--block", page["block"])
     expect(ledger.tally("feed", *cursor, "--json")["leaves"] == [], "the feed does not go on in the same history")
     restore(ledger)
-    for number in range(imports):
-        add(ledger, debt(number + 1, "70.00"))
-    for name in ("new.db", "old.db"):
-        updates(ledger, name, True, [7000] * imports)
-    expect("older backup" in ledger.tally("feed", *cursor, code=code), "the feed does not name the cause")
+    for imports, code in enumerate((20, 20, 21, 21)):
+        if imports:
+            add(ledger, debt(imports, "70.00"))
+        for name in ("new.db", "old.db"):
+            shutil.copy(os.path.join(ledger.base, name), os.path.join(ledger.base, f"{imports}-{name}"))
+            updates(ledger, f"{imports}-{name}", True, [7000] * imports)
+        expect("older backup" in ledger.tally("feed", *cursor, code=code), "the feed does not name the cause")
     restore(ledger)
 
 
@@ -156,7 +158,7 @@ def letters(ledger):
 
 
 def behind(build, rng):
-    with Consortium(build) as consortium:
+    with Consortium(build, genesis_options=small.LAST_YEAR) as consortium:
         consortium.start()
         creditor, late = consortium["creditor"], consortium["bureau"]
         path = os.path.join(consortium.base, "book.db")
@@ -178,8 +180,7 @@ def behind(build, rng):
 def history(build, rng):
     with Ledger(build) as ledger:
         begin(ledger)
-        for imports, code in ((0, 20), (1, 20), (2, 21), (3, 21)):
-            restored(ledger, imports, code)
+        restored(ledger)
         users_objects_and_upgrade(ledger)
         damaged_record(ledger)
         follower(ledger)

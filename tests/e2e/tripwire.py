@@ -80,17 +80,21 @@ def stays_stopped(consortium, node):
     serves_reads_only(consortium, node)
 
 
+def reports_put_aside(node):
+    return sum(name.startswith(REPORT + ".") for name in os.listdir(node.dir))
+
+
 def comes_back(consortium, node, *how):
     done = consortium.tool("resume", node.dir, check=False)
     expect(done.returncode != 0, "a running member was resumed")
     node.stop()
+    before = reports_put_aside(node)
     consortium.tool("resume", node.dir, *how)
-    expect(not os.path.exists(os.path.join(node.dir, REPORT)) and any(
-        name.startswith(REPORT + ".") for name in os.listdir(node.dir)), "the report is gone")
+    expect(not os.path.exists(os.path.join(node.dir, REPORT)) and reports_put_aside(node) > before, "the report is gone")
     node.start()
     wait_until(node.status, 30, f"{node.member} to start again")
     consortium.agree(60)
-    expect(votes(consortium, "agency-a", 2200, True), f"{node.member} does not vote again")
+    expect(votes(consortium, "agency-a", 2200 + before, True), f"{node.member} does not vote again")
     consortium.agree(60)
 
 
@@ -98,18 +102,12 @@ def tripwire(build, rng):
     """A member whose state diverges stops and names the key.
 
     Once by a program that computes something else, once by a disk that gives back something else."""
-    with Consortium(build) as consortium:
+    with Consortium(build, genesis_options=small.LAST_YEAR) as consortium:
         bureau = consortium["bureau"]
         consortium.start()
         small.fill(consortium, 10, rng)
         consortium.agree()
         wrong_program(consortium, bureau)
-        consortium.stop()
-    with Consortium(build) as consortium:
-        bureau = consortium["bureau"]
-        consortium.start()
-        small.fill(consortium, 10, rng)
-        consortium.agree()
         wrong_disk(consortium, bureau, rng)
         late(consortium, bureau, rng)
         consortium.stop()

@@ -28,7 +28,7 @@ def newer_rules(consortium):
     creditor = consortium["creditor"]
     height = creditor.status()["height"] + 3
     share = ["submit", "PAYMENT_SHARE", "--set", "amount_minor=1"]
-    refused(creditor, *share, because="", case=next(iter(cases(creditor))), date="2000-01-01")
+    refused(creditor, *share, because="", case=creditor.ask("case", "list")[0]["case"], date="2000-01-01")
     refused(creditor, "members", "propose", because="does not know rules 99", rules=99)
     consortium["bureau"].stop()
     refused(creditor, "members", "propose", because="bureau does not answer", rules=13)
@@ -83,12 +83,12 @@ def newer_policy(consortium, rng):
     found = consortium["bureau"].ask("policy", "changes")
     expect([c["change"] for c in found] == [change["change"]], f"not what is proposed: {found}")
     found = tried(consortium["agency-a"], "fines", "fines@2")
-    expect(one_alert_more(found, cases(creditor)), f"what is proposed cannot be tried before it is approved: {found}")
+    before = cases(creditor)
+    expect(one_alert_more(found, before), f"what is proposed cannot be tried before it is approved: {found}")
     for member in OTHERS:
         consortium[member].run("policy", "approve", change["change"])
     expect(creditor.ask("policy", "changes") == [], "an adopted policy is still open")
     refused(creditor, "policy", "publish", path, because="adopt that policy together")
-    before = cases(creditor)
     small.import_log(consortium, small.log(consortium, "until.csv", 3, rng))
     wait_until(lambda: creditor.status()["height"] > height or nudge(creditor), 60, "the policy's height")
     small.import_log(consortium, small.log(consortium, "after.csv", 8, rng))
@@ -114,7 +114,7 @@ def cases(node):
 
 
 def versions(build, rng):
-    with Consortium(build, rules=12) as consortium:
+    with Consortium(build, rules=12, genesis_options=small.LAST_YEAR) as consortium:
         consortium.start()
         small.fill(consortium, 6, rng)
         newer_rules(consortium)

@@ -11,7 +11,7 @@ import signal
 import subprocess
 import threading
 
-from consortium import Consortium, Skip, expect, free_ports, shared, wait_until
+from consortium import PAIR, Consortium, Skip, expect, free_ports, shared, wait_until
 
 SIGSUM_KEY = bytes.fromhex("ffdc2d4d98e4124d3feaf788c0c2f9abfd796083d1f0495437f302ec79cf100f")
 SIGSUM_LOG = "sigsum.org/v1/tree/4d6d8825a6bb689d459628312889dfbb0bcd41b5211d9e1ce768b0ff0309e562"
@@ -158,7 +158,7 @@ def growing(consortium, witness):
     cosigned(consortium, witness, payments(consortium, 2, 3))
     witness.restart()
     size = payments(consortium, 5, 2)
-    cosigned(consortium, witness, size, node="bureau")
+    cosigned(consortium, witness, size, node="agency-a")
     path = os.path.join(consortium.base, "checkpoint")
     cosigned(consortium, witness, size, out=path)
     with open(path, encoding="utf-8") as f:
@@ -268,7 +268,7 @@ def published(consortium):
 def witness(build, rng):
     """A witness cosigns growth and refuses rollbacks and forks."""
     del rng
-    with Consortium(build) as consortium:
+    with Consortium(build, members=PAIR) as consortium:
         transcript(consortium.build, consortium.base)
         consortium.start()
         payments(consortium, 900, 1)
