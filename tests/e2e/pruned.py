@@ -106,7 +106,7 @@ def check_answers(bureau, case, held, leaves):
 
 def pruned(build, rng):
     """A pruned member votes, proves and keeps held cases."""
-    with Consortium(build, genesis_options=sized(small.LAST_YEAR, ())) as consortium:
+    with Consortium(build) as consortium:
         creditor, bureau, late = consortium["creditor"], consortium["bureau"], consortium["agency-b"]
         consortium.start()
         small.fill(consortium, sized(30, 200), rng)

@@ -114,7 +114,7 @@ def cases(node):
 
 
 def versions(build, rng):
-    with Consortium(build, rules=12, genesis_options=small.LAST_YEAR) as consortium:
+    with Consortium(build, rules=12) as consortium:
         consortium.start()
         small.fill(consortium, 6, rng)
         newer_rules(consortium)
