@@ -70,15 +70,11 @@ static void add_rule(struct tl_json *rules, const char *id, const char *found)
     tl_json_add(rules, row);
 }
 
-static const char *text_of(const struct tl_json *row, const char *key)
-{
-    return tl_json_chars(tl_json_get(row, key));
-}
-
 static void add_rules(struct tl_json *rules, const struct tl_json *rows, const char *found)
 {
     for (size_t i = 0; i < tl_json_count(rows); i++)
-        add_rule(rules, text_of(tl_json_at(rows, i), "rule"), text_of(tl_json_at(rows, i), found));
+        add_rule(rules, tl_json_get_chars(tl_json_at(rows, i), "rule"),
+                 tl_json_get_chars(tl_json_at(rows, i), found));
 }
 
 struct tl_json *tl_result_rules(const struct tl_json *result)
@@ -91,11 +87,11 @@ struct tl_json *tl_result_rules(const struct tl_json *result)
     add_rules(rules, tl_json_get(result, "faults"), "why");
     for (size_t i = 0; i < tl_json_count(decisions); i++) {
         const struct tl_json *decision = tl_json_at(decisions, i);
-        const char *type = text_of(decision, "type");
+        const char *type = tl_json_get_chars(decision, "type");
 
         if (type != NULL && (strcmp(type, "DENIED") == 0 || strcmp(type, "VIOLATION") == 0))
-            add_rule(rules, text_of(decision, "rule"),
-                     text_of(tl_json_get(decision, "body"), "why"));
+            add_rule(rules, tl_json_get_chars(decision, "rule"),
+                     tl_json_get_chars(tl_json_get(decision, "body"), "why"));
     }
     return rules;
 }

@@ -14,14 +14,6 @@ static const struct tl_opt options[] = {{"yes", NULL, "move them without asking"
 static const struct tl_hint hints[] = {
     {"confirm", "add --yes to move them"}, {"policy", "see: tally policy show"}, {NULL, NULL}};
 
-static int64_t number_of(const struct tl_json *row, const char *key)
-{
-    int64_t number = 0;
-
-    (void)tl_json_number(tl_json_get(row, key), &number);
-    return number;
-}
-
 static bool confirm(void *host, const struct tl_json *versions)
 {
     char answer[8];
@@ -34,11 +26,11 @@ static bool confirm(void *host, const struct tl_json *versions)
         const char *name = tl_json_chars(tl_json_get(row, "policy"));
 
         tl_note("%s: %" PRId64 " open cases follow version %" PRId64 ". Version %" PRId64 " %s.",
-                name, number_of(row, "cases"), number_of(row, "from"), number_of(row, "to"),
-                tl_json_chars(tl_json_get(row, "changes")));
+                name, tl_json_get_int(row, "cases"), tl_json_get_int(row, "from"),
+                tl_json_get_int(row, "to"), tl_json_chars(tl_json_get(row, "changes")));
         tl_note("For the effect on each case: tally policy diff %s@%" PRId64 " %s@%" PRId64
                 " --about decisions",
-                name, number_of(row, "from"), name, number_of(row, "to"));
+                name, tl_json_get_int(row, "from"), name, tl_json_get_int(row, "to"));
     }
     return tl_ask_line("Move them? [y/N] ", answer, sizeof answer) &&
            (strcasecmp(answer, "y") == 0 || strcasecmp(answer, "yes") == 0);

@@ -28,9 +28,6 @@ bool tl_case_open_customer(struct tl_open_case *c, struct tl_page *page, enum tl
 void tl_case_close(struct tl_open_case *c);
 /* For the vault's log; NULL if the person may not see personal data. */
 const char *tl_case_purpose(const struct tl_page *page, const char *purpose);
-const char *tl_row_text(const struct tl_json *row, const char *key); /* "": none */
-int64_t tl_row_number(const struct tl_json *row, const char *key);
-bool tl_row_is(const struct tl_json *row, const char *key);
 void tl_row_copy(struct tl_json *to, const struct tl_json *from, const char *key);
 /* The account number, or else the beginning of the id. */
 struct tl_json *tl_case_number(const struct tl_json *row);

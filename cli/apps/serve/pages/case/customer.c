@@ -19,12 +19,12 @@ static struct tl_json *balances_of(const struct tl_json *customer)
 
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         const struct tl_json *row = tl_json_at(rows, i);
-        const int64_t days = tl_row_number(row, "days_past_due");
+        const int64_t days = tl_json_get_int(row, "days_past_due");
         struct tl_json *item = tl_json_object();
 
         tl_json_set(item, "net", money_of(row, "net_minor"));
         tl_json_set(item, "open",
-                    tl_say_count(tl_row_number(row, "open"), "open case", "open cases"));
+                    tl_say_count(tl_json_get_int(row, "open"), "open case", "open cases"));
         tl_json_set(item, "past_due", money_of(row, "past_due_minor"));
         if (days > 0 && closed_on != NULL)
             tl_json_set(item, "oldest",
@@ -42,13 +42,13 @@ static struct tl_json *tags_of(const struct tl_json *invoice, const struct tl_js
 {
     struct tl_json *tags = tl_json_array();
 
-    tl_json_add(tags, tl_stage_tag(tl_row_text(invoice, "stage")));
+    tl_json_add(tags, tl_stage_tag(tl_json_get_str(invoice, "stage")));
     for (size_t i = 0; i < tl_json_count(arrangements); i++) {
-        const char *kind = tl_row_text(tl_json_at(arrangements, i), "kind");
+        const char *kind = tl_json_get_str(tl_json_at(arrangements, i), "kind");
         struct tl_json *tag;
 
-        if (strcmp(tl_row_text(tl_json_at(arrangements, i), "case"),
-                   tl_row_text(invoice, "case")) != 0)
+        if (strcmp(tl_json_get_str(tl_json_at(arrangements, i), "case"),
+                   tl_json_get_str(invoice, "case")) != 0)
             continue;
         tag = tl_json_object();
         tl_json_set(tag, "text", tl_say_label(kind));
@@ -63,7 +63,7 @@ static struct tl_json *invoice_of(const struct tl_json *row, const struct tl_jso
     struct tl_json *item = tl_json_object();
 
     tl_json_set(item, "number", tl_case_number(row));
-    tl_json_set(item, "link", tl_say("/cases/%s", tl_row_text(row, "case")));
+    tl_json_set(item, "link", tl_say("/cases/%s", tl_json_get_str(row, "case")));
     tl_json_set(item, "due", tl_say_date(tl_json_get(row, "due_on")));
     tl_json_set(item, "amount", money_of(row, "amount_minor"));
     tl_json_set(item, "balance", money_of(row, "net_minor"));
@@ -83,7 +83,7 @@ static void add_invoices(struct tl_page *page, const char *path, const struct tl
     for (size_t i = 0; i < 2u * count; i++) {
         const struct tl_json *row = tl_json_at(rows, i < count ? i : 2u * count - 1u - i);
 
-        if ((tl_row_number(row, "net_minor") > 0) == (i < count) && place++ >= first &&
+        if ((tl_json_get_int(row, "net_minor") > 0) == (i < count) && place++ >= first &&
             tl_json_count(items) < TL_PAGE_ROWS)
             tl_json_add(items, invoice_of(row, tl_json_get(customer, "arrangements")));
     }

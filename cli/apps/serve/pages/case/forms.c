@@ -13,7 +13,7 @@ static bool has_flag(const struct tl_json *s, const char *kind)
     const struct tl_json *flags = tl_json_get(s, "flags");
 
     for (size_t i = 0; i < tl_json_count(flags); i++)
-        if (strcmp(tl_row_text(tl_json_at(flags, i), "kind"), kind) == 0)
+        if (strcmp(tl_json_get_str(tl_json_at(flags, i), "kind"), kind) == 0)
             return true;
     return false;
 }
@@ -21,20 +21,20 @@ static bool has_flag(const struct tl_json *s, const char *kind)
 /* Why the form does not fit the case, or NULL. */
 static const char *obstacle_of(const struct tl_case_form *form, const struct tl_json *s)
 {
-    const bool owned = tl_row_is(s, "owned");
-    const bool placed = strcmp(tl_row_text(s, "placement"), "placed") == 0;
-    const bool offered = strcmp(tl_row_text(s, "placement"), "offered") == 0;
+    const bool owned = tl_json_get_bool(s, "owned");
+    const bool placed = strcmp(tl_json_get_str(s, "placement"), "placed") == 0;
+    const bool offered = strcmp(tl_json_get_str(s, "placement"), "offered") == 0;
     const struct {
         unsigned bit;
         bool holds;
         const char *otherwise;
     } states[] = {
-        {TL_IS_OPEN, !tl_row_is(s, "ended"), "This case is closed."},
+        {TL_IS_OPEN, !tl_json_get_bool(s, "ended"), "This case is closed."},
         {TL_IS_OWNED, owned, "Only the creditor can do this."},
-        {TL_IS_CONSUMERS, tl_row_is(s, "consumer"), "This is only for a consumer's debt."},
+        {TL_IS_CONSUMERS, tl_json_get_bool(s, "consumer"), "This is only for a consumer's debt."},
         {TL_IS_PAID_ON, tl_json_count(tl_json_get(s, "payments")) > 0, "This case has no payment."},
-        {TL_IS_IN_CREDIT, tl_row_number(s, "net_minor") < 0, "This case has no credit."},
-        {TL_IS_ONE_OF_SEVERAL, tl_row_number(s, "cases") > 1, "The customer has no other case."},
+        {TL_IS_IN_CREDIT, tl_json_get_int(s, "net_minor") < 0, "This case has no credit."},
+        {TL_IS_ONE_OF_SEVERAL, tl_json_get_int(s, "cases") > 1, "The customer has no other case."},
         {TL_IS_DISPUTED, has_flag(s, "dispute"), "No dispute is open."},
         {TL_IS_ON_HOLD, has_flag(s, "hold"), "Staff have set no hold on this case."},
         {TL_IS_COMPLAINED_OF, has_flag(s, "complaint"), "No complaint waits for an answer."},
@@ -77,7 +77,7 @@ static bool is_offered(const struct tl_open_case *c, const struct tl_case_form *
 {
     if (((form->can | TL_CAN_PERSONAL) & ~c->page->can) != 0)
         return false;
-    if (whole && tl_row_number(c->standing, "cases") > 1)
+    if (whole && tl_json_get_int(c->standing, "cases") > 1)
         return (takes_scope(form) || form->operation == &tl_op_note ||
                 form->operation == &tl_op_call || form->operation == &tl_op_credit_apply) &&
                (form->is & ~(unsigned)(TL_IS_OPEN | TL_IS_IN_CREDIT | TL_IS_ONE_OF_SEVERAL)) == 0;
@@ -139,7 +139,7 @@ static void offer_dated(struct tl_json *offered, const char *field, const struct
 {
     struct tl_json *day = tl_say_date(tl_json_get(row, date));
 
-    offer(offered, field, tl_row_text(row, field),
+    offer(offered, field, tl_json_get_str(row, field),
           tl_say("%s on %s", tl_json_chars(what),
                  day != NULL ? tl_json_chars(day) : "an unknown day"));
     tl_json_free(day);
@@ -155,8 +155,8 @@ static void offer_rows(struct tl_page *page, struct tl_json *offered, const stru
 
     for (size_t i = 0; i < tl_json_count(payments); i++)
         offer_dated(offered, "payment", tl_json_at(payments, i),
-                    tl_say_money(tl_row_number(tl_json_at(payments, i), "amount_minor"),
-                                 tl_row_number(s, "currency")),
+                    tl_say_money(tl_json_get_int(tl_json_at(payments, i), "amount_minor"),
+                                 tl_json_get_int(s, "currency")),
                     "date");
     for (size_t i = 0; tl_json_count(disputes) > 1 && i < tl_json_count(disputes); i++)
         offer_dated(offered, "dispute", tl_json_at(disputes, i),
@@ -168,14 +168,15 @@ static void offer_rows(struct tl_page *page, struct tl_json *offered, const stru
         const struct tl_json *flag = tl_json_at(flags, i);
 
         if (tl_json_get(flag, "key") != NULL)
-            offer(offered, strcmp(tl_row_text(flag, "kind"), "hold") == 0 ? "kind" : "complaint",
-                  tl_row_text(flag, "key"), tl_json_str(tl_row_text(flag, "text")));
+            offer(offered,
+                  strcmp(tl_json_get_str(flag, "kind"), "hold") == 0 ? "kind" : "complaint",
+                  tl_json_get_str(flag, "key"), tl_json_str(tl_json_get_str(flag, "text")));
     }
 }
 
 static struct tl_json *offered_for(struct tl_page *page, const struct tl_json *s)
 {
-    const int64_t cases = tl_row_number(s, "cases");
+    const int64_t cases = tl_json_get_int(s, "cases");
     struct tl_json *offered = tl_json_object();
     struct tl_json *number = tl_case_number(s);
 
@@ -187,10 +188,10 @@ static struct tl_json *offered_for(struct tl_page *page, const struct tl_json *s
               tl_json_str("All of this customer's cases that are due for a call"));
         offer(offered, "others", "false", tl_say("Only %s", tl_json_chars(number)));
     }
-    for (int64_t i = 0; tl_row_number(s, "debtors") > 1 && i < tl_row_number(s, "debtors"); i++)
+    for (int64_t i = 0; tl_json_get_int(s, "debtors") > 1 && i < tl_json_get_int(s, "debtors"); i++)
         offer(offered, "debtor", (const char[]){(char)('0' + i), '\0'},
               i == 0 ? tl_json_str("The first debtor") : tl_say("Joint debtor %" PRId64, i));
-    if (tl_row_is(s, "consumer")) {
+    if (tl_json_get_bool(s, "consumer")) {
         offer(offered, "moved", "false", tl_json_str("No"));
         offer(offered, "moved", "true", tl_json_str("Yes: that state's rules apply from now on"));
     }
@@ -229,13 +230,13 @@ static void warn_of_call(const struct tl_open_case *c)
 {
     const struct tl_json *call = tl_json_at(tl_json_get(c->standing, "channels"), 0);
 
-    if (tl_row_is(call, "forbidden"))
+    if (tl_json_get_bool(call, "forbidden"))
         tl_json_set(c->page->data, "no_call", tl_json_keep(call));
-    else if (!tl_row_is(c->standing, "held"))
+    else if (!tl_json_get_bool(c->standing, "held"))
         tl_page_warn(c->page,
                      "%s has this case, so do not call.  A call that has happened can "
                      "still be recorded",
-                     tl_page_member(c->page, tl_row_text(c->standing, "holder")));
+                     tl_page_member(c->page, tl_json_get_str(c->standing, "holder")));
     tl_row_copy(c->page->data, tl_json_get(c->standing, "person"), "phone");
 }
 
@@ -280,7 +281,7 @@ static bool is_for_customer(const struct tl_open_case *c, const struct tl_case_f
 {
     const char *scope = tl_page_value(c->page, "scope");
 
-    return takes_scope(form) && tl_row_number(c->standing, "cases") > 1 &&
+    return takes_scope(form) && tl_json_get_int(c->standing, "cases") > 1 &&
            (scope != NULL ? strcmp(scope, "customer") == 0 : is_from_customer(c));
 }
 
@@ -289,7 +290,7 @@ static const struct tl_json *entry_that_is(const struct tl_json *result, const c
     const struct tl_json *entries = tl_json_get(result, "entries");
 
     for (size_t i = 0; i < tl_json_count(entries); i++)
-        if (strcmp(tl_row_text(tl_json_at(entries, i), "outcome"), outcome) == 0)
+        if (strcmp(tl_json_get_str(tl_json_at(entries, i), "outcome"), outcome) == 0)
             return tl_json_at(entries, i);
     return NULL;
 }
@@ -301,10 +302,10 @@ static const char *bar_to_call(const struct tl_open_case *c, const struct tl_cas
     const struct tl_json *call = tl_json_at(tl_json_get(c->standing, "channels"), 0);
     const char *debtor = tl_page_value(c->page, "debtor");
 
-    if (form->operation != &tl_op_call || !tl_row_is(call, "forbidden") ||
+    if (form->operation != &tl_op_call || !tl_json_get_bool(call, "forbidden") ||
         tl_page_value(c->page, "inbound") != NULL || (debtor != NULL && strcmp(debtor, "0") != 0))
         return NULL;
-    return tl_row_text(tl_json_at(tl_json_get(call, "reasons"), 0), "text");
+    return tl_json_get_str(tl_json_at(tl_json_get(call, "reasons"), 0), "text");
 }
 
 /* The library has warned of each entry that was refused or flagged. */
@@ -350,8 +351,8 @@ static void set_paid_on(const struct tl_open_case *c, struct tl_json *args)
     const char *chosen = tl_page_value(c->page, "payment");
 
     for (size_t i = 0; chosen != NULL && i < tl_json_count(payments); i++)
-        if (strcmp(tl_row_text(tl_json_at(payments, i), "payment"), chosen) == 0)
-            tl_json_set_str(args, "paid_on", tl_row_text(tl_json_at(payments, i), "date"));
+        if (strcmp(tl_json_get_str(tl_json_at(payments, i), "payment"), chosen) == 0)
+            tl_json_set_str(args, "paid_on", tl_json_get_str(tl_json_at(payments, i), "date"));
 }
 
 static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_case_form *form,
@@ -361,7 +362,7 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
     char room[TL_CELL_WORDS];
 
     tl_json_set_str(args, whole ? "customer" : "case",
-                    whole ? tl_row_text(c->standing, "customer") : c->id);
+                    whole ? tl_json_get_str(c->standing, "customer") : c->id);
     if (form->step != NULL)
         tl_json_set_str(args, "step", form->step);
     if (form->operation == &tl_op_pay_reverse)
@@ -381,7 +382,7 @@ static enum tl_status operate(const struct tl_open_case *c, const struct tl_case
                               struct tl_why *why)
 {
     const bool whole = is_for_customer(c, form) || (form->whole && !takes_scope(form) &&
-                                                    tl_row_number(c->standing, "cases") > 1);
+                                                    tl_json_get_int(c->standing, "cases") > 1);
     struct tl_json *args = target_of(c, form, whole);
     struct tl_sink *sink = tl_sink_tree();
     struct tl_form_fields room;

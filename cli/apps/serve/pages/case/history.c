@@ -16,7 +16,7 @@ static void set_icon(struct tl_json *item, const struct tl_json *event)
         {"deal", "check", "good"},        {"step", "clock", "plain"},  {"agency", "swap", "info"},
         {"protection", "shield", "warn"}, {"problem", "alert", "bad"}, {"note", "note", "plain"},
         {"document", "folder", "plain"}};
-    const char *topic = tl_row_text(event, "topic");
+    const char *topic = tl_json_get_str(event, "topic");
     bool ours;
 
     tl_json_set_str(item, "icon", "info");
@@ -41,7 +41,7 @@ static struct tl_json *when_of(const struct tl_json *event)
     struct tl_json *both;
     struct tl_moment moment;
 
-    if (day == NULL || tl_moment_read(tl_bytes_str(tl_row_text(event, "at")), &moment) != TL_OK)
+    if (day == NULL || tl_moment_read(tl_bytes_str(tl_json_get_str(event, "at")), &moment) != TL_OK)
         return day;
     clock = tl_say_minute(tl_moment_minute(&moment));
     both = tl_say("%s, %s", tl_json_chars(day), tl_json_chars(clock));
@@ -55,25 +55,25 @@ struct tl_json *tl_case_event(struct tl_page *page, const struct tl_json *event)
     static const char *const plain[] = {"title", "detail",  "reason", "date",
                                         "void",  "subject", "words",  "ours"};
     const char *by = tl_json_get(event, "person") != NULL
-                         ? tl_row_text(event, "person")
-                         : tl_page_member(page, tl_row_text(event, "member"));
+                         ? tl_json_get_str(event, "person")
+                         : tl_page_member(page, tl_json_get_str(event, "member"));
     struct tl_json *item = tl_json_object();
 
     for (size_t i = 0; i < sizeof plain / sizeof plain[0]; i++)
         tl_row_copy(item, event, plain[i]);
-    tl_json_set(item, "citation", tl_say_sentence(tl_row_text(event, "citation")));
+    tl_json_set(item, "citation", tl_say_sentence(tl_json_get_str(event, "citation")));
     set_icon(item, event);
     tl_json_set(item, "when", when_of(event));
-    tl_json_set(item, "folded", tl_json_bool(strlen(tl_row_text(event, "words")) > LONG_WORDS));
-    if (strcmp(tl_row_text(event, "kind"), "decision") == 0)
+    tl_json_set(item, "folded", tl_json_bool(strlen(tl_json_get_str(event, "words")) > LONG_WORDS));
+    if (strcmp(tl_json_get_str(event, "kind"), "decision") == 0)
         tl_json_set_str(item, "by", "Automatic");
     else if (by[0] != '\0')
         tl_json_set(item, "by", tl_say("By %s", by));
     if (tl_json_get(event, "leaf") != NULL) {
-        tl_json_set(item, "record", tl_say("%" PRId64, tl_row_number(event, "leaf")));
+        tl_json_set(item, "record", tl_say("%" PRId64, tl_json_get_int(event, "leaf")));
         tl_json_set(item, "proof",
-                    tl_say("/cases/%s/proof/%" PRId64, tl_row_text(event, "case"),
-                           tl_row_number(event, "leaf")));
+                    tl_say("/cases/%s/proof/%" PRId64, tl_json_get_str(event, "case"),
+                           tl_json_get_int(event, "leaf")));
     }
     return item;
 }
@@ -118,12 +118,12 @@ static struct tl_json *items_of(const struct tl_open_case *c, const struct tl_js
         const struct tl_json *event = tl_json_at(events, i);
         struct tl_json *item = tl_case_event(c->page, event);
 
-        if (customer && tl_row_number(c->standing, "cases") > 1) {
+        if (customer && tl_json_get_int(c->standing, "cases") > 1) {
             tl_json_set(item, "of_case", tl_case_number(event));
-            tl_json_set(item, "case_link", tl_say("/cases/%s", tl_row_text(event, "case")));
+            tl_json_set(item, "case_link", tl_say("/cases/%s", tl_json_get_str(event, "case")));
         }
         if (tl_json_get(event, "words") != NULL)
-            tl_page_saw(c->page, tl_row_text(event, "case"));
+            tl_page_saw(c->page, tl_json_get_str(event, "case"));
         tl_json_add(items, item);
     }
     return items;
@@ -153,7 +153,7 @@ bool tl_case_history(const struct tl_open_case *c, const char *path, bool custom
         tl_json_set(history, "parts", parts_of(c, path, part));
         tl_json_set(history, "has_events", tl_json_bool(tl_json_count(events) > 0));
         tl_json_set(history, "events", items_of(c, events, customer));
-        if (tl_row_is(tl_sink_tree_value(sink), "more"))
+        if (tl_json_get_bool(tl_sink_tree_value(sink), "more"))
             tl_json_set(history, "older", link_to(c, path, part, request.offset + request.limit));
         if (request.offset != 0)
             tl_json_set(history, "newest", link_to(c, path, part, 0));

@@ -123,25 +123,25 @@ static void add_controls(struct tl_page *page)
 /* Of a row of either list. */
 static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
 {
-    const char *name = tl_row_text(row, tl_json_get(row, "name") != NULL ? "name" : "customer");
-    const int64_t cases = tl_row_number(row, "cases");
-    const int64_t days = tl_row_number(row, "days_past_due");
+    const char *name = tl_json_get_str(row, tl_json_get(row, "name") != NULL ? "name" : "customer");
+    const int64_t cases = tl_json_get_int(row, "cases");
+    const int64_t days = tl_json_get_int(row, "days_past_due");
     struct tl_json *item = tl_json_object();
 
     if (name[0] != '\0') {
         tl_json_set_str(item, "name", name);
-        tl_page_saw(page, tl_row_text(row, "case"));
+        tl_page_saw(page, tl_json_get_str(row, "case"));
     }
     tl_json_set(item, "number",
                 cases > 1 ? tl_say_count(cases, "case", "cases") : tl_case_number(row));
     tl_json_set(item, "link",
-                tl_say("/%s/%s", cases > 1 ? "customers" : "cases", tl_row_text(row, "case")));
-    if (tl_row_text(row, "stage")[0] != '\0')
-        tl_json_set(item, "stage", tl_stage_tag(tl_row_text(row, "stage")));
+                tl_say("/%s/%s", cases > 1 ? "customers" : "cases", tl_json_get_str(row, "case")));
+    if (tl_json_get_str(row, "stage")[0] != '\0')
+        tl_json_set(item, "stage", tl_stage_tag(tl_json_get_str(row, "stage")));
     tl_json_set(item, "days", days > 0 ? tl_say_count(days, "day", "days") : NULL);
     tl_json_set(item, "owed",
                 tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
-    tl_json_set_str(item, "holder", tl_page_member(page, tl_row_text(row, "holder")));
+    tl_json_set_str(item, "holder", tl_page_member(page, tl_json_get_str(row, "holder")));
     tl_row_copy(item, row, "city");
     return item;
 }
@@ -174,7 +174,7 @@ void tl_cases_page(struct tl_page *page)
         tl_json_set(page->data, "csv", link_to(page, "/cases.csv", "", NULL));
         if (tl_json_get(result, "next") != NULL)
             tl_json_set(page->data, "next",
-                        link_to(page, "/cases", "", tl_row_text(result, "next")));
+                        link_to(page, "/cases", "", tl_json_get_str(result, "next")));
         if (tl_page_value(page, "after") != NULL)
             tl_json_set(page->data, "first", link_to(page, "/cases", "", NULL));
         tl_page_show(page, "case/list", "Cases");
@@ -199,17 +199,17 @@ void tl_cases_file(struct tl_page *page)
 static void show_hits(struct tl_page *page, const struct tl_json *result)
 {
     const struct tl_json *hits = tl_json_get(result, "hits");
-    const int64_t waiting = tl_row_number(result, "waiting");
+    const int64_t waiting = tl_json_get_int(result, "waiting");
 
     if (tl_json_count(hits) == 1 &&
-        strcmp(tl_row_text(tl_json_at(hits, 0), "matched"), "account") == 0) {
-        tl_page_go(page, "/cases/%s", tl_row_text(tl_json_at(hits, 0), "case"));
+        strcmp(tl_json_get_str(tl_json_at(hits, 0), "matched"), "account") == 0) {
+        tl_page_go(page, "/cases/%s", tl_json_get_str(tl_json_at(hits, 0), "case"));
         return;
     }
     add_items(page, hits);
     tl_row_copy(page->data, result, "more");
     tl_json_set(page->data, "asked", tl_json_bool(true));
-    tl_json_set(page->data, "incomplete", tl_json_bool(!tl_row_is(result, "complete")));
+    tl_json_set(page->data, "incomplete", tl_json_bool(!tl_json_get_bool(result, "complete")));
     if (waiting > 0)
         tl_json_set(page->data, "waiting", tl_say_count(waiting, "case is", "cases are"));
     tl_page_show(page, "case/search", "Search");

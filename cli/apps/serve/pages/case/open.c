@@ -5,27 +5,6 @@
 
 #include <string.h>
 
-const char *tl_row_text(const struct tl_json *row, const char *key)
-{
-    const char *text = tl_json_chars(tl_json_get(row, key));
-
-    return text != NULL ? text : "";
-}
-
-int64_t tl_row_number(const struct tl_json *row, const char *key)
-{
-    int64_t number;
-
-    return tl_json_number(tl_json_get(row, key), &number) ? number : 0;
-}
-
-bool tl_row_is(const struct tl_json *row, const char *key)
-{
-    bool truth;
-
-    return tl_json_truth(tl_json_get(row, key), &truth) && truth;
-}
-
 void tl_row_copy(struct tl_json *to, const struct tl_json *from, const char *key)
 {
     if (!tl_json_is_null(tl_json_get(from, key)))
@@ -48,8 +27,9 @@ struct tl_json *tl_page_account(const char *number)
 
 struct tl_json *tl_case_number(const struct tl_json *row)
 {
-    return tl_row_text(row, "number")[0] != '\0' ? tl_page_account(tl_row_text(row, "number"))
-                                                 : tl_say("%.12s…", tl_row_text(row, "case"));
+    return tl_json_get_str(row, "number")[0] != '\0'
+               ? tl_page_account(tl_json_get_str(row, "number"))
+               : tl_say("%.12s…", tl_json_get_str(row, "case"));
 }
 
 struct tl_json *tl_stage_tag(const char *stage)
@@ -69,9 +49,9 @@ static struct tl_json *tags_of(const struct tl_json *standing)
     const struct tl_json *flags = tl_json_get(standing, "flags");
     struct tl_json *tags = tl_json_array();
 
-    tl_json_add(tags, tl_stage_tag(tl_row_text(standing, "stage")));
+    tl_json_add(tags, tl_stage_tag(tl_json_get_str(standing, "stage")));
     for (size_t i = 0; i < tl_json_count(flags); i++) {
-        const char *kind = tl_row_text(tl_json_at(flags, i), "kind");
+        const char *kind = tl_json_get_str(tl_json_at(flags, i), "kind");
         struct tl_json *tag = tl_json_object();
 
         tl_row_copy(tag, tl_json_at(flags, i), "text");
@@ -89,7 +69,7 @@ static bool is_erased(const struct tl_json *standing)
     const struct tl_json *flags = tl_json_get(standing, "flags");
 
     for (size_t i = 0; i < tl_json_count(flags); i++)
-        if (strcmp(tl_row_text(tl_json_at(flags, i), "kind"), "erased") == 0)
+        if (strcmp(tl_json_get_str(tl_json_at(flags, i), "kind"), "erased") == 0)
             return true;
     return false;
 }
@@ -97,12 +77,12 @@ static bool is_erased(const struct tl_json *standing)
 static struct tl_json *head_of(const struct tl_open_case *c)
 {
     const struct tl_json *s = c->standing;
-    const char *name = tl_row_text(tl_json_get(s, "person"), "name");
+    const char *name = tl_json_get_str(tl_json_get(s, "person"), "name");
     struct tl_json *head = tl_json_object();
     char customer[48];
 
     if (name[0] == '\0')
-        name = tl_row_text(s, "customer");
+        name = tl_json_get_str(s, "customer");
     if (name[0] != '\0')
         tl_json_set_str(head, "name", name);
     tl_json_set(head, "erased", tl_json_bool(is_erased(s)));
@@ -114,17 +94,17 @@ static struct tl_json *head_of(const struct tl_open_case *c)
     tl_json_set(head, "owed",
                 tl_say_amount(tl_json_get(s, "net_minor"), tl_json_get(s, "currency")));
     tl_json_set(head, "offered",
-                tl_json_bool(!tl_row_is(s, "owned") &&
-                             strcmp(tl_row_text(s, "placement"), "offered") == 0));
-    if (!tl_row_is(s, "owned"))
+                tl_json_bool(!tl_json_get_bool(s, "owned") &&
+                             strcmp(tl_json_get_str(s, "placement"), "offered") == 0));
+    if (!tl_json_get_bool(s, "owned"))
         tl_json_set_str(head, "creditor",
                         tl_json_get(s, "creditor") != NULL
-                            ? tl_row_text(s, "creditor")
-                            : tl_page_member(c->page, tl_row_text(s, "owner")));
+                            ? tl_json_get_str(s, "creditor")
+                            : tl_page_member(c->page, tl_json_get_str(s, "owner")));
     (void)snprintf(customer, sizeof customer, "/customers/%s", c->id);
     tl_json_set_str(head, "customer_link", customer);
-    if (tl_row_number(s, "cases") > 1)
-        tl_json_set(head, "cases", tl_say_count(tl_row_number(s, "cases"), "case", "cases"));
+    if (tl_json_get_int(s, "cases") > 1)
+        tl_json_set(head, "cases", tl_say_count(tl_json_get_int(s, "cases"), "case", "cases"));
     return head;
 }
 
@@ -161,7 +141,7 @@ bool tl_case_open_customer(struct tl_open_case *c, struct tl_page *page, enum tl
 {
     if (!tl_case_open(c, page, depth))
         return false;
-    if (!tl_row_is(c->standing, "shared_number"))
+    if (!tl_json_get_bool(c->standing, "shared_number"))
         return true;
     tl_page_warn(page,
                  "several creditors use this customer number, so it has no page or statement");

@@ -35,7 +35,7 @@ static size_t changes_of(const struct tl_open_case *c, struct tl_named_value out
     size_t count = 0;
 
     for (size_t i = 0; i < NAMES; i++) {
-        changed[i] = strcmp(typed(c->page, names[i]), tl_row_text(person, names[i])) != 0;
+        changed[i] = strcmp(typed(c->page, names[i]), tl_json_get_str(person, names[i])) != 0;
         moved = moved || (changed[i] && i >= ADDRESS);
     }
     for (size_t i = 0; i < NAMES; i++)
@@ -92,8 +92,9 @@ static enum tl_status put_others(const struct tl_open_case *c,
     for (size_t i = 0; status == TL_OK && i < tl_json_count(rows); i++) {
         const struct tl_json *row = tl_json_at(rows, i);
 
-        if (tl_row_number(row, "net_minor") > 0 && strcmp(tl_row_text(row, "case"), c->id) != 0)
-            status = put(c, *request, tl_row_text(row, "case"), why);
+        if (tl_json_get_int(row, "net_minor") > 0 &&
+            strcmp(tl_json_get_str(row, "case"), c->id) != 0)
+            status = put(c, *request, tl_json_get_str(row, "case"), why);
     }
     tl_sink_free(sink);
     return status;
@@ -102,7 +103,7 @@ static enum tl_status put_others(const struct tl_open_case *c,
 static enum tl_status move(const struct tl_open_case *c, bool whole, struct tl_why *why)
 {
     const struct tl_consumer_move_request request = {
-        .who.target = {.name = whole ? tl_row_text(c->standing, "customer") : c->id,
+        .who.target = {.name = whole ? tl_json_get_str(c->standing, "customer") : c->id,
                        .kind = whole ? TL_TARGET_CUSTOMER : TL_TARGET_INVOICE,
                        .ref = tl_page_ref(c->page),
                        .not_personal = true},
@@ -162,7 +163,8 @@ enum tl_status tl_case_save_document(const struct tl_open_case *c, struct tl_why
                                                        .contents = &upload.bytes},
                            sink, why);
     if (status == TL_OK &&
-        strcmp(tl_row_text(tl_json_at(tl_sink_tree_value(sink), 0), "outcome"), "attached") != 0)
+        strcmp(tl_json_get_str(tl_json_at(tl_sink_tree_value(sink), 0), "outcome"), "attached") !=
+            0)
         tl_page_warn(c->page, "the case already had this document");
     if ((status == TL_ERR_USAGE || status == TL_ERR_LIMIT) && why->field == NULL)
         why->field = "file";

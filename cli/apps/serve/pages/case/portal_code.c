@@ -29,8 +29,8 @@ enum tl_status tl_case_give_code(const struct tl_open_case *c, struct tl_why *wh
         tl_page_notice(c->page,
                        "Give the customer this code, which is shown only once.  It works until %s, "
                        "together with their %s",
-                       tl_json_chars(until), question_words(tl_row_text(row, "question")));
-        tl_page_secret(c->page, tl_row_text(row, "code"));
+                       tl_json_chars(until), question_words(tl_json_get_str(row, "question")));
+        tl_page_secret(c->page, tl_json_get_str(row, "code"));
         tl_json_free(until);
     }
     tl_sink_free(sink);

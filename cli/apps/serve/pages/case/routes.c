@@ -136,7 +136,7 @@ static void give_document(struct tl_page *page)
     if (row != NULL) {
         request.number = (uint32_t)number;
         request.purpose = "download";
-        request.to = tl_page_file(page, "application/octet-stream", tl_row_text(row, "name"));
+        request.to = tl_page_file(page, "application/octet-stream", tl_json_get_str(row, "name"));
         status = tl_attachment_get(page->ws, &request, sink[1], &why);
     }
     if (status == TL_OK && row != NULL)

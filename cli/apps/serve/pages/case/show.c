@@ -24,9 +24,9 @@ static void add_figure(struct tl_json *figures, const char *label, struct tl_jso
 
 static struct tl_json *figures_of(const struct tl_json *s)
 {
-    const int64_t currency = tl_row_number(s, "currency");
-    const int64_t net = tl_row_number(s, "net_minor");
-    const int64_t days = tl_row_number(s, "days_past_due");
+    const int64_t currency = tl_json_get_int(s, "currency");
+    const int64_t net = tl_json_get_int(s, "net_minor");
+    const int64_t days = tl_json_get_int(s, "days_past_due");
     struct tl_json *figures = tl_json_array();
 
     add_figure(figures, net < 0 ? "Credit" : "Owed", tl_say_money(net < 0 ? -net : net, currency),
@@ -39,8 +39,8 @@ static struct tl_json *figures_of(const struct tl_json *s)
                tl_json_get(s, "last_paid_on"));
     if (tl_json_get(s, "calls") != NULL)
         add_figure(figures, "Calls in 7 days",
-                   tl_say("%" PRId64 " of %" PRId64, tl_row_number(s, "calls"),
-                          tl_row_number(s, "calls_allowed")),
+                   tl_say("%" PRId64 " of %" PRId64, tl_json_get_int(s, "calls"),
+                          tl_json_get_int(s, "calls_allowed")),
                    "last contact on", tl_json_get(s, "contacted_on"));
     else
         add_figure(figures, "Last contact", tl_say_date(tl_json_get(s, "contacted_on")), "", NULL);
@@ -55,25 +55,26 @@ static struct tl_json *channels_of(struct tl_page *page, const struct tl_json *s
     struct tl_moment now;
 
     for (size_t i = 0; i < tl_json_count(channels); i++) {
-        const char *channel = tl_row_text(tl_json_at(channels, i), "channel");
+        const char *channel = tl_json_get_str(tl_json_at(channels, i), "channel");
         struct tl_json *item = tl_json_object();
 
         tl_json_set(item, "title", tl_say_label(channel));
         tl_json_set_str(item, "icon", strcmp(channel, "call") == 0 ? "phone" : channel);
-        if (strcmp(channel, "call") == 0 && tl_row_is(tl_json_at(channels, i), "allowed"))
-            tl_json_set_str(item, "number", tl_row_text(tl_json_get(s, "person"), "phone"));
+        if (strcmp(channel, "call") == 0 && tl_json_get_bool(tl_json_at(channels, i), "allowed"))
+            tl_json_set_str(item, "number", tl_json_get_str(tl_json_get(s, "person"), "phone"));
         tl_row_copy(item, tl_json_at(channels, i), "allowed");
         tl_row_copy(item, tl_json_at(channels, i), "reasons");
         tl_json_add(items, item);
     }
     tl_json_set(card, "channels", items);
-    if (tl_moment_read(tl_bytes_str(tl_row_text(s, "local_time")), &now) == TL_OK)
+    if (tl_moment_read(tl_bytes_str(tl_json_get_str(s, "local_time")), &now) == TL_OK)
         tl_json_set(card, "there", tl_say_minute(tl_moment_minute(&now)));
     if (tl_json_count(channels) == 0)
         tl_json_set(card, "nobody",
-                    tl_row_is(s, "ended") ? tl_json_str("No. This case is closed.")
-                                          : tl_say("Leave that to %s, which has the case.",
-                                                   tl_page_member(page, tl_row_text(s, "holder"))));
+                    tl_json_get_bool(s, "ended")
+                        ? tl_json_str("No. This case is closed.")
+                        : tl_say("Leave that to %s, which has the case.",
+                                 tl_page_member(page, tl_json_get_str(s, "holder"))));
     return card;
 }
 
@@ -83,9 +84,9 @@ static struct tl_json *sums_of(const struct tl_json *s)
     struct tl_json *items = tl_json_array();
 
     for (size_t i = 0; i < tl_json_count(sums); i++) {
-        const int64_t minor = tl_row_number(tl_json_at(sums, i), "amount_minor");
+        const int64_t minor = tl_json_get_int(tl_json_at(sums, i), "amount_minor");
         struct tl_json *money =
-            tl_say_money(minor < 0 ? -minor : minor, tl_row_number(s, "currency"));
+            tl_say_money(minor < 0 ? -minor : minor, tl_json_get_int(s, "currency"));
         struct tl_json *item = tl_json_object();
 
         tl_row_copy(item, tl_json_at(sums, i), "what");
@@ -106,13 +107,13 @@ static struct tl_json *placed_of(struct tl_page *page, const struct tl_json *s)
     struct tl_json *placed = tl_case_event(page, tl_json_get(s, "placed"));
 
     tl_json_set(placed, "question",
-                tl_say(strcmp(tl_row_text(s, "placement"), "placed") == 0
+                tl_say(strcmp(tl_json_get_str(s, "placement"), "placed") == 0
                            ? "Why is this case with %s?"
                            : "Why was this case offered to %s?",
-                       tl_page_member(page, tl_row_text(s, "agency"))));
+                       tl_page_member(page, tl_json_get_str(s, "agency"))));
     tl_json_set(
         placed, "by_rule",
-        tl_json_bool(strcmp(tl_row_text(tl_json_get(s, "placed"), "kind"), "decision") == 0));
+        tl_json_bool(strcmp(tl_json_get_str(tl_json_get(s, "placed"), "kind"), "decision") == 0));
     return placed;
 }
 
@@ -132,15 +133,15 @@ static void add_documents(const struct tl_open_case *c)
         struct tl_json *item = tl_json_object();
 
         tl_json_set_str(item, "file",
-                        tl_row_text(row, "name")[0] != '\0' ? tl_row_text(row, "name")
-                                                            : "Document");
-        tl_json_set(item, "kind", tl_say_label(tl_row_text(row, "kind")));
+                        tl_json_get_str(row, "name")[0] != '\0' ? tl_json_get_str(row, "name")
+                                                                : "Document");
+        tl_json_set(item, "kind", tl_say_label(tl_json_get_str(row, "kind")));
         tl_json_set(item, "when", tl_say_date(tl_json_get(row, "attached_on")));
-        if (strcmp(tl_row_text(row, "state"), "here") == 0)
+        if (strcmp(tl_json_get_str(row, "state"), "here") == 0)
             tl_json_set(item, "link",
-                        tl_say("%s/documents/%" PRId64, c->path, tl_row_number(row, "document")));
+                        tl_say("%s/documents/%" PRId64, c->path, tl_json_get_int(row, "document")));
         else
-            tl_json_set(item, "state", tl_say_label(tl_row_text(row, "state")));
+            tl_json_set(item, "state", tl_say_label(tl_json_get_str(row, "state")));
         tl_json_add(items, item);
     }
     if (!read)
@@ -168,8 +169,8 @@ void tl_case_page(struct tl_page *page)
     tl_row_copy(data, c.standing, "customer");
     tl_json_set(
         data, "call_is_due",
-        tl_json_bool(tl_row_is(c.standing, "next_is_due") &&
-                     strstr("call campaign", tl_row_text(c.standing, "next_step")) != NULL));
+        tl_json_bool(tl_json_get_bool(c.standing, "next_is_due") &&
+                     strstr("call campaign", tl_json_get_str(c.standing, "next_step")) != NULL));
     if (tl_json_get(c.standing, "placed") != NULL)
         tl_json_set(data, "placed", placed_of(page, c.standing));
     if ((page->can & TL_CAN_PERSONAL) != 0) {
