@@ -322,6 +322,18 @@ static bool word_fits(const char *word, const char *want, size_t len)
     return memcmp(word, want, len) == 0 && (behind || have == len);
 }
 
+/* How many places to try a phrase at: none if no word has its first letter.  Most phrases fail
+ * there, and every cell of a file's first rows meets them all. */
+static size_t places_for(const struct words *w, const char *phrase)
+{
+    const char first = phrase[phrase[0] == '~' ? 1 : 0];
+
+    for (size_t i = 0; i < w->count; i++)
+        if (w->word[i][0] == first)
+            return w->count;
+    return first == '*' ? w->count : 0;
+}
+
 /* How many words of the phrase stand at `at`, all of them or none. */
 static size_t phrase_at(const struct words *w, size_t at, const char *phrase, size_t len)
 {
@@ -381,6 +393,7 @@ static bool is_run_together(const struct words *w, const char *phrase, size_t le
 /* A phrase that is all of the name says it; one that is a part of it hints. */
 static uint32_t phrase_score(const struct words *w, const char *phrase, size_t len)
 {
+    const size_t places = places_for(w, phrase);
     bool weak = phrase[0] == '~';
     uint32_t best = 0;
 
@@ -388,7 +401,7 @@ static uint32_t phrase_score(const struct words *w, const char *phrase, size_t l
     len -= weak ? 1u : 0u;
     if (is_run_together(w, phrase, len))
         return weak ? 50u : 100u;
-    for (size_t at = 0; at < w->count; at++) {
+    for (size_t at = 0; at < places; at++) {
         size_t words = phrase_at(w, at, phrase, len);
         size_t left = w->count - words;
         uint32_t score;
@@ -461,8 +474,9 @@ static bool part_is_said(struct tl_name_heading *out, const struct words *w, con
     for (const char *phrase = phrases; phrase != NULL;) {
         const size_t weak = phrase[0] == '~' ? 1u : 0u;
         const size_t len = strcspn(phrase, "|");
+        const size_t places = places_for(w, phrase);
 
-        for (size_t at = 0; at < w->count; at++) {
+        for (size_t at = 0; at < places; at++) {
             const size_t words = phrase_at(w, at, phrase + weak, len - weak);
 
             if (words > 0 && whose_read(out, w, at, words) && (weak == 0 || out->of_customer))
