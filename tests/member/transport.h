@@ -1,0 +1,10 @@
+/* transport.h -- requests reach the member's node as function calls, in place of a socket. */
+#ifndef TL_TEST_TRANSPORT_H
+#define TL_TEST_TRANSPORT_H
+
+#include "tl/mailbox.h"
+
+/* Every client of this process asks that node from now on.  No request may be under way. */
+void transport_connect(struct tl_mailbox *node_mailbox);
+
+#endif
