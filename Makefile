@@ -141,7 +141,7 @@ coverage: ## line and branch coverage of the unit tests, room by room; fails bel
 	  build/coverage --csv | python3 tests/tools/coverage_by_room.py
 
 postgres: ## the book in a real PostgreSQL server, which the test starts for itself
-	$(call built,dev,postgres,,programs tally_faults)
+	$(call built,dev,postgres,,programs tally_faults member_tests)
 	cd build/dev && $(CTEST) --tests-regex '^e2e_(bank_|send_|staff_)?postgres$$'
 
 api: ## the HTTP API against other people's tools: validators, a generated client, nginx, promtool

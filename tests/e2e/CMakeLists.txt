@@ -6,9 +6,9 @@ set(more later_debts portal_contact portal_validation portal_links portal_autopa
     upgrade clients governance growth procedures followepochs censorepochs repeated turns opinions
     portfolio reimport remittances metro2_vault report_options run_consumers run_quarter bank_quarter
     powercuts bookkill prunekill list_crash send_crash debit_crash metro2 newcomer pages_successor portal_user
-    assistant_answers assistant_collector assistant_recall case_story debit_lookalikes meant_debts portal_card_charges
+    assistant_answers assistant_collector assistant_recall case_story meant_debts portal_card_charges
     portal_card_returns report_figures second_words send_crossings tradelines two_creditors work_between
-    bank_repeats debit_twice joint_debtor portal_reach)
+    joint_debtor portal_reach)
 
 # tl_e2e([LARGE] [COST seconds] [LABELS label...] TESTS name...)
 # CTest starts tests with a higher COST first. LARGE adds e2e_NAME_large, which runs with --large in `make long`.

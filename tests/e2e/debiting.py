@@ -212,30 +212,16 @@ def read_order(path):
 # ---- the bank's answers ----
 
 def returns(day, *answers):
-    """A NACHA file.  An answer is (entry, code), or for a notice of change (entry, code, corrected data)."""
+    """A NACHA file.  An answer is (entry, code)."""
     lines, total = [], 0
-    for at, (entry, code, *corrected) in enumerate(answers):
-        minor, trace = 0 if corrected else entry.minor, f"09100001{day:%j}{at:04d}"
+    for at, (entry, code) in enumerate(answers):
+        minor, trace = entry.minor, f"09100001{day:%j}{at:04d}"
         total += minor
         lines.append(f"626{ROUTING}{entry.account:17}{minor:010d}{entry.id:15}{entry.name:22}  1{trace}")
-        lines.append(f"79{8 if corrected else 9}{code}{entry.trace:15}{'':6}{entry.routing[:8]}{''.join(corrected):44}{trace}")
+        lines.append(f"799{code}{entry.trace:15}{'':6}{entry.routing[:8]}{'':44}{trace}")
     controls = f"{int(ROUTING[:8]) * len(answers):010d}{total:012d}{0:012d}"
     lines = [f"101 {ROUTING} 091000019{day:%y%m%d}0600A094101",
              f"5200{'Acme Supply':36}1234567890PPD{'PAYMENT':16}{day:%y%m%d}   1091000010000001", *lines,
              f"8200{len(lines):06d}{controls}1234567890{'':25}091000010000001",
              f"9000001{(len(lines) + 13) // 10:06d}{len(lines):08d}{controls}"]
     return "".join(f"{line:94}\n" for line in lines + ["9" * 94] * (-len(lines) % 10))
-
-
-def statement(day, *lines):
-    return "Date,Description,Amount,Currency\n" + "".join(f"{day},{text},{minor / 100:.2f},USD\n" for text, minor in lines)
-
-
-def rejection(day, file, code, debit=None):
-    reason = f"<StsRsnInf><Rsn><Cd>{code}</Cd></Rsn></StsRsnInf>"
-    one = (f"<OrgnlPmtInfAndSts><OrgnlPmtInfId>{debit.routing}</OrgnlPmtInfId><TxInfAndSts><OrgnlEndToEndId>{debit.id}"
-           f"</OrgnlEndToEndId><TxSts>RJCT</TxSts>{reason}</TxInfAndSts></OrgnlPmtInfAndSts>") if debit else ""
-    return ('<?xml version="1.0"?><Document xmlns="urn:iso:std:iso:20022:tech:xsd:pain.002.001.10"><CstmrPmtStsRpt>'
-            f"<GrpHdr><MsgId>S{code}</MsgId><CreDtTm>{day}T15:00:00</CreDtTm></GrpHdr><OrgnlGrpInfAndSts><OrgnlMsgId>{file}"
-            f"</OrgnlMsgId><OrgnlMsgNmId>pain.008.001.08</OrgnlMsgNmId>{'' if debit else '<GrpSts>RJCT</GrpSts>' + reason}"
-            f"</OrgnlGrpInfAndSts>{one}</CstmrPmtStsRpt></Document>")

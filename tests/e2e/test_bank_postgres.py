@@ -1,7 +1,6 @@
 """The bank register and debits give the same results with the records and the reporting database in PostgreSQL."""
 from banks import listed
-from debiting import office
-from postgres import PASSWORD, Server
+from postgres import PASSWORD, Server, member_suite
 from receivables import creditor
 from test_bank_day import (
     INVOICES,
@@ -12,7 +11,6 @@ from test_bank_day import (
     returns,
     typed_by_hand,
 )
-from test_debit_returns import returned_debits
 
 
 def bank_postgres(build, _):
@@ -21,6 +19,4 @@ def bank_postgres(build, _):
         listed(node, INVOICES, 60)
         for part in (first_day, decisions, returns, typed_by_hand, later_list, held):
             part(node)
-    with Server() as server, office(build, PGPASSWORD=PASSWORD, TALLY_RECORDS=server.connection(),
-                                    TALLY_BOOK=server.connection()) as o:
-        returned_debits(o)
+    member_suite(build, "test_debit_returns")

@@ -7,7 +7,17 @@ import subprocess
 
 from alone import make_key
 from consortium import expect, sized, wait_until
-from debiting import ACH, IBAN, ROUTING, SEPA, account_of, date, office, read_order
+from debiting import (
+    ACH,
+    IBAN,
+    ROUTING,
+    SEPA,
+    account_of,
+    date,
+    office,
+    read_order,
+    returns,
+)
 from one_member import fields, written
 from receivables import same
 
@@ -180,24 +190,9 @@ def erase(o):
     o.debit("--file", file, code=6, says=("has changed",))
 
 
-def collector(o):
-    """Each debit is announced 3 to 10 business days ahead, so a notice can also be too old."""
-    o.tally("debit", "setup", "ach", *ACH)
-    o.debts({"A": 20000})
-    o.plan("A", 2, "06-27")
-    o.authorize("A")
-    notice = ("submit", "DEBIT_NOTICE", "--case", "A", *fields(amount_minor=10000, debit_on="2070-06-27"))
-    o.tally(*notice, "--date", o.today)
-    o.collect("06-26", {}, waiting={"A": "notice"})
-    o.tally(*notice, "--date", o.today)
-    o.collect("06-27", {})
-    same(o.collect("06-30", {"A": 10000})["A"].day, "07-01", "three business days after the notice")
-    o.collect("07-01", {})
-    same(o.notices("07-11"), {}, "a notice more than ten business days ahead")
-    same(o.notices("07-17"), {"A": ("100.00", "07-28")}, "the notice in the export of letters")
-    o.collect("07-25", {"A": 10000})
-    o.collect("07-28", {})
-    o.owed(A=0)
+def last_debit_returns(o):
+    o.bank(returns(o.today, (read_order(max(o.outbox.iterdir(), key=os.path.getmtime))[0], "R02")))
+    o.owed(A=5000)
 
 
 def collect_plans(o):
@@ -210,7 +205,6 @@ def debits(build, rng):
     with office(build) as o:
         same(sum(len(read_order(path)) for path in collect_plans(o)), 16, "the debits in all files")
         check_secrecy(o)
+        last_debit_returns(o)
         for part in sized((), (other_terms, restore, erase)):
             part(o)
-    with office(build, "debt_buyer,creditor,admin") as o:
-        collector(o)

@@ -185,6 +185,8 @@ def read_table(commands):
 def not_passed_by(test, command, option):
     """None if the source of that test, with any helpers named after it, has the command's last word, and the option as an argument."""
     source = "".join((HERE / name).read_text() for name in test.split())
+    if test.endswith(".c"):  # tests/member writes whole command lines
+        return None if re.search(rf'"{command} [^"]*--{option}[ "]', source) else f"is not passed by {test}"
     passed = re.search(rf"\"--{option}\"|\b{option.replace('-', '_')}=", source)
     return None if passed and f'"{command.split()[-1]}"' in source else f"is not passed by {test}"
 

@@ -3,8 +3,7 @@ import os
 import time
 
 from consortium import expect
-from one_member import ends, fields, written
-from privacy import person_at
+from one_member import ends, written
 from receivables import (
     HEAD,
     POLICY,
@@ -41,88 +40,14 @@ def consent(node):
          ["commercial", "US", 840, "2020-01-15", "Alder Cafe"], "the terms")
 
 
-def requests(node):
-    """How many requests about cases the node has logged.  The feed is asked once, whatever the list's length."""
-    return sum(row["method"] not in ("FEED", "VAULTS", "VAULT_LOG") for row in node.ask("vault", "log"))
+def next_list_and_its_undo(node):
+    def owed():
+        return [net(node, number) for number in ("A1", "A2", "A3")]
 
-
-def unexplained(node):
-    return sum(row["unexplained_decrease_minor"] for row in node.ask("report", "collected"))
-
-
-def paid_before(node):
-    before = unexplained(node)
-    rows = "Invoice,H1,Hazel,2020-01-15,2020-02-15,90.00,{}\nPayment,PMT-121,Hazel,2020-01-20,,-5.00,-5.00\n"
-    head = "Type,Number,Customer,Date,Due Date,Amount,Open Balance\n"
-    for days, left, wanted in ((9, "60.00", 0), (8, "50.00", 1000)):
-        run(node, rows.format(left), days, "--yes", head=head, source="hazel")
-        same(unexplained(node) - before, wanted, "decreases since the first list")
-    statement = node.ask("customer", "statement", "Hazel")
-    for part in ("lines", "open_items"):
-        same({row["number"] for row in statement[part] if "number" in row}, {"H1", "PMT-121"}, "numbers in a statement")
-
-
-def differences(node):
-    rows = invoices({"A2": 150, "A3": 350, "A5": 500, "A6": 600, "A7": 70, "CM1": -25}) + invoices({"A4": 400}, due="2020-03-01")
-    result = run(node, rows, 23, "--yes")
-    same(changes(result), {"A1": "gone", "A2": "lower", "A3": "higher", "A4": "due date", "A7": "new", "CM1": "new"}, "changes")
-    same(unexplained(node), 15000, "decreases, without the credit memo")
-    expect(result["remembered"], "the layout was not remembered")
-    same([net(node, number) for number in ("A1", "A2", "A3")], [0, 15000, 35000], "balances")
-    same((case(node, "A1")["paid_minor"], case(node, "A4")["due_on"]), (0, "2020-03-01"), "collected, and the due date")
-    expect("Due on Mar 1, 2020." in node.run("case", "timeline", "A4").stdout, "the timeline lacks the new due date")
-    before, reads = leaves(node), requests(node)
-    same(run(node, rows, 22)["changes"], [], "an unchanged list")
-    same((leaves(node), requests(node)), (before, reads), "what an unchanged list cost")
-    return rows
-
-
-def payments(node, rows):
-    node.run("submit", "PAYMENT", *fields(amount_minor=50000), case="A5", date=ago(21), ref="p5")
-    result = run(node, rows, 20, "--yes")
-    expect(net(node, "A5") == 0 and "not on the list yet" in str(result["bridge"]), "a lagging list reopened an invoice")
-    rows = rows.replace(invoices({"A5": 500}), "")
-    same(changes(run(node, rows, 19, "--yes")), {"A5": "caught up"}, "a list that caught up")
-    node.run("submit", "PAYMENT", *fields(amount_minor=5000), case="A2", date=ago(25), ref="p2")
-    same((net(node, "A5"), net(node, "A2")), (0, 15000), "payments that the list shows too")
-
-
-def statuses(node):
-    head = "Number,Customer,Date,Due Date,Amount,Open Balance,Status\n"
-
-    def rows(*words):
-        return "".join(f"S{i},Birch,2020-01-15,2020-02-15,90.00,90.00,{word}\n" for i, word in enumerate(words))
-
-    run(node, rows(*["open"] * 4), 9, "--yes", head=head, source="billing")
-    result = run(node, rows("open", "void", "paid", "written off"), 8, "--yes", head=head, source="billing")
-    same(changes(result), {"S1": "void", "S2": "marked paid", "S3": "written off"}, "marked rows")
-    same((case(node, "S1")["stage"], case(node, "S3")["charged_off_minor"], net(node, "S3")), ("cancelled", 9000, 0), "their cases")
-    result = run(node, rows("open", "open", "paid", "written off").replace("S1,Birch,2020-01-15,2020-02-15,90.00,90", "S1,Birch,2020-01-15,2020-02-15,90.00,80"),
-                 7, "--yes", head=head, source="billing", code=8)
-    same(changes(result), {"S1": "not recorded"}, "a row for a void invoice")
-
-
-def newer(node):
-    postdated = f"Invoice,P1,Pine,{ago(1)},{ago(0)},5.00\n"
-    run(node, postdated + invoices({"P2": 6}, "Pine"), 9, "--yes", source="ahead")
-    same(changes(run(node, invoices({"P2": 6}, "Pine"), 8, "--yes", source="ahead")), {"P1": "gone"}, "a postdated invoice")
-    run(node, postdated + invoices({"P2": 6}, "Pine"), 0, "--yes", source="ahead")
-    run(node, invoices({"P2": 6}, "Pine"), 5, "--yes", "--allow-older", source="ahead")
-    same(net(node, "P1"), 500, "an invoice that is newer than the list")
-
-
-def addresses(node):
-    def week(day, numbers, street=None):
-        more = {"customers": written(node, "customers.csv", f"Customer,Street,City,State,ZIP\nCedar,{street}\n")} if street else {}
-        run(node, invoices(dict.fromkeys(numbers, 10), "Cedar"), day, "--yes", source="shop", **more)
-        return [person_at(node, case(node, number)["id"]) for number in numbers]
-
-    first = week(9, ["C1", "C2"], "1 Elm St,Austin,Texas,78701")
-    same([(p["name"], p["street"]) for p in first], [("Cedar", "1 Elm St")] * 2, "the first address")
-    moved = week(8, ["C1", "C2"], "2 Oak St,Denver,CO,")
-    same([(p["street"], p.get("zip", "")) for p in moved], [("2 Oak St", "")] * 2, "the new address")
-    same(week(7, ["C1", "C2", "C3"])[2]["street"], "2 Oak St", "the address of a new invoice, without the file")
-    same(case(node, "C1")["jurisdiction"], "US-TX", "the jurisdiction")
+    result = run(node, invoices({**FIRST, "A2": 150, "A3": 350}), 23, "--yes")
+    same((changes(result), owed()), ({"A2": "lower", "A3": "higher"}, [10000, 15000, 35000]), "the next list")
+    same(at_terminal(node, "y\n", "reconcile", "undo", str(result["run"]))[0], 0, "the exit code of an undo")
+    same(owed(), [10000, 20000, 30000], "after the undo")
 
 
 def questions(node):
@@ -144,9 +69,5 @@ def questions(node):
 def reconcile(build, rng):
     with creditor(build) as node:
         consent(node)
-        payments(node, differences(node))
-        statuses(node)
-        paid_before(node)
-        newer(node)
-        addresses(node)
+        next_list_and_its_undo(node)
         questions(node)

@@ -1,6 +1,6 @@
 """Messages, answers and refusals give the same results with the records and the reporting database in PostgreSQL."""
 from accounting import ENTRIES, accountable
-from postgres import PASSWORD, Server
+from postgres import PASSWORD, Server, member_suite
 from receivables import same
 from routine import has
 from test_send_crash import (
@@ -13,7 +13,6 @@ from test_send_crash import (
     put_off_for_days,
     the_switch,
 )
-from test_send_news import outdated_letters
 
 
 def what_staff_see(m):
@@ -40,5 +39,5 @@ def send_postgres(build, _):
         for part in (what_staff_see, killed_at_the_server, passes_that_share_no_folder, the_switch, others_at_work, news, put_off_for_days):
             part(m)
         m.audit()
-        outdated_letters(m)
         same(len(server.psql("SELECT 1 FROM information_schema.tables WHERE table_name = 'message'")), 1, "journals in PostgreSQL")
+    member_suite(build, "test_outdated_letters")
