@@ -22,10 +22,10 @@ MAY_POST = (
     (r"/(sign-in|sign-out|welcome|account)", f"viewer {STAFF}"),
     (r"/settings/(staff|tokens|sending/mail)", "admin"),
     (r"/settings|/setup|/approvals|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
-    (r"/money|.*/(credit|reversal)$", "clerk manager admin"),
+    (r"/money|/forms/invoice|.*/(credit|reversal|apply|refund|due-date|void)$", "clerk manager admin"),
     (r"/sending/resume|/compliance|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end)$", "compliance manager admin"),
     (r"/replies/.*/undo", "compliance manager admin"),
-    (r"/sending/pause|/replies/.*/stop|.*/(dispute|hold|complaint|report|note|document)$", STAFF),
+    (r"/sending/pause|/replies/.*/stop|.*/(dispute|creditor-request|hold|complaint|report|note|document)$", STAFF),
     (r"/next|/lists|/sending|/replies|.*/(call|payment|promise|plan|settlement|address|code)$", "clerk collector manager admin"))
 
 
@@ -51,11 +51,15 @@ def place(ledger):
 
 
 def routes(method, case):
-    """Every route in the source, with each form of a case."""
+    """Every route in the source, with each of its forms."""
     source = "".join(path.read_text() for path in PAGES.glob("*/*.c"))
     paths = re.findall(rf'\{{"{method}",\s+"([^"]+)"', source)
-    forms = re.findall(r'^    \{"([a-z-]+)", "', source.split("tl_case_forms[] = {")[1].split("};")[0], re.MULTILINE)
-    paths = [path.replace("{form}", form) for path in paths for form in (forms if "{form}" in path else [""])]
+
+    def forms(path):
+        table = "tl_plain_forms" if path.startswith("/forms/") else "tl_case_forms"
+        return re.findall(r'^    \{"([a-z-]+)", "', source.split(table + "[] = {")[1].split("};")[0], re.MULTILINE)
+
+    paths = [path.replace("{form}", form) for path in paths for form in (forms(path) if "{form}" in path else [""])]
     expect(len(paths) > 50, f"only {len(paths)} routes were found")
     return [re.sub(r"\{\w+\}", case, path) for path in paths]
 

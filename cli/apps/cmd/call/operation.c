@@ -139,6 +139,7 @@ struct reading {
     struct tl_derived_options options;
     struct tl_json *args;
     struct tl_arguments in;
+    bool whole; /* the word for "case" is a customer's number */
 };
 
 static struct tl_json *value_of(const struct tl_param *param, const char *text)
@@ -183,12 +184,8 @@ static void read_word(struct reading *r, const struct tl_param *param, size_t *a
 {
     struct tl_json *list;
 
-    if (takes_either(r->cmd) && strcmp(param->name, "case") == 0) {
-        if (tl_opt_given(r->given, "customer"))
-            param = param_of(r->cmd, "customer");
-        else
-            r->in.either = !tl_opt_given(r->given, "invoice");
-    }
+    if (r->whole && strcmp(param->name, "case") == 0)
+        param = param_of(r->cmd, "customer");
     if (param->kind != TL_PARAM_LIST) {
         tl_json_set(r->args, param->name, value_of(param, r->given->word[(*at)++]));
         return;
@@ -205,6 +202,10 @@ static size_t read_words(struct reading *r)
     const char *names = r->cmd->words != NULL ? r->cmd->words : "";
     size_t at = 0;
 
+    if (takes_either(r->cmd)) {
+        r->whole = tl_opt_given(r->given, "customer");
+        r->in.either = !r->whole && !tl_opt_given(r->given, "invoice");
+    }
     while (*names != '\0' && at < r->given->words) {
         char name[32];
 
