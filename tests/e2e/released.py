@@ -10,9 +10,9 @@ from consortium import Failure, shared
 def released(build, _rng):
     """Files and commands of earlier releases still work."""
     script = pathlib.Path(shared("released/check.py"))
-    # The first release has a run of its own, with TALLY_RELEASE=0.1.0.
-    first = os.environ.get("TALLY_RELEASE") == "0.1.0"
-    folders = [path.parent for path in sorted(script.parent.glob("*/version")) if ("0.1.0" in path.read_text()) == first]
+    # The earlier releases have runs of their own, with TALLY_RELEASE.
+    versions, release = sorted(script.parent.glob("*/version")), os.environ.get("TALLY_RELEASE")
+    folders = [path.parent for path in versions if release in path.read_text()] if release else [versions[-1].parent]
     done = subprocess.run([sys.executable, script, build, *folders], capture_output=True, text=True, check=False)
     print(done.stdout, end="")
     if done.returncode != 0:

@@ -5,19 +5,22 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 function(tl_replay_releases program)
     add_test(NAME ${program}_0.1.0 COMMAND ${program} ${CMAKE_CURRENT_SOURCE_DIR}/0.1.0.ledgers 13)
     add_test(NAME ${program}_0.2.0 COMMAND ${program} ${CMAKE_CURRENT_SOURCE_DIR}/0.2.0.ledgers 14)
-    set_tests_properties(${program}_0.1.0 ${program}_0.2.0 PROPERTIES TIMEOUT 300 LABELS contracts)
+    add_test(NAME ${program}_0.3.0 COMMAND ${program} ${CMAKE_CURRENT_SOURCE_DIR}/0.3.0.ledgers 15)
+    set_tests_properties(${program}_0.1.0 ${program}_0.2.0 ${program}_0.3.0 PROPERTIES TIMEOUT 300 LABELS contracts)
 endfunction()
 
 add_executable(test_released test_released.c released.c)
 target_link_libraries(test_released PRIVATE tl_flags tl_test_support tl_contracts PkgConfig::ZLIB PkgConfig::CMOCKA)
 tl_replay_releases(test_released)
 
-# e2e_upgrade, e2e_clients and e2e_released start from the last release.  These start from the one before.
-foreach(name IN ITEMS upgrade clients released)
-    add_test(NAME e2e_${name}_0.1.0 COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/e2e/run.py
-        --build ${CMAKE_BINARY_DIR} ${name})
-    set_tests_properties(e2e_${name}_0.1.0 PROPERTIES LABELS "e2e;long;more" COST 40 TIMEOUT 1800 SKIP_RETURN_CODE 77
-        ENVIRONMENT "TALLY_RELEASE=0.1.0;TALLY_SOURCE=${CMAKE_SOURCE_DIR};PYTHONDONTWRITEBYTECODE=1")
+# e2e_upgrade, e2e_clients and e2e_released start from the last release.  These start from the earlier ones.
+foreach(release IN ITEMS 0.1.0 0.2.0)
+    foreach(name IN ITEMS upgrade clients released)
+        add_test(NAME e2e_${name}_${release} COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/e2e/run.py
+            --build ${CMAKE_BINARY_DIR} ${name})
+        set_tests_properties(e2e_${name}_${release} PROPERTIES LABELS "e2e;long;more" COST 40 TIMEOUT 1800 SKIP_RETURN_CODE 77
+            ENVIRONMENT "TALLY_RELEASE=${release};TALLY_SOURCE=${CMAKE_SOURCE_DIR};PYTHONDONTWRITEBYTECODE=1")
+    endforeach()
 endforeach()
 
 # The replay again, with one more field in every record of the state, since the next rules: adding one changes nothing

@@ -46,6 +46,31 @@ static void write_next(struct rig *rig, struct feed *feed, int32_t today)
 #endif
 }
 
+/* The fuzzer writes only entries about cases.  An agency's month ends in all three ways: the owner
+ * states it first, the owner confirms it, and the owner states other sums. */
+static void settle_months(struct rig *rig, int32_t today)
+{
+#if TL_RULES_NEWEST >= 15
+    for (int32_t way = 0; way < 3; way++) {
+        const struct tl_civil month = tl_date_to_civil(today - 31 * (way + 2));
+        const uint32_t period = (uint32_t)month.year * 100u + (uint32_t)month.month;
+        const struct tl_body_remittance sent = {
+            .creditor = tl_bytes_str("city"), .currency = 978, .period = period};
+        const struct tl_body_remitted received = {.agency = tl_bytes_str("north"),
+                                                  .currency = 978,
+                                                  .period = period,
+                                                  .collected_minor = way == 2};
+
+        if (way == 1)
+            rig_send(rig, NORTH, TL_ENTRY_REMITTANCE, 0, today, NULL, &sent);
+        rig_send(rig, CITY, TL_ENTRY_REMITTANCE_RECEIVED, 0, today, NULL, &received);
+    }
+#else
+    (void)rig;
+    (void)today;
+#endif
+}
+
 int main(int argc, char **argv)
 {
     static const int32_t passes[] = {1, 3, 30, 95};
@@ -76,6 +101,7 @@ int main(int argc, char **argv)
         today += passes[take(&feed, sizeof passes / sizeof passes[0])];
         rig_day(&rig, today - 1);
     }
+    settle_months(&rig, today);
     rig_flush(&rig);
     rig_close(&rig);
     return 0;

@@ -2,16 +2,29 @@
 # they make the contract execute, and released_record what came of it.
 set(released ${CMAKE_CURRENT_LIST_DIR})
 function(tl_record_histories)
+    set(commands "")
     foreach(test IN ITEMS life bounds person deals plans vault accrual service schedule statements score sale between
             transitions legal properties histories edges order law traps governance faults
-            taken_over late law_tables steps)
-        if(NOT TARGET test_${test}) # it came with a later release
-            continue()
-        endif()
-        target_sources(test_${test} PRIVATE ${released}/capture.c ${released}/released.c)
-        target_link_options(test_${test} PRIVATE LINKER:--wrap=tl_contract_init LINKER:--wrap=tl_contract_executor)
-        target_include_directories(test_${test} PRIVATE ${released})
-        list(APPEND tests test_${test})
+            taken_over late law_tables steps documents offers)
+        foreach(folder IN ITEMS contracts cli)
+            if(NOT EXISTS ${CMAKE_SOURCE_DIR}/tests/${folder}/test_${test}.c) # it is elsewhere, or came with a later release
+                continue()
+            endif()
+            set(program test_${test})
+            if(NOT TARGET ${program}) # after 0.3.0, a folder has one program
+                set(program ${folder}_tests)
+            endif()
+            list(APPEND tests ${program})
+            string(APPEND commands "tests/${folder}/test_${test}\n")
+            break()
+        endforeach()
+    endforeach()
+    file(WRITE ${CMAKE_BINARY_DIR}/recorded_tests "${commands}")
+    list(REMOVE_DUPLICATES tests)
+    foreach(program IN LISTS tests)
+        target_sources(${program} PRIVATE ${released}/capture.c ${released}/released.c)
+        target_link_options(${program} PRIVATE LINKER:--wrap=tl_contract_init LINKER:--wrap=tl_contract_executor)
+        target_include_directories(${program} PRIVATE ${released})
     endforeach()
     add_executable(released_histories ${released}/histories.c ${released}/capture.c ${released}/released.c)
     target_include_directories(released_histories PRIVATE ${released} ${CMAKE_SOURCE_DIR}/tests/fuzz)

@@ -22,7 +22,7 @@
 static const char *file_name;
 static uint32_t release_rules; /* 0: the file need not show everything */
 
-/* The titles of the policies that 0.1.0 and 0.2.0 shipped. */
+/* The titles of the policies that every release shipped. */
 static const char *const shipped[] = {
     "Road traffic fines, conservative hand-over",
     "Road traffic fines, strict hand-over",

@@ -22,17 +22,15 @@ played=$(mktemp -d)
 trap 'rm -rf "$played"' EXIT
 # What others wrote is not for the record.
 export TALLY_SOURCE="$folder/source" TALLY_BUILD="$folder" TALLY_SHARED=/nonexistent
-# shellcheck disable=SC2044 # our own names
-for test in $(find "$folder/tests/contracts" -maxdepth 1 -type f -name 'test_*' -perm -u+x); do
+while read -r test; do
     name=$(basename "$test")
     case $name in
-    test_fines | test_oracle) continue ;;
     test_properties) set -- $((100 * seeds)) 1 ;;
     *) set -- ;;
     esac
-    (cd "$played" && TALLY_CAPTURE="$played/$name" "$test" "$@" >"$played.log" 2>&1) ||
+    (cd "$played" && TALLY_CAPTURE="$played/$name" "$folder/$test" "$@" >"$played.log" 2>&1 </dev/null) ||
         { tail -5 "$played.log" >&2; exit 1; }
-done
+done <"$folder/recorded_tests"
 rm -f "$played.log"
 while read -r policy area; do
     seed=0
