@@ -18,7 +18,7 @@ RELEASES = 7a17442 bba9788 d0711702
 TIDY_PASSED = f86cf484
 
 .DEFAULT_GOAL := help
-.PHONY: help build check more long test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres api stripe browser demo demo-stop deb clean
+.PHONY: help build check more long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres api stripe browser demo demo-stop deb clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1|\2/p' Makefile | column -t -s '|' 2>/dev/null \
@@ -47,19 +47,13 @@ more: ## the longer end-to-end tests that CI adds to check, with upgrades from e
 	for release in $(RELEASES); do $(call released,$$release) || exit; done
 	cd build/dev && $(CTEST) --label-regex '^more$$'
 
-long: ## all that takes too long for check: long tests, random histories, simulators, MINUTES=30 of chaos
+long: ## all that takes too long for check, in parts of under 30 minutes; PART=NAME runs one
 	$(call built,release,postgres api browser)
-	for release in $(RELEASES); do $(call released,$$release) || exit; done
-	cd build/release && TALLY_NEED_TOOLS=1 $(CTEST) --label-regex '^long$$'
-	cd build/release && TALLY_EVERY_BYTE=1 TMPDIR=$${TMPDIR:-/tmp} $(CTEST) --tests-regex '^(test|replay)_' --label-exclude long
-	$(MAKE) lint TIDY=all
-	tests/tools/check_same_root.sh all
-	for release in $(RELEASES); do \
-	  tests/tools/replay_release.sh $$release build/release && tests/tools/replay_exports.sh $$release build/release || exit; \
-	done
-	$(MAKE) properties
-	$(MAKE) sim SEEDS=$(or $(SEEDS),2000)
-	$(MAKE) chaos
+	$(if $(filter more releases,$(or $(PART),more)),for release in $(RELEASES); do $(call released,$$release) || exit; done)
+	CTEST="$(CTEST)" RELEASES="$(RELEASES)" tests/tools/long.sh build/release $(PART)
+
+long-parts: ## list the parts of make long
+	@tests/tools/long.sh --list
 
 test: ## the unit tests only: fast
 	$(call built,dev)

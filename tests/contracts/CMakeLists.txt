@@ -8,8 +8,6 @@ target_link_libraries(tl_test_shipped PUBLIC tl_test_rig tl_policy_yaml PRIVATE 
 add_library(tl_test_script STATIC script.c naive_law.c naive_steps.c)
 target_link_libraries(tl_test_script PUBLIC tl_test_rig PRIVATE tl_test_support tl_flags PkgConfig::CMOCKA)
 
-add_test(NAME protected_large COMMAND contracts_tests test_protected 100000)
-set_tests_properties(protected_large PROPERTIES TIMEOUT 1800 LABELS long ENVIRONMENT TALLY_SOURCE=${CMAKE_SOURCE_DIR})
 # A proof of claim for a debt that was reaffirmed, under a later stay.
 add_test(NAME oracle_kept COMMAND contracts_tests test_oracle 20 239)
 set_tests_properties(oracle_kept PROPERTIES LABELS contracts)
@@ -24,21 +22,15 @@ add_test(NAME properties_kept_early COMMAND contracts_tests test_properties 400 
 add_test(NAME properties_kept_canceled COMMAND contracts_tests test_properties 400 197 a_word_of_no_weight_changes_nothing)
 set_tests_properties(properties_kept_recall properties_kept_letters properties_kept_early properties_kept_canceled
     PROPERTIES LABELS contracts)
-add_test(NAME next_step_large COMMAND contracts_tests test_next_step 100000)
-set_tests_properties(next_step_large PROPERTIES TIMEOUT 1800 LABELS long ENVIRONMENT TALLY_SOURCE=${CMAKE_SOURCE_DIR})
 # A late payment takes back a stage that was reached under a plan, and a hold stands by then.
 add_test(NAME any_order_kept_stage COMMAND contracts_tests test_any_order 50 398)
 # A charge opens a paid debt again, after a bankruptcy was reported on another one.
 add_test(NAME any_order_kept_report COMMAND contracts_tests test_any_order 50 565)
 set_tests_properties(any_order_kept_stage any_order_kept_report PROPERTIES LABELS contracts
     ENVIRONMENT TALLY_SOURCE=${CMAKE_SOURCE_DIR})
-add_test(NAME any_order_large COMMAND contracts_tests test_any_order 100000)
-set_tests_properties(any_order_large PROPERTIES TIMEOUT 7200 LABELS long ENVIRONMENT TALLY_SOURCE=${CMAKE_SOURCE_DIR})
 # A legal notice on the day that military service was reported on another debt.
 add_test(NAME verdict_kept COMMAND contracts_tests test_verdict 10 1050)
 set_tests_properties(verdict_kept PROPERTIES LABELS contracts ENVIRONMENT TALLY_SOURCE=${CMAKE_SOURCE_DIR})
-add_test(NAME verdict_large COMMAND contracts_tests test_verdict 100000)
-set_tests_properties(verdict_large PROPERTIES TIMEOUT 3600 LABELS long ENVIRONMENT TALLY_SOURCE=${CMAKE_SOURCE_DIR})
 
 # Golden rows of the shared domain vectors, read in place.
 add_library(tl_test_vector STATIC vector.c)
@@ -62,3 +54,24 @@ add_test(NAME lifecycle_is_documented
     COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/tests/tools/make_lifecycle.py --check ${CMAKE_SOURCE_DIR})
 set_tests_properties(lifecycle_is_documented PROPERTIES LABELS "contracts;docs" ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
 set_tests_properties(rules_are_documented PROPERTIES LABELS "contracts;docs" ENVIRONMENT PYTHONDONTWRITEBYTECODE=1)
+
+# tl_long_histories(SUITE COUNT PER_SEED PARTS...): COUNT random histories for `make long`, of which a seed gives PER_SEED.
+# Each part runs two tests at once, and each test goes on from the last one's seeds.
+function(tl_long_histories suite count per_seed)
+    list(LENGTH ARGN parts)
+    math(EXPR seeds "(${count} / ${per_seed} + 2 * ${parts} - 1) / (2 * ${parts})")
+    math(EXPR share "${seeds} * ${per_seed}")
+    set(seed 1)
+    foreach(part IN LISTS ARGN ARGN)
+        add_test(NAME ${suite}_large_from_${seed} COMMAND contracts_tests test_${suite} ${share} ${seed})
+        set_tests_properties(${suite}_large_from_${seed} PROPERTIES TIMEOUT 3600 LABELS "long;part-${part}"
+            ENVIRONMENT TALLY_SOURCE=${CMAKE_SOURCE_DIR})
+        math(EXPR seed "${seed} + ${seeds}")
+    endforeach()
+endfunction()
+tl_long_histories(protected 100000 50 histories)
+tl_long_histories(next_step 100000 200 histories)
+tl_long_histories(verdict 100000 10 histories)
+tl_long_histories(any_order 100000 50 any-order-1 any-order-2)
+tl_long_histories(properties 100000 400 properties-1 properties-2)
+tl_long_histories(oracle 5000 20 properties-1 properties-2)

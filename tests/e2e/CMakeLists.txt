@@ -12,6 +12,7 @@ set(more later_debts portal_contact portal_validation portal_links portal_autopa
 
 # tl_e2e([LARGE] [COST seconds] [LABELS label...] TESTS name...)
 # CTest starts tests with a higher COST first. LARGE adds e2e_NAME_large, which runs with --large in `make long`.
+# A label part-NAME puts a long test into that part (tests/tools/long.sh); the parts large-N share the others.
 function(tl_e2e)
     cmake_parse_arguments(E2E "LARGE" "COST" "LABELS;TESTS" ${ARGN})
     foreach(name IN LISTS E2E_TESTS)
@@ -21,7 +22,7 @@ function(tl_e2e)
         if(E2E_LARGE)
             set(test e2e_${name}_large)
             set(size --large)
-            set(labels long)
+            list(APPEND labels long)
         elseif(name IN_LIST more)
             list(APPEND labels long more)
         endif()
@@ -44,7 +45,7 @@ tl_e2e(COST 4 TESTS demo fines policydiff outcome understood openitems begin own
        allowance heartbeat inventory segments flip replay work approvals collector booktables vault vaultkeys states
        join liars damaged auditor deferred closed)
 # These need a PostgreSQL server, and the programs of 0.1.0, which take minutes to build.
-tl_e2e(COST 60 LABELS long TESTS postgres bank_postgres webhooks_postgres send_postgres staff_postgres)
+tl_e2e(COST 60 LABELS long part-servers TESTS postgres bank_postgres webhooks_postgres send_postgres staff_postgres)
 tl_e2e(COST 60 LABELS long more TESTS feedpast)
 
 # A file test_NAME.py is the test NAME, and needs no line above.
@@ -56,10 +57,10 @@ list(REMOVE_ITEM found half_year quarter portal_half_year)
 # These need other people's tools, which `make api` installs.
 set(with_tools api_nginx api_schema)
 list(REMOVE_ITEM found ${with_tools})
-tl_e2e(COST 60 LABELS long tools TESTS ${with_tools})
+tl_e2e(COST 60 LABELS long tools part-servers TESTS ${with_tools})
 # These need Chromium, which `make browser` installs.
 list(REMOVE_ITEM found browser portal_browser)
-tl_e2e(COST 60 LABELS long browser TESTS browser portal_browser)
+tl_e2e(COST 60 LABELS long browser part-servers TESTS browser portal_browser)
 # These use such tools where they are installed.
 list(REMOVE_ITEM found webhooks metrics)
 tl_e2e(COST 30 LABELS tools TESTS webhooks metrics)
@@ -67,16 +68,17 @@ tl_e2e(COST 30 TESTS options growth lost_people)
 tl_e2e(COST 5 TESTS ${found})
 
 # The tests that can show more at a large size: see sized() in consortium.py.
-tl_e2e(LARGE COST 60 TESTS api_nginx api_schema documents month_end half_year portal_half_year run_consumers options)
+tl_e2e(LARGE COST 60 TESTS api_nginx documents month_end run_consumers options)
 tl_e2e(LARGE COST 60 TESTS demo tour life fines policydiff reimport metro2 metro2_vault acdv reports accounts segments
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers
        flip replay archive opinions censor censorepochs join liars newcomer pruned prunekill remittances library
        quarter list_crash debit_crash send_crash debits bank_quarter run_quarter webhooks bank_crash shared_envelopes api_entries
        portal_cards)
-# Among other tests on two cores, the first took 22 minutes, and the second 30 for a third of its days.
-set_tests_properties(e2e_half_year_large PROPERTIES TIMEOUT 3600)
-set_tests_properties(e2e_portal_half_year_large PROPERTIES TIMEOUT 14400)
-set_tests_properties(e2e_api_schema_large PROPERTIES TIMEOUT 5400)
+tl_e2e(LARGE COST 60 LABELS part-api-schema TESTS api_schema)
+tl_e2e(LARGE COST 60 LABELS part-half-year TESTS half_year)
+# Two half years, each with other debtors.
+tl_e2e(LARGE COST 60 LABELS part-portal-half-year-1 part-portal-half-year-2 TESTS portal_half_year)
+set_tests_properties(e2e_api_schema_large e2e_half_year_large e2e_portal_half_year_large PROPERTIES TIMEOUT 5400)
 
 # It links the library alone, so it can include only the public headers.
 add_executable(library_user library_user.c)

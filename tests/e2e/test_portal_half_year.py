@@ -24,7 +24,7 @@ class HalfYear:
         self.seen, self.by_bank = collections.Counter(), collections.Counter()
         self.later, self.cards, self.disputed, self.consented, self.last_file = [], {}, set(), set(), {}
         self.needed = collections.defaultdict(set)  # by account number, why a person had to act
-        self.people, self.arriving, wanted = [], collections.defaultdict(list), sized(44, 2000)
+        self.people, self.arriving, wanted = [], collections.defaultdict(list), sized(44, 1000)
         for index, kind in enumerate(scripted_debtors.kinds(len(scripted_debtors.KINDS), rng) + scripted_debtors.kinds(wanted, rng)):
             day = ARRIVALS[index % len(ARRIVALS)] if index >= 2 * len(scripted_debtors.KINDS) else 0
             self.arrival = after(str(START), day)

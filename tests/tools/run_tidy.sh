@@ -4,6 +4,7 @@
 # Usage: run_tidy.sh BUILD_DIR
 #   BASE=REV   only files changed since REV; all when REV is not in this copy's history
 #   TIDY=all   all files, and the analyzer looks three times as far (make long)
+#   TIDY_SHARE=K/N  only the K-th of every N files
 #   JOBS=N     at once (default: number of processors)
 #
 # A file that passed is not looked at again until it, any header of ours or a
@@ -45,6 +46,8 @@ elif [ -n "${BASE:-}" ] && git cat-file -e "$BASE^{commit}" 2>/dev/null &&
         for header in $(changed '*.h'); do includer_of "$header"; done
     } | sort -u)
 fi
+share=${TIDY_SHARE:-1/1}
+files=$(echo "$files" | awk -v k="${share%/*}" -v n="${share#*/}" 'NR % n == k % n')
 
 todo=$(for file in $files; do
     # Only what this build compiles can be checked with the right flags.

@@ -1,0 +1,87 @@
+#!/bin/sh
+# The parts of `make long`.  Each is sized to take less than 30 minutes on two cores, and prints what it took.
+#
+# Usage: long.sh BUILD_DIR [PART...]     (default: every part; a failed one does not stop the others)
+#        long.sh --list
+#   CTEST     the ctest command with its options
+#   RELEASES  the commits of the releases
+#   SEEDS=N   simulated histories in all (default 2000)
+#   MINUTES=N of chaos in all (default 30)
+set -u
+
+PARTS='more servers api-schema large-1 large-2 large-3 half-year portal-half-year-1 portal-half-year-2
+histories any-order-1 any-order-2 properties-1 properties-2 every-byte sim-1 sim-2 sim-3 chaos-1 chaos-2
+releases tidy-1 tidy-2 tidy-3 tidy-4'
+
+if [ "${1:-}" = --list ]; then
+    echo "$PARTS" | tr ' ' '\n'
+    exit 0
+fi
+cd "$(dirname -- "$0")/../.." || exit 2
+build=${1:?usage: long.sh BUILD_DIR [PART...]}
+shift
+
+tests() {
+    # shellcheck disable=SC2086  # a command with its options
+    (cd "$build" && TALLY_NEED_TOOLS=1 ${CTEST:-ctest --output-on-failure --no-tests=error} "$@")
+}
+
+# How many parts begin with this name.
+count_of() {
+    echo "$PARTS" | tr ' ' '\n' | grep -c "^$1-[0-9]$"
+}
+
+# Every long test that no other part takes, dealt out in turn.
+large() {
+    names=$(cd "$build" && ctest --show-only --label-regex '^long$' --label-exclude '^(more|part-.*)$' |
+        awk -v part="$1" -v parts="$(count_of large)" '/^ *Test +#/ && n++ % parts == part - 1 { print $NF }' | paste -sd '|')
+    tests --tests-regex "^($names)\$"
+}
+
+simulate() {
+    seeds=$(((${SEEDS:-2000} + $(count_of sim) - 1) / $(count_of sim)))
+    later=''
+    [ "$1" -eq 1 ] || later=1
+    HISTORIES_ONLY=$later SEED=${SEED:+$((SEED + ($1 - 1) * seeds))} tests/tools/run_sim.sh "$build" "$seeds"
+}
+
+replay_releases() {
+    tests/tools/check_same_root.sh all || return
+    for release in ${RELEASES:?}; do
+        tests/tools/replay_release.sh "$release" "$build" && tests/tools/replay_exports.sh "$release" "$build" || return
+    done
+}
+
+run_part() {
+    case $1 in
+    more) tests --label-regex '^more$' ;;
+    large-?) large "${1#large-}" ;;
+    every-byte) TALLY_EVERY_BYTE=1 TMPDIR=${TMPDIR:-/tmp} tests --tests-regex '^(test|replay)_' --label-exclude long ;;
+    sim-?) simulate "${1#sim-}" ;;
+    chaos-?) TALLY_CHAOS_SECONDS=$((60 * ${MINUTES:-30} / $(count_of chaos))) tests/e2e/run.py --build "$build" chaos ;;
+    releases) replay_releases ;;
+    tidy-?) make lint TIDY=all TIDY_SHARE="${1#tidy-}/$(count_of tidy)" ;;
+    *) tests --label-regex "^part-$1\$" ;;
+    esac
+}
+
+for part in "$@"; do
+    echo "$PARTS" | tr ' ' '\n' | grep -qxF -- "$part" || {
+        printf 'make long has no part "%s". Its parts are:\n%s\n' "$part" "$PARTS" >&2
+        exit 2
+    }
+done
+# shellcheck disable=SC2086  # a list of names
+[ $# -gt 0 ] || set -- $PARTS
+summary=''
+status=0
+for part in "$@"; do
+    printf '\n==== long: %s\n' "$part"
+    began=$(date +%s)
+    verdict=passed
+    (run_part "$part") || { verdict=FAILED; status=1; }
+    summary="$summary$(printf '%-20s %s in %s s' "$part" "$verdict" "$(($(date +%s) - began))")
+"
+done
+printf '\n%s' "$summary"
+exit "$status"
