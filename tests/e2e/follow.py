@@ -8,7 +8,7 @@ import subprocess
 import time
 
 import small
-from consortium import ALONE, Consortium, expect, wait_until
+from consortium import Consortium, expect, wait_until
 from governance import rotate
 
 ALARMS = {"rollback": 20, "fork": 21, "divergence": 22}
@@ -28,12 +28,11 @@ def position(consortium):
         return 0
 
 
-def follow_once(consortium, **options):
-    """At the last member's node: the bureau's, if there is one."""
-    node = consortium.nodes[-1]
+def follow_once(consortium, node="bureau", **options):
     options.setdefault("patience", 1)
-    options.setdefault("key", getattr(consortium, "visitor", node.key))
-    return node.run("audit", replica(consortium), follow=True, once=True, poll=50, json=True, check=False, **options)
+    options.setdefault("key", getattr(consortium, "visitor", consortium[node].key))
+    return consortium[node].run("audit", replica(consortium), follow=True, once=True, poll=50, json=True, check=False,
+                                **options)
 
 
 def expect_alarm(done, name):
@@ -140,14 +139,11 @@ def expect_none(done):
 
 def follow(build, rng):
     """An auditor's replica detects rollback, fork and divergence."""
-    with Consortium(build, genesis_options=small.LAST_YEAR) as consortium:
+    with Consortium(build) as consortium:
         consortium.start()
         live(consortium, rng)
         resumes(consortium)
         position_is_signed(consortium)
-    with Consortium(build, members=ALONE) as consortium:  # followepochs puts back four members
-        consortium.start()
-        payments(consortium, 1, 1)
         told_back(consortium, 20)
     diverging(build)
 
@@ -279,7 +275,7 @@ def repeated(build, rng):
 
 def diverging(build):
     """A whole consortium that agrees on what the rules do not say."""
-    with Consortium(build, members=ALONE) as consortium:
+    with Consortium(build) as consortium:
         for node in consortium.nodes:
             node.program = os.path.join(consortium.build, "tests", "e2e", "tallyd_diverge")
         consortium.start()

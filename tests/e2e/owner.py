@@ -4,7 +4,7 @@ import random
 import stat
 
 import small
-from consortium import ALONE, Consortium, expect
+from consortium import Consortium, expect
 
 
 def mode(path):
@@ -59,10 +59,9 @@ def written(consortium, umask):
 
 def owner(build, rng):
     """Files about cases are private to their owner under any umask."""
-    with Consortium(build, members=ALONE) as consortium:
+    with Consortium(build) as consortium:
         consortium.start()
-        small.prepare_plain(consortium)
-        small.import_log(consortium, small.log(consortium, "small.csv", 5, rng))
+        small.fill(consortium, 5, rng)
         for umask in (0, 0o022, 0o077):
             written(consortium, umask)
         consortium.stop()

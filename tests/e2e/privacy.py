@@ -18,7 +18,7 @@ import time
 
 import join
 import scan
-from consortium import PAIR, Consortium, expect, tail, wait_until
+from consortium import Consortium, expect, tail, wait_until
 from governance import FIVE, change, rotate
 
 CASE = "c0ffee00000000000000000000000001"
@@ -463,7 +463,7 @@ def vaultkeys(build, rng):
 
     Members change their vault keys: what was sealed before is read after, and is gone after erasure."""
     del rng
-    with Consortium(build, members=PAIR, after_keys=with_clerks) as consortium:
+    with Consortium(build, after_keys=with_clerks) as consortium:
         creditor, a = consortium["creditor"], consortium["agency-a"]
         consortium.start()
         prepare(consortium)
@@ -474,7 +474,8 @@ def vaultkeys(build, rng):
         gets(a, CASE, PERSON)
         before = vault_key(creditor)
         for member, times in (("creditor", 1), ("agency-a", 1), ("creditor", 2)):
-            rotate(consortium, member, "vault", ("creditor", "agency-a"))
+            voters = [m for m in ("bureau", "agency-b", "creditor", "agency-a") if m != member]
+            rotate(consortium, member, "vault", voters)
             gets(consortium[member], CASE, PERSON)
             resealed(consortium[member], times)
             gets(consortium[member], CASE, PERSON)
@@ -635,7 +636,7 @@ def watching(consortium, creditor):
 def access(build, rng):
     """Each request is refused to keys without its right, and logged."""
     del rng
-    with Consortium(build, members=PAIR, after_keys=with_keys) as consortium:
+    with Consortium(build, after_keys=with_keys) as consortium:
         consortium.start()
         creditor = consortium["creditor"]
         prepare(consortium)
