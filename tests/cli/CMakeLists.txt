@@ -1,6 +1,6 @@
 # tests of cli
 tl_suites(cli_tests LABELS cli EXCEPT test_breach
-    LINK tl_serve tl_test_shipped tl_test_vector tl_test_case_world tl_test_chain_world m)
+    LINK tl_serve tl_test_shipped tl_test_vector tl_test_case_world tl_test_chain_world tl_test_scratch m)
 target_compile_definitions(cli_tests PRIVATE TL_TEST_EXAMPLES="${CMAKE_SOURCE_DIR}/docs/examples"
     TL_TEST_LISTS="${CMAKE_CURRENT_SOURCE_DIR}/lists" TL_TEST_OPEN_LISTS="${CMAKE_CURRENT_SOURCE_DIR}/open_lists"
     TL_TEST_REPLIES="${CMAKE_CURRENT_SOURCE_DIR}/replies")

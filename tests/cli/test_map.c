@@ -1,5 +1,6 @@
 /* Mappings: what they make of rows, and what they say about their own mistakes. */
 #include "import/batch.h"
+#include "scratch.h"
 
 #include "tl/hash.h"
 
@@ -39,7 +40,7 @@ static const char good[] = HEAD "calendar: close\n"
                                 "      body: {kind: sent}\n"
                                 "  noise: skip\n";
 
-static char directory[] = "/tmp/test_map_XXXXXX";
+static const char *directory;
 
 static const char *path_of(const char *name)
 {
@@ -581,20 +582,10 @@ static void the_shipped_files_give_the_same_entries_for_ever(void **state)
 
 static int set_up(void **state)
 {
-    (void)state;
-    return mkdtemp(directory) != NULL ? 0 : -1;
-}
+    const int failed = scratch_setup(state);
 
-static int tear_down(void **state)
-{
-    static const char *const names[] = {"map.yaml",      "bad.yaml",  "rows.csv",
-                                        "above.yaml",    "above.csv", "above-quarantine.csv",
-                                        "quarantine.csv"};
-
-    (void)state;
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-        (void)unlink(path_of(names[i]));
-    return rmdir(directory);
+    directory = *state;
+    return failed;
 }
 
 int main(void)
@@ -616,5 +607,5 @@ int main(void)
         cmocka_unit_test(the_shipped_files_give_the_same_entries_for_ever),
     };
 
-    return cmocka_run_group_tests(tests, set_up, tear_down);
+    return cmocka_run_group_tests(tests, set_up, scratch_teardown);
 }
