@@ -4,7 +4,7 @@ target_compile_options(tl_flags INTERFACE
     -Wall -Wextra -Wpedantic
     -Wshadow -Wconversion -Wstrict-prototypes -Wmissing-prototypes -Wswitch-enum
     -Wvla -Wformat=2 -Wundef -Wcast-align -Wwrite-strings -Wpointer-arith
-    -fno-common -fstack-protector-strong -fvisibility=hidden)
+    -pipe -fno-common -fstack-protector-strong -fvisibility=hidden)
 target_compile_definitions(tl_flags INTERFACE _POSIX_C_SOURCE=200809L)
 # Not for users: a later compiler finds more to warn of, and theirs has to build this too.
 if(TL_WERROR)
