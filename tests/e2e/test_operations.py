@@ -299,6 +299,20 @@ def closed(desk):
         expect(all("this case is closed" in one for one in said), f"{word} on a closed case: {said}")
 
 
+def odd_texts(desk):
+    """The exit codes that scripts have always got.  A lone surrogate stands for a byte that is not UTF-8."""
+    desk.api(invoice("{A}", 10000), {"A": "Y-1", "K": "Y"})
+    for code, *words in ((0, "pay", "Y-1\r", "1.00"), (0, "note", "list", "Y-1\t"),
+                         (0, "plan", "Y-1", "--installments", "\n3", "--first", today(30)),
+                         (2, "pay", "", "2.00"), (2, "pay", "Y-1", "2.00", "--ref", ""), (2, "pay", "Y-1", "2.00\udce9"),
+                         (2, "note", "Y-1", "caf\udce9"), (2, "note", "Y-1", "two\nlines"),
+                         (3, "pay", "Y-\udce9", "2.00"), (3, "pay", "Y" * 600, "2.00"),
+                         (3, "pay", "reverse", "Y-1", "--reason", "error", "--ref", "a\tb"),
+                         (3, "dispute", "resolve", "Y-1", "rejected", "--dispute", "d" * 65),
+                         (4, "pay", "Y-1", "2.00", "--ref", "a\tb"), (4, "pay", "Y-1", "2.00", "--ref", "caf\udce9")):
+        same(desk.node.run(*words, json=True, check=False).returncode, code, ascii(words))
+
+
 def forbidden_offer(desk, ledger):
     """X-1 and X-2 are reopened without their customer's hold, so the contract takes an offer that is not permitted."""
     for number in ("X-1", "X-2"):
@@ -340,4 +354,5 @@ def operations(build, _):
         reading(desk, names["page"])
         twins(desk)
         closed(desk)
+        odd_texts(desk)
     placements(build, offers)

@@ -1,6 +1,7 @@
 /* Wraps jansson: values are made, read, parsed and printed here and nowhere else. */
 #include "tl/json.h"
 
+#include "json_raw.h"
 #include "mem.h"
 
 #include "tl/input_limits.h"
@@ -47,6 +48,11 @@ struct tl_json *tl_json_text(struct tl_bytes text)
 
     /* Bytes from a foreign file need not be UTF-8; show them as hex then. */
     return value != NULL ? ours(value) : tl_json_hex(text);
+}
+
+struct tl_json *tl_json_raw(const char *text)
+{
+    return ours(json_string_nocheck(text));
 }
 
 struct tl_json *tl_json_int(int64_t value)

@@ -1,6 +1,8 @@
 /* Makes a command's options from its operation's parameters, and the arguments from those. */
 #include "operation.h"
 
+#include "base/json_raw.h"
+
 #include "tl/check.h"
 
 #include <ctype.h>
@@ -144,40 +146,13 @@ struct reading {
 
 static struct tl_json *value_of(const struct tl_param *param, const char *text)
 {
-    if (param->kind == TL_PARAM_AMOUNT)
-        return tl_json_str(text);
+    if (param->kind == TL_PARAM_TEXT || param->kind == TL_PARAM_AMOUNT)
+        return tl_json_raw(text);
     if (param->kind == TL_PARAM_NUMBER) { /* as tl_opt_number reads one */
-        text += strspn(text, " \t");
+        text += strspn(text, " \t\n\v\f\r");
         text += text[0] == '+';
     }
     return tl_param_from_text(param, text);
-}
-
-/* A JSON text would turn other bytes into their hex digits. */
-static bool is_unicode(const char *text)
-{
-    struct tl_json *value = tl_json_str(text);
-    const bool same = strcmp(tl_json_chars(value), text) == 0;
-
-    tl_json_free(value);
-    return same;
-}
-
-static enum tl_status check_encoding(const struct reading *r)
-{
-    bool sound = true;
-
-    for (size_t i = 0; i < r->given->words; i++)
-        sound = sound && is_unicode(r->given->word[i]);
-    for (size_t i = 0; i < r->options.count; i++)
-        if (r->options.of[i].param != NULL && r->options.opt[i].value != NULL &&
-            tl_opt_given(r->given, r->options.opt[i].name))
-            sound = sound && is_unicode(tl_opt_value(r->given, r->options.opt[i].name));
-    if (sound)
-        return TL_OK;
-    (void)tl_fail(TL_ERR_USAGE, "check the encoding of the terminal or the script",
-                  "an argument is not UTF-8 text");
-    return TL_ERR_USAGE;
 }
 
 static void read_word(struct reading *r, const struct tl_param *param, size_t *at)
@@ -241,10 +216,42 @@ static void read_options(struct reading *r)
             tl_json_set(r->args, b->param, value_of(param_of(r->cmd, b->param), b->value));
 }
 
+static struct tl_json *stand_in(const struct tl_param *param, const struct tl_json *value)
+{
+    struct tl_json *list;
+
+    if (param->kind == TL_PARAM_TEXT)
+        return tl_json_str("x");
+    if (param->kind != TL_PARAM_LIST || param->element->kind != TL_PARAM_TEXT)
+        return tl_json_keep(value);
+    list = tl_json_array();
+    for (size_t i = 0; i < tl_json_count(value); i++)
+        tl_json_add(list, tl_json_str("x"));
+    return list;
+}
+
+/* The library alone judges what a command's texts contain.  Scripts rely on that: it finds a number
+ * that ends in a carriage return, and it has its own exit codes for what it cannot find or store.
+ */
+static enum tl_status check_all_but_texts(const struct reading *r, struct tl_why *why)
+{
+    struct tl_json *args = tl_json_object();
+    struct tl_arguments in = r->in;
+    enum tl_status status;
+
+    for (const struct tl_param *param = in.operation->params; param->name != NULL; param++)
+        if (tl_json_get(r->args, param->name) != NULL)
+            tl_json_set(args, param->name, stand_in(param, tl_json_get(r->args, param->name)));
+    in.args = args;
+    status = tl_operation_check(&in, why);
+    tl_json_free(args);
+    return status;
+}
+
 static enum tl_status check(const struct reading *r)
 {
     struct tl_why why = {0};
-    const enum tl_status status = tl_operation_check(&r->in, &why);
+    const enum tl_status status = check_all_but_texts(r, &why);
     const struct tl_param *param;
     char label[40];
 
@@ -269,9 +276,7 @@ enum tl_status tl_cmd_operate(const struct tl_cmd *cmd, struct tl_call *call, st
 
     r.in = (struct tl_arguments){.operation = cmd->operation, .args = r.args, .typed = true};
     (void)tl_cmd_options(cmd, &r.options);
-    status = check_encoding(&r);
-    if (status == TL_OK)
-        status = tl_cmd_words(call, 0, read_words(&r), "");
+    status = tl_cmd_words(call, 0, read_words(&r), "");
     if (status == TL_OK) {
         read_options(&r);
         status = check(&r);
