@@ -94,6 +94,8 @@ void tl_act_fail(struct tl_action_session *a, enum tl_status status, const char 
 /* Returns the status. */
 enum tl_status tl_act_free(struct tl_action_session *a);
 const char *tl_act_hex(char out[TL_ACT_HEX], const struct tl_act_debt *debt);
+/* The target, for a message.  A page names an invoice by its id, but people know its number. */
+const char *tl_act_target_name(const struct tl_action_session *a);
 /* It has not ended, and something is owed. */
 bool tl_act_owes(const struct tl_act_debt *debt);
 

@@ -123,7 +123,7 @@ static void keep_currency(struct tl_action_session *a)
     a->debts = kept;
     if (kept == 0)
         tl_act_fail(a, TL_ERR_USAGE, a->target->currency != NULL ? "currency" : "amount",
-                    "'%s' is billed in %s, and in no other currency", a->target->name,
+                    "'%s' is billed in %s, and in no other currency", tl_act_target_name(a),
                     first != NULL ? first->code : "another currency");
 }
 

@@ -174,7 +174,7 @@ static int64_t begin_use(struct tl_action_session *a, const struct tl_credit_use
     for (size_t i = 0; i < a->debts; i++)
         credit += credit_left(&a->debt[i]);
     if (credit == 0 || credit < step.amount_minor)
-        tl_act_fail(a, TL_ERR_REFUSED, NULL, "'%s' has a credit of only %s", a->target->name,
+        tl_act_fail(a, TL_ERR_REFUSED, NULL, "'%s' has a credit of only %s", tl_act_target_name(a),
                     tl_act_money(money, a, credit));
     if (a->status != TL_OK)
         return 0;

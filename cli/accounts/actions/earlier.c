@@ -213,7 +213,8 @@ bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool ag
         } else if (ref == NULL && !again && is_equal(a, &entries, one, step.amount_minor)) {
             tl_act_fail(a, TL_ERR_CONFLICT, "again",
                         "'%s' already has a %s of %s on that day, so nothing was recorded",
-                        a->target->name, step.what, tl_act_money(money, a, step.amount_minor));
+                        tl_act_target_name(a), step.what,
+                        tl_act_money(money, a, step.amount_minor));
         }
     }
     if (a->status == TL_OK && a->steps == before && !again)

@@ -210,7 +210,8 @@ static void divide_listed(struct tl_action_session *a, const struct tl_act_step 
         tl_act_fail(a, TL_ERR_CONFLICT, NULL,
                     "lists from its day on left only %s unexplained on '%s', so they did "
                     "not show this %s",
-                    tl_act_money(money, a, step->amount_minor - left), a->target->name, step->what);
+                    tl_act_money(money, a, step->amount_minor - left), tl_act_target_name(a),
+                    step->what);
     tl_date_text(day, a->on);
     if (a->status == TL_OK && a->target->on.given && a->on != given)
         tl_warn(tl_workspace_listener(a->ws), NULL,

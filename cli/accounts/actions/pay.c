@@ -139,7 +139,7 @@ static const struct tl_act_entry *choose(struct tl_action_session *a,
                        tl_act_money(money, a, whole_of(entries, one)), day, state_of(entries, one));
     }
     if (found == NULL)
-        tl_act_fail(a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such payment", a->target->name);
+        tl_act_fail(a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such payment", tl_act_target_name(a));
     if (several)
         tl_act_fail(a, TL_ERR_USAGE, "payment", "several payments fit: %s", choices);
     return a->status == TL_OK ? found : NULL;

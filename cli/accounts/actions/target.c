@@ -34,6 +34,11 @@ const char *tl_act_hex(char out[TL_ACT_HEX], const struct tl_act_debt *debt)
     return out;
 }
 
+const char *tl_act_target_name(const struct tl_action_session *a)
+{
+    return !a->whole && a->debts == 1 ? a->debt[0].number : a->target->name;
+}
+
 bool tl_act_owes(const struct tl_act_debt *debt)
 {
     return !tl_case_ended(&debt->c) && tl_case_net(&debt->c) > 0;

@@ -248,7 +248,7 @@ static void plan_debts(struct tl_action_session *a, struct planning *p)
     }
     if (a->steps == 0)
         tl_act_fail(a, TL_ERR_REFUSED, NULL, "'%s' owes nothing that a plan could cover",
-                    a->target->name);
+                    tl_act_target_name(a));
 }
 
 static size_t count_owing(const struct tl_action_session *a)

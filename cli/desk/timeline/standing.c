@@ -122,12 +122,21 @@ static void set_parties(const struct tl_timeline *t, struct tl_json *row)
     tl_label_of(t->records, &t->c.id, &(struct tl_label_visitor){take_creditor, row});
 }
 
+/* What stands of payment p on all of the customer's debts; NULL without a customer. */
+#define WHOLE_PAYMENT                                                                              \
+    "SELECT CAST(sum(part.amount_minor) AS BIGINT) FROM name n CROSS JOIN case_now c"              \
+    " CROSS JOIN name other CROSS JOIN case_now debt CROSS JOIN payment part"                      \
+    " WHERE n.case_id = p.case_id AND c.case_id = p.case_id AND other.customer = n.customer"       \
+    " AND debt.case_id = other.case_id AND debt.owner = c.owner AND debt.currency = c.currency"    \
+    " AND part.case_id = other.case_id AND part.payment = p.payment AND part.paid_on = p.paid_on"
+
 /* The name of an undone payment is free for one with another date. */
 static void set_money(const struct tl_timeline *t, struct tl_json *row)
 {
     struct tl_json *payments = rows_of(
-        t, "SELECT payment, paid_on AS date, CAST(sum(amount_minor) AS BIGINT) AS amount_minor"
-           " FROM payment WHERE case_id = ? AND payment IS NOT NULL GROUP BY payment, paid_on"
+        t, "SELECT payment, paid_on AS date, CAST(sum(amount_minor) AS BIGINT) AS amount_minor,"
+           " (" WHOLE_PAYMENT ") AS whole_minor FROM payment p"
+           " WHERE case_id = ? AND payment IS NOT NULL GROUP BY case_id, payment, paid_on"
            " HAVING sum(amount_minor) > 0 ORDER BY 2 DESC, max(leaf) DESC LIMIT 50");
     int64_t days;
 

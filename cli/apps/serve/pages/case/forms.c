@@ -146,6 +146,24 @@ static void offer_dated(struct tl_json *offered, const char *field, const struct
     tl_json_free(what);
 }
 
+/* The form reverses the whole payment, also what it paid on the customer's other invoices. */
+static struct tl_json *say_payment(const struct tl_json *payment, int64_t currency)
+{
+    const int64_t here_minor = tl_json_get_int(payment, "amount_minor");
+    const int64_t whole_minor = tl_json_get_int(payment, "whole_minor");
+    const char *ref = tl_json_get_str(payment, "payment");
+    struct tl_json *here = tl_say_money(here_minor, currency);
+    struct tl_json *whole = tl_say_money(whole_minor, currency);
+    struct tl_json *said = whole_minor > here_minor
+                               ? tl_say("%s (%s for this invoice, reference %s)",
+                                        tl_json_chars(whole), tl_json_chars(here), ref)
+                               : tl_say("%s (reference %s)", tl_json_chars(here), ref);
+
+    tl_json_free(here);
+    tl_json_free(whole);
+    return said;
+}
+
 static void offer_rows(struct tl_page *page, struct tl_json *offered, const struct tl_json *s)
 {
     const struct tl_json *payments = tl_json_get(s, "payments");
@@ -155,9 +173,7 @@ static void offer_rows(struct tl_page *page, struct tl_json *offered, const stru
 
     for (size_t i = 0; i < tl_json_count(payments); i++)
         offer_dated(offered, "payment", tl_json_at(payments, i),
-                    tl_say_money(tl_json_get_int(tl_json_at(payments, i), "amount_minor"),
-                                 tl_json_get_int(s, "currency")),
-                    "date");
+                    say_payment(tl_json_at(payments, i), tl_json_get_int(s, "currency")), "date");
     for (size_t i = 0; tl_json_count(disputes) > 1 && i < tl_json_count(disputes); i++)
         offer_dated(offered, "dispute", tl_json_at(disputes, i),
                     tl_say("Dispute %zu, opened", i + 1u), "opened_on");
