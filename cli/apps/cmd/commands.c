@@ -79,7 +79,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_bank_list,
      }},
     {"everyday entries",
-     "invoices",
+     "money",
      {
          &tl_cmd_invoice,
          &tl_cmd_pay,
@@ -154,7 +154,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_card_close,
      }},
     {"credit and links of customers",
-     "invoices",
+     "money",
      {
          &tl_cmd_customer_apply,
          &tl_cmd_customer_refund,
