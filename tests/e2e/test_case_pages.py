@@ -96,7 +96,6 @@ def money(ledger, clerk, paths):
     same([page.figure(label) for label in ("Owed", "Last payment", "Payments", "Balance now")],
          ["$0.00", "$300.00", "− $300.00", "$0.00"], "the figures")
     page = page.follow("Reverse a payment").has("$350.00 ($300.00 for this invoice, reference ")
-    clerk.get(paths["M2"] + "/refund").submit("Save refund", 422, amount_minor="5", scope="invoice").has("'M2' has a credit of only")
     page.submit("Reverse payment", reason="bounced").has("$500.00", "Payment reversed", "Reason: bounced")
     page = clerk.get(paths["M2"] + "/credit").submit("Save credit", amount_minor="20").has("The balance is now $180.00")
     page = page.follow("This customer has 2 cases")

@@ -6,6 +6,7 @@ such operation one that it refuses.
 import dataclasses
 import itertools
 import json
+import re
 import shlex
 
 from agencies import Agencies, after, same
@@ -248,6 +249,7 @@ def take(desk, step, names_by_way, settle):
         settle(step)
         says = " ".join(answer.says.lower().split())
         expect(answer.recorded != bool(step.refused) and (wanted in says if wanted else not says), f"{step.line}, by the {way}: {answer}")
+        expect(not re.search("[0-9a-f]{32}", says), f"{step.line}, by the {way}, names a debt by its id: {answer}")
         if step.member and answer.result:  # an agency learns the customer's number a moment after it accepts
             del answer.result["customer"]
     same(common(answers["api"].result), common(answers["command"].result), f"{step.line}: the API's result")

@@ -322,7 +322,7 @@ enum tl_status tl_consumer_undo(struct tl_workspace *ws,
     tl_act_check_once(&r.a, step.type);
     if (r.a.steps == 0)
         tl_act_fail(&r.a, TL_ERR_NOT_FOUND, NULL, "'%s' is not on record for '%s'", what + 5,
-                    request->who.target.name);
+                    tl_act_target_name(&r.a));
     /* Another creditor's customer with this number may still need the mark. */
     if (r.a.status == TL_OK && r.a.whole && !r.a.shared && !tl_consumer_fact_spreads(request->fact))
         return end_for_customer(&r, carry_of(request->fact), sink);

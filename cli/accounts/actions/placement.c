@@ -200,7 +200,7 @@ enum tl_status tl_placement(struct tl_workspace *ws, const struct tl_placement_r
     if (a.steps == 0 && request->all)
         tl_act_fail(&a, TL_ERR_REFUSED, NULL, "no debt is offered to you");
     if (a.steps == 0 && !request->all)
-        tl_act_fail(&a, TL_ERR_REFUSED, NULL, "'%.100s' %s", request->target.name,
+        tl_act_fail(&a, TL_ERR_REFUSED, NULL, "'%.100s' %s", tl_act_target_name(&a),
                     steps[request->step].unfit);
     status = tl_act_end(&a, sink);
     if (request->step == TL_PLACE_ACCEPT && (status == TL_OK || status == TL_ERR_PARTIAL))

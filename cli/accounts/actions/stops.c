@@ -194,7 +194,7 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
     tl_act_check_once(&a, step.type);
     if (a.steps == 0)
         tl_act_fail(&a, TL_ERR_NOT_FOUND, NULL, "'%s' has no such open dispute",
-                    request->target.name);
+                    tl_act_target_name(&a));
     return tl_act_end(&a, sink);
 }
 

@@ -133,7 +133,7 @@ enum tl_status tl_promise_to_pay(struct tl_workspace *ws,
         left = amount - tl_case_owed(&a.debt[0].c, request->pay_by.days - 1);
     }
     if (left > 0)
-        tl_act_fail(&a, TL_ERR_REFUSED, "amount", "'%s' owes only %s%s", request->target.name,
+        tl_act_fail(&a, TL_ERR_REFUSED, "amount", "'%s' owes only %s%s", tl_act_target_name(&a),
                     tl_act_money(money, &a, amount - left), a.whole ? " that is undisputed" : "");
     for (; step.debt < a.debts; step.debt++) {
         const struct tl_case *c = &a.debt[step.debt].c;
