@@ -16,7 +16,8 @@ static size_t number_take(struct tl_bytes *text, uint32_t *number, size_t most)
     *number = 0;
     while (n < most && n < text->len && tl_is_digit(text->ptr[n]))
         *number = *number * 10u + (uint32_t)(text->ptr[n++] - '0');
-    *text = tl_bytes(text->ptr + n, text->len - n);
+    if (n > 0) /* an empty cell has no address */
+        *text = tl_bytes(text->ptr + n, text->len - n);
     return n;
 }
 
