@@ -164,7 +164,10 @@ def manager(person, _):
 
 def compliance(person, n):
     """Records a complaint and a hold, answers the complaint, takes the dossier, and sees who read the case."""
-    person.search("INV-1001").record("Record a complaint").press("Save complaint").sees("The complaint is recorded")
+    person.search("INV-1001").record("Record a complaint").press("Save complaint")
+    if n > 0:  # the first person recorded the same today
+        person.sees("is already recorded").choose("I have checked it").press("Save complaint")
+    person.sees("The complaint is recorded")
     person.record("Set a hold").press("Set hold").record("Release a hold")
     person.tab.locator("main input[type=radio]").first.check()
     person.press("Release hold")
