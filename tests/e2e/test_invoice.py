@@ -70,7 +70,7 @@ def repeats(clerk):
         expect(named in clerk.said and "Alder" not in clerk.said, f"{change}: {clerk.said}")
     for change, named in (({"amount": "0"}, "above zero"), ({"amount": "1.234"}, "decimals"), ({"due": ""}, "due date"),
                           ({"due": day(-21)}, "before"), ({"customer": ""}, "number or name"), ({"state": "Ontario"}, "country"),
-                          ({"policy": "other"}, "no policy"), ({"email": "alder"}, "@"), ({"city": "x" * 501}, "500 characters"),
+                          ({"policy": "other"}, "no policy"), ({"email": "alder"}, "@"), ({"city": "x" * 501}, "500 bytes"),
                           ({"city": "é" * 251}, "500 bytes")):
         clerk.run(*words("INV-9", **change), code=2)
         expect(named in clerk.said, f"{change}: {clerk.said}")
