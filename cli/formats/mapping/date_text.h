@@ -12,7 +12,7 @@ struct tl_date_digits {
     char mark; /* between the numbers; 0: none, as in 20261130 */
     char tail; /* the blank or T that begins a time; 0: none */
 };
-/* False: the text is no date in digits, in any order. */
+/* False: the text is not a valid date in digits, in any order. */
 bool tl_date_digits_read(struct tl_bytes text, struct tl_date_digits *day);
 
 /* A reading that is no date is TL_DATE_NONE.  Where the order plays no part, both are the same. */
