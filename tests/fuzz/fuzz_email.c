@@ -39,7 +39,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     static const struct tl_email_settings settings = {.from = "billing@example.com"};
     unsigned events = 0;
 
-    TL_CHECK(tl_email_take(&settings, tl_bytes(data, size), 0,
+    TL_CHECK(tl_email_take(&settings, tl_bytes(data, size), 0, false,
                            &(struct tl_inbound_taker){check_event, &events}, NULL) == TL_OK);
     TL_CHECK(events > 0);
     return 0;

@@ -237,6 +237,10 @@ struct tl_inbound {
     enum tl_contact_outcome outcome;
     const char *thread; /* of an email: its Message-ID, in angle brackets; optional */
     bool by_machine;    /* a program may have written it, so the assistant leaves it alone */
+    /* Dropped without a trace, unless it answers a message of ours or comes from a customer. */
+    bool only_if_ours;
+    bool bulk;              /* a newsletter or the like; it counts as `only_if_ours`, mostly */
+    const char *former_key; /* under which an earlier release would have stored it; optional */
 };
 
 /* Takes events.  The event is borrowed for the call. */

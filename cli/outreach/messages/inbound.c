@@ -410,7 +410,8 @@ static enum tl_status receive(struct tl_workspace *ws, const struct tl_inbound *
     if (inbound->time_s > 0 && inbound->time_s < r.time_s && inbound->time_s >= r.message.time_s)
         r.time_s = inbound->time_s;
     settle_kind(&r);
-    take_event(&r, by_staff, tl_workspace_listener(ws));
+    if (!inbound->only_if_ours || r.named || (r.message.id[0] != '\0' && !r.by_number))
+        take_event(&r, by_staff, tl_workspace_listener(ws));
     return tl_given_end(&r.given, why);
 }
 

@@ -25,6 +25,7 @@ struct reading {
     int64_t time_s;
     unsigned events;
     bool too_large;
+    bool only_if_ours;
 };
 
 /* ---- our id ---- */
@@ -153,6 +154,7 @@ static enum tl_status show(struct reading *reading, struct tl_inbound event, str
     put_cut(&subject, tl_mail_bytes(&reading->mime.subject), SUBJECT_MAX);
     event.way = TL_WAY_EMAIL;
     event.key = key;
+    event.only_if_ours = reading->only_if_ours;
     event.id = or_null(reading->id);
     event.time_s = reading->time_s;
     event.subject = or_null(subject.chars);
@@ -304,12 +306,13 @@ static bool names_recipients(const struct reading *reading, const struct tl_mail
 }
 
 enum tl_status tl_email_take(const struct tl_email_settings *settings, struct tl_bytes raw,
-                             int64_t time_s, const struct tl_inbound_taker *taker,
-                             struct tl_why *why)
+                             int64_t time_s, bool only_if_ours,
+                             const struct tl_inbound_taker *taker, struct tl_why *why)
 {
     struct reading reading = {.settings = settings,
                               .taker = taker,
                               .time_s = time_s,
+                              .only_if_ours = only_if_ours,
                               .too_large = raw.len > TL_EMAIL_BYTES_MAX};
     struct tl_mail_finding findings[TL_REPORT_RECIPIENTS_MAX];
     enum tl_status status;

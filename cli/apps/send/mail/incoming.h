@@ -9,9 +9,10 @@
 #define TL_EMAIL_NOBODY "unknown@sender.invalid"
 
 /* tl_email_take shows at least one event for any bytes, and fails only if the taker does.  Of a
- * message over the limit, pass one byte more than the limit. */
+ * message over the limit, pass one byte more than the limit.  `only_if_ours` is for email from
+ * a junk, archive or trash folder: see struct tl_inbound. */
 TL_MUST_USE enum tl_status tl_email_take(const struct tl_email_settings *settings,
-                                         struct tl_bytes raw, int64_t time_s,
+                                         struct tl_bytes raw, int64_t time_s, bool only_if_ours,
                                          const struct tl_inbound_taker *taker, struct tl_why *why);
 
 #endif

@@ -156,7 +156,7 @@ static enum tl_status read_message(struct session *session, uint32_t uid, bool *
     }
     if (status != TL_OK)
         return status;
-    status = tl_email_take(session->settings, tl_buf_bytes(&raw), arrival_of(answer),
+    status = tl_email_take(session->settings, tl_buf_bytes(&raw), arrival_of(answer), false,
                            session->taker, why);
     *taken = status == TL_OK;
     session->taker_failed = status != TL_OK;

@@ -70,7 +70,7 @@ static enum tl_status read_file(struct reader *reader, const char *part, const c
             reader->unread = tl_why_errno(&reader->unread_why, TL_ERR_IO, "cannot read '%s'", path);
         return TL_OK;
     }
-    status = tl_email_take(reader->settings, raw, about.st_mtime, reader->taker, why);
+    status = tl_email_take(reader->settings, raw, about.st_mtime, false, reader->taker, why);
     return status == TL_OK ? move(reader, path, part, name, why) : status;
 }
 
