@@ -220,7 +220,10 @@ enum tl_inbound_kind {
     TL_INBOUND_CALL_ENDED, /* with `outcome` */
     /* The recipient of message `id` is not the debtor.  It stops the address as an opt-out does; a
      * letter counts as returned. */
-    TL_INBOUND_WRONG_PERSON
+    TL_INBOUND_WRONG_PERSON,
+    /* Our sender, number or domain was refused, and the address may be good.  `detail` names the
+     * cause. */
+    TL_INBOUND_REFUSED
 };
 #define TL_INBOUND_TEXT_MAX 16384u
 struct tl_inbound {

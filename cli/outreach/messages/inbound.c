@@ -100,10 +100,15 @@ static bool is_from_recipient(const struct receiving *r)
            (r->address.text[0] == '\0' || strcmp(r->address.text, r->message.address.text) == 0);
 }
 
+static bool is_failure(enum tl_inbound_kind kind)
+{
+    return kind == TL_INBOUND_BOUNCE || kind == TL_INBOUND_FAILED || kind == TL_INBOUND_REFUSED;
+}
+
 /* What cannot be acted on as it is goes to a person. */
 static void settle_kind(struct receiving *r)
 {
-    const bool failure = r->kind == TL_INBOUND_BOUNCE || r->kind == TL_INBOUND_FAILED;
+    const bool failure = is_failure(r->kind);
 
     if (r->kind == TL_INBOUND_OPT_OUT && r->message.id[0] == '\0' && r->address.text[0] == '\0')
         r->kind = TL_INBOUND_REPLY;
@@ -343,7 +348,7 @@ static void apply(struct receiving *r)
             come_back(r);
     } else if (r->kind == TL_INBOUND_WRONG_PERSON) {
         disown(r);
-    } else if (r->kind == TL_INBOUND_BOUNCE || r->kind == TL_INBOUND_FAILED) {
+    } else if (is_failure(r->kind)) {
         come_back(r);
     } else if (r->kind == TL_INBOUND_DELIVERED && r->named && tl_journal_is(m, TL_SENT)) {
         m->outcome = TL_CONTACT_DELIVERED;
@@ -394,7 +399,7 @@ static enum tl_status receive(struct tl_workspace *ws, const struct tl_inbound *
     enum tl_status status;
 
     if (inbound->key == NULL || inbound->key[0] == '\0' ||
-        (unsigned)inbound->kind > TL_INBOUND_WRONG_PERSON ||
+        (unsigned)inbound->kind > TL_INBOUND_REFUSED ||
         (inbound->way < TL_WAY_EMAIL && !misdirected_letter) || inbound->way > TL_WAY_VOICE ||
         (unsigned)inbound->outcome > TL_CONTACT_CONVERSATION)
         return tl_why_set(why, TL_ERR_USAGE, "an event needs a key, a kind and a channel");

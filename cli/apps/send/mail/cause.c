@@ -103,6 +103,26 @@ static enum tl_mail_cause cause_of(struct tl_bytes words, const char *status)
                                                               : TL_CAUSE_UNKNOWN;
 }
 
+static const char *const fault_words[] = {
+    [TL_MAIL_FAULT_SENDER] = "the server does not accept our sender address",
+    [TL_MAIL_FAULT_SEND_AS] = "the login may not send from our address",
+    [TL_MAIL_FAULT_LOGIN] = "the server does not accept the sender or the login",
+    [TL_MAIL_FAULT_SPF] = "our domain failed the SPF check",
+    [TL_MAIL_FAULT_DKIM] = "our domain failed the DKIM check",
+    [TL_MAIL_FAULT_DMARC] = "our domain failed the DMARC check",
+    [TL_MAIL_FAULT_BLOCKLIST] = "our server or domain is on a blocklist",
+    [TL_MAIL_FAULT_HOST_NAME] = "our server's name or reverse DNS is not accepted",
+    [TL_MAIL_FAULT_LIMIT] = "our sending limit is reached",
+    [TL_MAIL_FAULT_SUSPENDED] = "our account is barred from sending"};
+
+enum tl_mail_fault tl_mail_fault_in(const char *detail)
+{
+    for (size_t i = 1; detail != NULL && i < sizeof fault_words / sizeof fault_words[0]; i++)
+        if (strstr(detail, fault_words[i]) != NULL)
+            return (enum tl_mail_fault)i;
+    return TL_MAIL_FAULT_NONE;
+}
+
 struct tl_mail_failure tl_mail_failure_of(struct tl_bytes answer)
 {
     static const char *const said[] = {[TL_CAUSE_UNKNOWN] = "not delivered",
@@ -117,6 +137,7 @@ struct tl_mail_failure tl_mail_failure_of(struct tl_bytes answer)
 
     find_status(text, failure.status);
     failure.cause = cause_of(words, failure.status);
+    failure.fault = failure.cause == TL_CAUSE_SENDER ? TL_MAIL_FAULT_LOGIN : TL_MAIL_FAULT_NONE;
     failure.words = said[failure.cause];
     return failure;
 }

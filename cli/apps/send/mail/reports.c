@@ -50,7 +50,9 @@ static bool find_address(struct tl_bytes text, const struct tl_email_settings *s
 
 static void note_failure(struct tl_mail_finding *out, const struct tl_mail_failure *failure)
 {
-    out->kind = failure->cause == TL_CAUSE_NO_ADDRESS ? TL_INBOUND_BOUNCE : TL_INBOUND_FAILED;
+    out->kind = failure->cause == TL_CAUSE_NO_ADDRESS ? TL_INBOUND_BOUNCE
+                : failure->cause == TL_CAUSE_SENDER   ? TL_INBOUND_REFUSED
+                                                      : TL_INBOUND_FAILED;
     (void)snprintf(out->detail, sizeof out->detail, "%s%s%s", failure->status,
                    failure->status[0] != '\0' ? " " : "", failure->words);
 }
