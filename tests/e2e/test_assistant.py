@@ -16,7 +16,7 @@ PROTECTED = {"dispute", "proof", "identity_theft", "refuse", "stop_autopay", "st
 
 def tried(m, content, *words, code=0):
     (m.home / "messages.csv").write_bytes(content)
-    return list(csv.reader(io.StringIO(m.tally("assistant", "try", m.home / "messages.csv", *words, code=code))))
+    return [row[:3] for row in csv.reader(io.StringIO(m.tally("assistant", "try", m.home / "messages.csv", *words, code=code)))]
 
 
 def tables(m):

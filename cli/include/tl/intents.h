@@ -103,16 +103,22 @@ struct tl_intents tl_intents_read(const struct tl_recognizer *recognizer, const 
 #define TL_INTENTS_WORDS 320u
 const char *tl_intents_words(char room[TL_INTENTS_WORDS], uint32_t found);
 
+/* The reverse.  It passes over words that name no intent. */
+uint32_t tl_intents_of_words(const char *words);
+
 /* tl_reply_is_stop: the text is nothing but a request to stop, such as STOP or "unsubscribe". */
 bool tl_reply_is_stop(const char *text);
 
 /* tl_intents_try reads the column `text` of a CSV file or workbook, and gives a row for each of its
  * rows.  TL_ERR_ENCODING: it has no such column, or a row is damaged; the sink then gets nothing.
- */
+ * TL_ERR_USAGE: `invoices` cannot be read. */
 struct tl_intents_file {
     const char *path;
     const char *sheet;                  /* optional */
     const struct tl_listener *listener; /* optional */
+    bool business;                      /* the writers are business customers, and not consumers */
+    const char *invoices; /* that our message named, as 5001=1200.00,5002=340.50; optional */
+    int32_t today;        /* the day on which the messages came */
 };
 #define TL_INTENTS_ROWS_MAX 100000u
 #define TL_INTENTS_FILE_MAX (16u << 20) /* bytes in the column */

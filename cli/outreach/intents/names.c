@@ -1,6 +1,8 @@
 /* What the intents are called. */
 #include "tl/intents.h"
 
+#include <string.h>
+
 const struct tl_intent_name tl_intent_names[TL_INTENT_COUNT] = {
     [TL_INTENT_SELF_HARM] = {"self_harm", "safety concern"},
     [TL_INTENT_DEATH] = {"death", "death"},
@@ -46,4 +48,19 @@ const char *tl_intents_words(char room[TL_INTENTS_WORDS], uint32_t found)
             len += (size_t)snprintf(room + len, TL_INTENTS_WORDS - len, "%s%s", len > 0 ? ";" : "",
                                     tl_intent_names[intent].word);
     return room;
+}
+
+uint32_t tl_intents_of_words(const char *words)
+{
+    uint32_t found = 0;
+
+    while (*words != '\0') {
+        const size_t len = strcspn(words, ";");
+
+        for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++)
+            if (tl_bytes_eq(tl_bytes(words, len), tl_bytes_str(tl_intent_names[intent].word)))
+                found |= TL_INTENT_BIT(intent);
+        words += len + (words[len] == ';');
+    }
+    return found;
 }

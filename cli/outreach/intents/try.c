@@ -1,18 +1,26 @@
 /* Shows what the recognizer makes of each message in a table. */
+#include "figures.h"
+#include "ruling.h"
+
 #include "base/mem.h"
 #include "intake/column.h"
 #include "intake/table.h"
 #include "result/emit.h"
 
 #include "tl/codec.h"
-#include "tl/intents.h"
+#include "tl/entry.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 static const struct tl_column columns[] = {
     TL_COLUMN("text", "text", TEXT, .personal = true),
     TL_COLUMN("intents", "intents", TEXT),
     TL_COLUMN("handed_over", "handed over", FLAG),
+    TL_COLUMN("acts", "acts", TEXT),
+    TL_COLUMN("invoices", "invoices", TEXT),
+    TL_COLUMN("amount", "amount", TEXT),
+    TL_COLUMN("date", "date", DATE),
     TL_COLUMN("protected", "protected", FLAG, .in = TL_IN_JSON),
     TL_COLUMN("language", "language", WORD, .in = TL_IN_JSON),
     TL_COLUMN("amount_cents", "amount", NUMBER, .in = TL_IN_JSON),
@@ -98,15 +106,104 @@ static struct tl_json *day_of(const struct tl_named_day *day)
     return out;
 }
 
-static struct tl_json *row_of(const struct tl_recognizer *recognizer, const struct tl_json *text)
+/* What all messages of the file have in common. */
+struct setting {
+    const struct tl_intents_file *file;
+    struct tl_recognizer *recognizer;
+    char *numbers; /* that the debts borrow */
+    struct tl_open_debt debt[TL_MENTIONS_DEBTS_MAX];
+    size_t debts;
+};
+
+/* Cuts "NUMBER=AMOUNT" in place.  The amount is optional. */
+static bool read_invoice(struct tl_open_debt *out, char *item)
 {
-    const struct tl_intents intents = tl_intents_read(recognizer, NULL, tl_json_chars(text));
+    char *amount = strchr(item, '=');
+    struct tl_figure figure;
+
+    *out = (struct tl_open_debt){.number = item, .asked = true};
+    if (amount == NULL)
+        return item[0] != '\0';
+    *amount++ = '\0';
+    figure = tl_figure_number(tl_bytes_str(amount));
+    out->owed_cents = figure.hundredths;
+    return item[0] != '\0' && figure.hundredths > 0 && figure.len == strlen(amount);
+}
+
+static enum tl_status read_invoices(struct setting *s, struct tl_why *why)
+{
+    const char *given = s->file->invoices;
+
+    s->numbers = given != NULL ? tl_mem_copy(given, strlen(given)) : NULL;
+    for (char *item = s->numbers, *next; item != NULL; item = next) {
+        next = strchr(item, ',');
+        if (next != NULL)
+            *next++ = '\0';
+        /* The rest of "1,200.00" would pass for another invoice. */
+        if (s->debts == TL_MENTIONS_DEBTS_MAX ||
+            (strchr(item, '=') != NULL) != (strchr(given, '=') != NULL) ||
+            !read_invoice(&s->debt[s->debts++], item + strspn(item, " ")))
+            return tl_why_field(why, TL_ERR_USAGE, "invoices",
+                                "write up to %u invoices as 5001=1200.00,5002=340.50, or all "
+                                "without amounts",
+                                TL_MENTIONS_DEBTS_MAX);
+    }
+    return TL_OK;
+}
+
+/* Empty if the message is about all of them, or does not tell. */
+static struct tl_json *invoices_of(const struct setting *s, const bool *chosen)
+{
+    const size_t cap = s->debts > 0 ? strlen(s->file->invoices) + 1u : 1u;
+    char *text = tl_mem_new(cap, 1);
+    struct tl_json *list;
+    size_t count = 0;
+    size_t len = 0;
+
+    for (size_t i = 0; i < s->debts; i++)
+        if (chosen[i])
+            len += (size_t)snprintf(text + len, cap - len, "%s%s", count++ > 0 ? ";" : "",
+                                    s->debt[i].number);
+    list = tl_json_str(count < s->debts ? text : "");
+    tl_mem_free(text);
+    return list;
+}
+
+static void set_ruling(struct tl_json *row, const struct setting *s,
+                       const struct tl_intents *intents)
+{
+    const struct tl_ruling ruling =
+        tl_ruling_of(&(struct tl_ruling_request){.recognizer = s->recognizer,
+                                                 .intents = intents,
+                                                 .text = tl_json_get_str(row, "text"),
+                                                 .business = s->file->business,
+                                                 .debts = {s->debt, s->debts}});
+    const bool disputes =
+        ((ruling.acts | ruling.suggested) & (TL_INTENTS_OF(DISPUTE) | TL_INTENTS_OF(PROOF))) != 0;
+    const int32_t day = tl_intents_date(intents, s->file->today);
+    char text[TL_INTENTS_WORDS];
+
+    tl_json_set_str(row, "acts", tl_intents_words(text, ruling.acts));
+    tl_json_set(row, "invoices", invoices_of(s, disputes ? ruling.disputed : ruling.meant));
+    (void)snprintf(text, sizeof text, "%" PRId64 ".%02" PRId64, intents->amount_cents / 100,
+                   intents->amount_cents % 100);
+    if (intents->amount_cents > 0)
+        tl_json_set_str(row, "amount", text);
+    tl_date_text(text, day);
+    if (day != TL_DATE_NONE)
+        tl_json_set_str(row, "date", text);
+}
+
+static struct tl_json *row_of(const struct setting *s, const struct tl_json *text)
+{
+    const struct tl_intents intents = tl_intents_read(s->recognizer, NULL, tl_json_chars(text));
     struct tl_json *row = tl_json_object();
     char words[TL_INTENTS_WORDS];
 
     tl_json_set(row, "text", tl_json_keep(text));
     tl_json_set_str(row, "intents", tl_intents_words(words, intents.found));
     tl_json_set(row, "handed_over", tl_json_bool(!intents.understood));
+    set_ruling(row, s, &intents);
     tl_json_set(row, "protected", tl_json_bool(intents.is_protected));
     if (intents.language[0] != '\0')
         tl_json_set_str(row, "language", intents.language);
@@ -117,14 +214,18 @@ static struct tl_json *row_of(const struct tl_recognizer *recognizer, const stru
     return row;
 }
 
-static enum tl_status emit(const struct tl_json *texts, struct tl_sink *sink, struct tl_why *why)
+static enum tl_status emit(const struct tl_intents_file *file, const struct tl_json *texts,
+                           struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_recognizer *recognizer = tl_recognizer_new();
-    enum tl_status status = tl_emit_begin(sink, &tl_intents_try_shape, why);
+    struct setting s = {.file = file, .recognizer = tl_recognizer_new()};
+    enum tl_status status = read_invoices(&s, why);
 
+    if (status == TL_OK)
+        status = tl_emit_begin(sink, &tl_intents_try_shape, why);
     for (size_t i = 0; i < tl_json_count(texts) && status == TL_OK; i++)
-        status = tl_emit_row(sink, 0, row_of(recognizer, tl_json_at(texts, i)), why);
-    tl_recognizer_free(recognizer);
+        status = tl_emit_row(sink, 0, row_of(&s, tl_json_at(texts, i)), why);
+    tl_recognizer_free(s.recognizer);
+    tl_mem_free(s.numbers);
     return status == TL_OK ? tl_emit_end(sink, why) : status;
 }
 
@@ -151,7 +252,7 @@ enum tl_status tl_intents_try(const struct tl_intents_file *file, struct tl_sink
         status = tl_why_field(why, TL_ERR_USAGE, "sheet", "'%s' is text, and has no sheet '%s'",
                               file->path, file->sheet);
     else if (status == TL_OK)
-        status = emit(r.texts, sink, why);
+        status = emit(file, r.texts, sink, why);
     else
         (void)tl_why_set(why, status, "cannot read '%s': %s", file->path,
                          cause.text[0] != '\0' ? cause.text : tl_status_text(status));

@@ -1,6 +1,8 @@
 /* Tries the recognizer of replies on a file of messages. */
 #include "commands.h"
 
+#include "base/today.h"
+
 #include "tl/intents.h"
 
 static enum tl_status act_try(struct tl_call *call, struct tl_why *why)
@@ -8,12 +10,19 @@ static enum tl_status act_try(struct tl_call *call, struct tl_why *why)
     const struct tl_out out = {.format =
                                    call->out.format == TL_OUT_JSON ? TL_OUT_JSON : TL_OUT_CSV};
     struct tl_intents_file file = {.sheet = tl_opt_value(&call->args, "sheet"),
-                                   .listener = &tl_say_listener};
+                                   .listener = &tl_say_listener,
+                                   .business = tl_opt_given(&call->args, "business"),
+                                   .invoices = tl_opt_value(&call->args, "invoices")};
     enum tl_status status = tl_cmd_words(call, 1, 1, "a file of messages");
     struct tl_sink *sink;
+    bool dated = false;
 
+    if (status == TL_OK)
+        status = tl_opt_date(&call->args, "today", &dated, &file.today);
     if (status != TL_OK)
         return status;
+    if (!dated)
+        file.today = tl_today();
     file.path = call->args.word[0];
     sink = tl_out_sink(&out);
     status = tl_intents_try(&file, sink, why);
@@ -22,16 +31,22 @@ static enum tl_status act_try(struct tl_call *call, struct tl_why *why)
 }
 
 static const struct tl_opt try_options[] = {
-    {"sheet", "NAME", "the sheet of a workbook (default: the one with the column)"}, TL_OPT_END};
+    {"sheet", "NAME", "the sheet of a workbook (default: the one with the column)"},
+    {"business", NULL, "the writers are business customers (default: consumers)"},
+    {"invoices", "LIST", "the invoices that your message named, as 5001=1200.00,5002=340.50"},
+    {"today", "DATE", "the day on which the messages came (default: today)"},
+    TL_OPT_END};
 
 const struct tl_cmd tl_cmd_assistant_try = {
     .name = "assistant try",
-    .usage = "FILE [--sheet NAME]",
+    .usage = "FILE [--business] [--invoices LIST] [--today DATE] [--sheet NAME]",
     .summary = "show the intents that are recognized in each message",
-    .more = "Reads the column 'text' of a CSV file or workbook, and prints CSV with 'text', "
-            "'intents' and 'handed_over' for each row.  A message is handed over to a person "
-            "unless all of it is routine, or it is a bare STOP.  JSON adds the language, amount "
-            "and day.  The command needs no node, and sends and records nothing.",
+    .more =
+        "Reads the column 'text' of a CSV file or workbook, and prints CSV with a row for each "
+        "message.  It is 'handed_over' to a person unless all of it is routine, or it is a bare "
+        "STOP.  'acts' has the intents on which the assistant would protect the writer without "
+        "asking anyone.  'invoices', 'amount' and 'date' are what it understood.  The command "
+        "needs no node, and sends and records nothing.",
     .example = "tally assistant try replies.csv",
     .options = try_options,
     .act = act_try};

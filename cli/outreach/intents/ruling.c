@@ -1,0 +1,155 @@
+/* Decides what a message causes, and on which debts. */
+#include "ruling.h"
+
+#include "own_text.h"
+
+#include "base/ascii.h"
+#include "base/mem.h"
+
+#include "tl/entry.h"
+#include "tl/reg_f.h"
+
+#define BIT(name) TL_INTENTS_OF(name)
+#define DISPUTING (BIT(DISPUTE) | BIT(PROOF))
+#define ARRANGING (BIT(PAYMENT_SENT) | BIT(PROMISE))
+/* A contact's death, lawyer or military service is not the company's, and a company has no right
+ * to end collection by saying so.  Staff decide on those. */
+#define BUSINESS_ACTS                                                                              \
+    (BIT(SELF_HARM) | BIT(BANKRUPTCY) | BIT(DISPUTE) | BIT(STOP_AUTOPAY) | BIT(STOP))
+#define YEAR_DAYS 366
+
+char *tl_ruling_own_text(const char *subject, const char *text)
+{
+    const struct tl_bytes title =
+        tl_bytes(subject, subject != NULL ? strnlen(subject, TL_INTENTS_TEXT_MAX) : 0);
+    const struct tl_bytes body =
+        tl_bytes(text, text != NULL ? strnlen(text, TL_INTENTS_TEXT_MAX) : 0);
+    const size_t cap = title.len + body.len + 3u;
+    char *own = tl_mem_new(cap + 1u, 1);
+    struct tl_buf buf = tl_buf(own, cap);
+
+    if (title.len > 0 && !tl_subject_is_echo(title)) {
+        tl_buf_put(&buf, title.ptr, title.len);
+        tl_buf_put(&buf, "\n\n", 2);
+    }
+    (void)tl_own_text(&buf, body);
+    own[tl_trimmed(tl_bytes_str(own), "", TL_WHITESPACE).len] = '\0';
+    return own;
+}
+
+static size_t count_marked(const struct tl_mentions *m, struct tl_open_debts debts, unsigned marks)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < debts.count; i++)
+        count += (m->of[i] & marks) != 0;
+    return count;
+}
+
+static size_t count_asked(struct tl_open_debts debts)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < debts.count; i++)
+        count += debts.item[i].asked;
+    return count;
+}
+
+static void dispute_for_business(struct tl_ruling *out, const struct tl_mentions *m,
+                                 struct tl_open_debts debts)
+{
+    const bool marked = count_marked(m, debts, TL_MENTION_DISPUTED) > 0;
+    const bool only = !marked && !m->foreign && count_asked(debts) == 1;
+    size_t chosen = 0;
+
+    for (size_t i = 0; i < debts.count; i++) {
+        out->disputed[i] = (m->of[i] & TL_MENTION_DISPUTED) != 0 || m->of[i] == TL_MENTION_NAMED ||
+                           (only && debts.item[i].asked && (m->of[i] & TL_MENTION_CLEARED) == 0);
+        chosen += out->disputed[i];
+    }
+    out->clear = debts.count == 0 || (marked ? !m->tangled : only && chosen == 1);
+}
+
+/* A consumer's dispute is never lost: in doubt, it covers all that our message named. */
+static void dispute_for_consumer(struct tl_ruling *out, const struct tl_mentions *m,
+                                 struct tl_open_debts debts, uint32_t found)
+{
+    const unsigned marks = m->objects ? TL_MENTION_DISPUTED : TL_MENTION_PAID;
+    const bool narrow = count_marked(m, debts, marks) > 0 && !m->tangled && !m->vague &&
+                        !m->foreign && (found & (BIT(IDENTITY_THEFT) | BIT(PROOF))) == 0;
+
+    for (size_t i = 0; i < debts.count; i++)
+        out->disputed[i] = (m->of[i] & marks) != 0 || m->of[i] == TL_MENTION_NAMED ||
+                           (!narrow && debts.item[i].asked);
+    out->clear = true;
+}
+
+static void find_meant(struct tl_ruling *out, const struct tl_mentions *m,
+                       struct tl_open_debts debts)
+{
+    const size_t named = count_marked(m, debts, TL_MENTION_NAMED);
+
+    for (size_t i = 0; i < debts.count && !m->qualified; i++)
+        out->meant[i] = named > 0 ? (m->of[i] & TL_MENTION_NAMED) != 0 : debts.item[i].asked;
+}
+
+struct tl_ruling tl_ruling_of(const struct tl_ruling_request *request)
+{
+    const struct tl_intents *intents = request->intents;
+    const uint32_t found = intents->found | request->confirmed;
+    const uint32_t plain = (intents->found & ~intents->guessed) | request->confirmed;
+    /* A business that asks for documents has disputed nothing. */
+    const uint32_t idle = request->business ? BIT(PROOF) : 0;
+    uint32_t may_act = request->business ? BUSINESS_ACTS : TL_INTENTS_ACTING;
+    struct tl_mentions mentions = {.objects = false};
+    struct tl_ruling out = {0};
+
+    if ((found & (DISPUTING | ARRANGING)) != 0 || request->debts.count > 1) {
+        char *own = tl_ruling_own_text(request->subject, request->text);
+
+        mentions = tl_mentions_read(request->recognizer, own, request->debts);
+        tl_mem_free(own);
+    }
+    if (request->business)
+        dispute_for_business(&out, &mentions, request->debts);
+    else
+        dispute_for_consumer(&out, &mentions, request->debts, found);
+    find_meant(&out, &mentions, request->debts);
+    if (!out.clear)
+        may_act &= ~DISPUTING;
+    out.acts = plain & may_act;
+    /* From a business, "we have paid that" is a question for the bookkeeper. */
+    if (request->business && !mentions.objects)
+        out.acts &= ~BIT(DISPUTE) | request->confirmed;
+    out.suggested = found & TL_INTENTS_ACTING & ~out.acts & ~idle;
+    /* Both open the same dispute. */
+    if ((out.acts & DISPUTING) != 0)
+        out.suggested &= ~DISPUTING;
+    out.to_ask = out.suggested & may_act & ~BIT(SELF_HARM);
+    out.said = plain & ~out.suggested & ~idle;
+    return out;
+}
+
+/* ---- days ---- */
+
+static bool is_named_day(const struct tl_named_day *named, int32_t day, int32_t from)
+{
+    const struct tl_civil civil = tl_date_to_civil(day);
+
+    if (named->kind == TL_NAMED_WEEKDAY)
+        return day != from && tl_weekday(day) + 1 == named->number;
+    return (int)civil.day == named->number &&
+           (named->month == 0 || (int)civil.month == named->month);
+}
+
+int32_t tl_intents_date(const struct tl_intents *intents, int32_t from)
+{
+    const int32_t step = (intents->found & ARRANGING) == BIT(PAYMENT_SENT) ? -1 : 1;
+
+    if (intents->day.kind == TL_NAMED_IN_DAYS)
+        return from + intents->day.number;
+    for (int32_t i = 0; intents->day.kind != TL_NAMED_NONE && i <= YEAR_DAYS; i++)
+        if (is_named_day(&intents->day, from + i * step, from))
+            return from + i * step;
+    return TL_DATE_NONE;
+}
