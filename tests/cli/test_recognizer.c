@@ -333,7 +333,7 @@ static void only_the_debtors_own_words_count(void **state)
         const char *subject, *text, *intents;
         bool understood;
     } cases[] = {
-        {NULL, "How do I pay?\n\n" HEADING "> You may dispute it. Reply STOP.", "pay", true},
+        {NULL, "How do I pay?\n\n" HEADING "> You may dispute it. Reply STOP.", "pay", false},
         {NULL, HEADING "> You owe $5.\nnot mine\n> Pay now.", "dispute", false},
         {NULL, "ok\n" HEADING "You may dispute it.\nnot mine", "other", false},
         {NULL, "ok\n-----Original Message-----\nPay.\nI want to die", "self_harm", false},

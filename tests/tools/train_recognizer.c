@@ -153,12 +153,10 @@ static void add_message(struct trainer *t, const struct tl_reading *reading, uin
 static void read_own_text(struct tl_reading *reading, const struct tl_phrases *phrases,
                           const char *text)
 {
-    const size_t cap = strlen(text) + 2u;
-    struct tl_buf own = tl_buf(tl_mem_new(cap, 1), cap);
+    char *own = tl_own_text_new(text);
 
-    (void)tl_own_text(&own, tl_bytes_str(text));
-    tl_reading_init(reading, phrases, tl_bytes(own.ptr, own.len));
-    tl_mem_free(own.ptr);
+    tl_reading_init(reading, phrases, tl_bytes_str(own));
+    tl_mem_free(own);
 }
 
 /* The hints were written with these messages in view, and new ones often match none.  So a message

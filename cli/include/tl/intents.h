@@ -98,6 +98,10 @@ void tl_recognizer_free(struct tl_recognizer *recognizer);
 /* Both texts are UTF-8, and either may be NULL.  Quoted lines may be left in. */
 struct tl_intents tl_intents_read(const struct tl_recognizer *recognizer, const char *subject,
                                   const char *text);
+/* The same of an answer to messages whose words are `ours`, or NULL if those are unknown.  Take our
+ * own subject out of `subject` first. */
+struct tl_intents tl_intents_read_answer(const struct tl_recognizer *recognizer,
+                                         const char *subject, const char *text, const char *ours);
 
 /* tl_intents_words writes the words of `found` with ';' between them, and returns `room`. */
 #define TL_INTENTS_WORDS 320u

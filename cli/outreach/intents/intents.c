@@ -102,35 +102,64 @@ static struct tl_bytes within_limit(const char *text, bool *cut)
     return tl_bytes(text, len > TL_INTENTS_TEXT_MAX ? TL_INTENTS_TEXT_MAX : len);
 }
 
+/* A subject that the writer chose is read with the typed words. */
+static struct tl_intents read_typed(const struct tl_recognizer *recognizer, struct tl_bytes subject,
+                                    const char *typed)
+{
+    const size_t cap = subject.len + strlen(typed) + 2u;
+    char *own = tl_mem_new(cap + 1u, 1);
+    struct tl_buf buf = tl_buf(own, cap);
+    struct tl_intents out;
+
+    if (subject.len > 0) {
+        tl_buf_put(&buf, subject.ptr, subject.len);
+        tl_buf_byte(&buf, '|');
+    }
+    tl_buf_put(&buf, typed, strlen(typed));
+    tl_buf_byte(&buf, '\n');
+    out = read_own(recognizer, own);
+    tl_mem_free(own);
+    return out;
+}
+
+/* What was set aside only suggests.  A quote that may be ours speaks of disputes and lawyers. */
+static uint32_t suggested(const struct tl_recognizer *recognizer,
+                          const struct tl_reply_parts *parts)
+{
+    const uint32_t signed_as = search(recognizer, tl_bytes_str(parts->signature)) & ~BIT(ATTORNEY);
+    const uint32_t quoted = search(recognizer, tl_bytes_str(parts->quoted));
+
+    return TL_INTENTS_PROTECTED & (signed_as | search(recognizer, tl_bytes_str(parts->doubtful)) |
+                                   (parts->echoed > 0 ? quoted : quoted & BIT(SELF_HARM)));
+}
+
 struct tl_intents tl_intents_read(const struct tl_recognizer *recognizer, const char *subject,
                                   const char *text)
 {
+    return tl_intents_read_answer(recognizer, subject, text, NULL);
+}
+
+struct tl_intents tl_intents_read_answer(const struct tl_recognizer *recognizer,
+                                         const char *subject, const char *text, const char *ours)
+{
     bool cut = false;
-    const struct tl_bytes title = within_limit(subject, &cut);
-    const struct tl_bytes body = within_limit(text, &cut);
+    const struct tl_bytes title = tl_subject_untagged(within_limit(subject, &cut));
     const bool echo = tl_subject_is_echo(title);
-    const size_t cap = title.len + body.len + 2u;
-    char *own = tl_mem_new(cap + 1u, 1);
-    struct tl_buf buf = tl_buf(own, cap);
-    struct tl_bytes unmarked;
+    const uint32_t titled = echo ? search(recognizer, title) & TL_INTENTS_PROTECTED : 0;
+    struct tl_reply_parts parts;
     struct tl_intents out;
     uint32_t elsewhere;
     uint32_t sure;
 
-    if (!echo && title.len > 0) {
-        tl_buf_put(&buf, title.ptr, title.len);
-        tl_buf_byte(&buf, '|');
-    }
-    unmarked = tl_own_text(&buf, body);
-    out = read_own(recognizer, own);
-    tl_mem_free(own);
-    /* Our notices speak of disputes and lawyers, but never of self-harm. */
-    elsewhere = (search(recognizer, unmarked) & BIT(SELF_HARM)) |
-                (echo ? search(recognizer, title) & TL_INTENTS_PROTECTED : 0);
-    if (cut || buf.full || unmarked.len > 0 || elsewhere != 0 || !out.understood)
+    tl_reply_split(&parts, within_limit(text, &cut), ours);
+    out = read_typed(recognizer, echo ? TL_BYTES_NONE : title, parts.typed);
+    elsewhere = suggested(recognizer, &parts) | titled;
+    sure = (out.found & ~out.guessed) | (ours != NULL ? titled : 0);
+    if (cut || parts.needs_person || elsewhere != 0 || !out.understood)
         out = (struct tl_intents){.found = out.found | elsewhere,
-                                  .guessed = out.guessed & ~elsewhere,
+                                  .guessed = (out.found | elsewhere) & ~sure,
                                   .language = out.language};
+    tl_reply_parts_fini(&parts);
     sure = consistent(out.found & ~out.guessed);
     out.found = consistent(out.found) | (sure & BIT(STOP));
     out.guessed = out.understood ? 0 : out.found & ~sure & ~BIT(OTHER);

@@ -1,146 +1,279 @@
-/* Our own words come back in replies, "Reply STOP" and "dispute" among them. */
+/* Our own words come back in replies, "Reply STOP" and "dispute" among them.  The steps are the
+ * layout of quotes, the echoes of our words, and the boilerplate in what is left. */
 #include "own_text.h"
 
 #include "base/ascii.h"
+#include "base/mem.h"
+#include "boilerplate.h"
+#include "cues.h"
+#include "echoes.h"
 
-#include <strings.h>
+#include "tl/intents.h"
 
-#define HEADING_MAX       300u
-#define ADVERTISEMENT_MAX 64u
-#define REACTION_MAX      32u
+#define REACTION_MAX 32u
+#define TAG_MAX      40u
+/* Of a stored reply, so that long typed words leave room for the other parts. */
+#define TYPED_MAX 12000u
+#define ASIDE_MAX 3000u
+#define NOTES_MAX 1000u
 
-static struct tl_bytes after(struct tl_bytes text, size_t len)
+struct text {
+    char *chars;
+    size_t len;
+    size_t cap;
+};
+
+static void put(struct text *out, struct tl_bytes bytes)
 {
-    return len < text.len ? tl_bytes(text.ptr + len, text.len - len) : TL_BYTES_NONE;
+    out->chars = tl_mem_grow(out->chars, &out->cap, out->len + bytes.len + 1u, 1);
+    if (bytes.len > 0)
+        (void)memcpy(out->chars + out->len, bytes.ptr, bytes.len);
+    out->len += bytes.len;
+    out->chars[out->len] = '\0';
 }
 
-/* The length of the one of "a|b|c" with which the text begins, in any case; or 0. */
-static size_t begins(struct tl_bytes text, const char *choices)
+/* Empty lines stand neither at the start nor twice in a row. */
+static void put_line(struct text *out, struct tl_bytes line)
 {
-    while (*choices != '\0') {
-        const size_t len = strcspn(choices, "|");
-
-        if (len <= text.len && strncasecmp((const char *)text.ptr, choices, len) == 0)
-            return len;
-        choices += len + (choices[len] == '|');
-    }
-    return 0;
+    if (line.len == 0 && (out->len < 2 || out->chars[out->len - 2u] == '\n'))
+        return;
+    put(out, line);
+    put(out, tl_bytes_str("\n"));
 }
 
-/* Where the first of the choices stands; text.len if none does. */
-static size_t find(struct tl_bytes text, const char *choices)
+static char *finish(struct text *text)
 {
-    size_t at = 0;
-
-    while (at < text.len && begins(after(text, at), choices) == 0)
-        at++;
-    return at;
-}
-
-static struct tl_bytes head(struct tl_bytes text, size_t len)
-{
-    return tl_bytes(text.ptr, text.len < len ? text.len : len);
-}
-
-static struct tl_bytes next_line(struct tl_bytes *rest)
-{
-    const struct tl_bytes line = head(*rest, find(*rest, "\n"));
-
-    *rest = after(*rest, line.len + 1u);
-    return tl_trimmed(line, TL_WHITESPACE, TL_WHITESPACE);
-}
-
-/* Some servers put '>' before a typed "From ", and ">500" is a comparison. */
-static bool is_quoted(struct tl_bytes line)
-{
-    return begins(line, ">") > 0 && begins(line, ">From |>$") == 0 &&
-           !(line.len > 1 && tl_is_digit(line.ptr[1]));
-}
-
-/* The length of "On DATE, NAME <ADDRESS> wrote:", which may be wrapped once; or 0. */
-static size_t heading_len(struct tl_bytes text)
-{
-    static const char verbs[] = "wrote:|escribi\u00f3:|escribio:";
-    static const char openings[] = "On |El ";
-    struct tl_bytes heading = head(text, HEADING_MAX);
-    struct tl_bytes second;
-    size_t verb;
-
-    if (begins(text, openings) == 0)
-        return 0;
-    verb = find(heading, verbs);
-    if (verb == heading.len)
-        return 0;
-    heading.len = verb;
-    second = after(heading, find(heading, "\n") + 1u);
-    if (find(second, "\n") < second.len || begins(second, openings) > 0 ||
-        find(heading, "@|:0|:1|:2|:3|:4|:5|, 20") == heading.len)
-        return 0;
-    return verb + begins(after(text, verb), verbs);
-}
-
-static bool opens_unmarked(struct tl_bytes rest)
-{
-    const struct tl_bytes line = next_line(&rest);
-
-    if (begins(line, "--") > 0)
-        return find(line, "original message|mensaje original|forwarded message") < line.len;
-    return begins(line, "[Quoted message") > 0 ||
-           (begins(line, "From:|De:") > 0 &&
-            begins(next_line(&rest), "Sent:|Date:|To:|Enviado|Fecha:") > 0);
-}
-
-/* Lines that a mail program adds, or our reader of mail.  Only whole lines count. */
-static bool is_added(struct tl_bytes line)
-{
-    return line.len > 0 &&
-           begins(line, "[Signature]|Sent from my iPhone|Sent from my iPad|Enviado desde mi iPhone|"
-                        "Get Outlook for iOS|Get Outlook for Android") == line.len;
+    text->len = tl_trimmed(tl_bytes(text->chars, text->len), "", TL_WHITESPACE).len;
+    put(text, TL_BYTES_NONE);
+    return text->chars;
 }
 
 /* Drops the quotation of `Liked "..."` or `Reacted X to "..."`.  The tables know the verbs. */
-static struct tl_bytes take_reaction(struct tl_buf *out, struct tl_bytes text)
+static struct tl_bytes take_reaction(struct text *out, struct tl_bytes text)
 {
     static const char opening[] = "\"|\u201c";
     static const char closing[] = "\"|\u201d";
-    const size_t open = find(head(text, REACTION_MAX), opening);
-    const struct tl_bytes verb = head(text, open);
-    const size_t known = begins(verb, "Liked |Loved |Disliked |Laughed at |Emphasized |Questioned |"
-                                      "Le gusta |Le gust\u00f3 |Le encanta |Le encant\u00f3 |"
-                                      "Le gusto |Le encanto ");
-    const bool emoji = (begins(verb, "Reacted |\xf0\x9f|\xe2\x9d") > 0) &&
-                       find(verb, " to ") + strlen(" to ") == verb.len;
-    const size_t mark = begins(after(text, open), opening);
-    const struct tl_bytes inside = after(text, open + mark);
-    const size_t close = find(inside, closing);
+    const size_t open = tl_text_find(tl_text_head(text, REACTION_MAX), opening);
+    const struct tl_bytes verb = tl_text_head(text, open);
+    const size_t known =
+        tl_text_begins(verb, "Liked |Loved |Disliked |Laughed at |Emphasized |Questioned |"
+                             "Le gusta |Le gust\u00f3 |Le encanta |Le encant\u00f3 |"
+                             "Le gusto |Le encanto ");
+    const bool emoji = (tl_text_begins(verb, "Reacted |\xf0\x9f|\xe2\x9d") > 0) &&
+                       tl_text_find(verb, " to ") + strlen(" to ") == verb.len;
+    const size_t mark = tl_text_begins(tl_text_after(text, open), opening);
+    const struct tl_bytes inside = tl_text_after(text, open + mark);
+    const size_t close = tl_text_find(inside, closing);
 
     if (mark == 0 || close == inside.len || !(emoji || (known > 0 && known == verb.len)))
         return text;
-    tl_buf_put(out, verb.ptr, verb.len);
-    tl_buf_byte(out, '.');
-    return after(inside, close + begins(after(inside, close), closing));
+    put(out, verb);
+    put(out, tl_bytes_str("."));
+    return tl_text_after(inside, close + tl_text_begins(tl_text_after(inside, close), closing));
 }
 
-struct tl_bytes tl_own_text(struct tl_buf *out, struct tl_bytes text)
-{
-    text = take_reaction(out, tl_trimmed(text, TL_WHITESPACE, ""));
-    while (text.len > 0) {
-        const size_t heading = heading_len(text);
-        struct tl_bytes line;
+/* ---- splitting ---- */
 
-        if (heading > 0 && is_quoted(tl_trimmed(after(text, heading), TL_WHITESPACE, "")))
-            text = after(text, heading);
-        else if (heading > 0 || opens_unmarked(text))
-            return text;
-        line = next_line(&text);
-        if (line.len > 0 && !is_quoted(line) && !is_added(line))
-            tl_buf_put(out, line.ptr, line.len);
-        tl_buf_byte(out, '\n');
+struct splitting {
+    struct text unquoted;
+    struct text quoted;
+    struct text quoted_words; /* the same without headings */
+    struct text typed;
+    struct text aside;
+    struct text signature;
+    struct text doubtful;
+    bool by_phone;
+    bool quote_says_more;
+};
+
+/* A gateway may have put a link, or a rule, where we had none. */
+static bool is_residue(struct tl_bytes line)
+{
+    line = tl_trimmed(line, "-_=*|<[( \t", "");
+    return line.len == 0 ||
+           (tl_text_begins(line, "http://|https://") > 0 && !tl_text_has(line, " "));
+}
+
+static void sort_lines(struct splitting *s, const struct tl_reply_lines *lines, bool echoed)
+{
+    for (size_t i = 0; i < lines->count; i++) {
+        const struct tl_reply_line *line = &lines->item[i];
+        const struct tl_bytes text = tl_trimmed(line->text, " ", " ");
+
+        put_line(&s->unquoted, line->quoted ? TL_BYTES_NONE : text);
+        if (!line->quoted || tl_bytes_eq(text, tl_bytes_str(TL_MARK_QUOTED)))
+            continue;
+        put_line(&s->quoted, text);
+        if (!line->heading && (!echoed || !is_residue(text) || text.len == 0 ||
+                               tl_bytes_eq(text, tl_bytes_str("--"))))
+            put_line(&s->quoted_words, text);
     }
-    return TL_BYTES_NONE;
+}
+
+/* Each run of sentences ends its line, so that two runs never read as one sentence. */
+static void end_run(struct text *out)
+{
+    if (out->len > 0 && out->chars[out->len - 1u] != '\n')
+        put(out, tl_bytes_str("\n"));
+}
+
+static void take_unquoted(void *host, struct tl_bytes sentence, enum tl_role role)
+{
+    struct splitting *s = host;
+    const size_t mark = tl_text_begins(sentence, TL_MARK_SIGNATURE "|" TL_MARK_ASIDE "|--\n");
+
+    sentence = mark > 0 ? tl_trimmed(tl_text_after(sentence, mark), TL_WHITESPACE, "") : sentence;
+    put(role == TL_ROLE_TYPED ? &s->typed : &s->aside, sentence);
+    end_run(role == TL_ROLE_TYPED ? &s->aside : &s->typed);
+    if (role == TL_ROLE_SIGNATURE || role == TL_ROLE_DOUBTFUL)
+        put(role == TL_ROLE_SIGNATURE ? &s->signature : &s->doubtful, sentence);
+    s->by_phone |= role == TL_ROLE_BY_PHONE;
+}
+
+static void take_quoted(void *host, struct tl_bytes sentence, enum tl_role role)
+{
+    (void)sentence;
+    ((struct splitting *)host)->quote_says_more |=
+        role == TL_ROLE_TYPED || role == TL_ROLE_DOUBTFUL;
+}
+
+void tl_reply_split(struct tl_reply_parts *out, struct tl_bytes text, const char *ours)
+{
+    struct splitting s = {.by_phone = false};
+    struct text copy = {NULL, 0, 0};
+    struct tl_reply_lines lines;
+
+    put(&copy, take_reaction(&copy, tl_trimmed(text, TL_WHITESPACE, "")));
+    lines = tl_reply_lines_read(tl_bytes(copy.chars, copy.len));
+    *out = (struct tl_reply_parts){
+        .echoed = ours != NULL ? tl_echoes_blank(copy.chars, &lines, tl_bytes_str(ours)) : 0};
+    sort_lines(&s, &lines, out->echoed > 0);
+    tl_boilerplate_sort(tl_bytes(s.unquoted.chars, s.unquoted.len), false,
+                        &(struct tl_sentence_taker){take_unquoted, &s});
+    tl_boilerplate_sort(tl_bytes(s.quoted_words.chars, s.quoted_words.len), true,
+                        &(struct tl_sentence_taker){take_quoted, &s});
+    if (!s.quote_says_more) {
+        end_run(&s.aside);
+        put(&s.aside, tl_bytes(s.quoted_words.chars, s.quoted_words.len));
+        s.quoted.len = 0;
+    }
+    out->typed = finish(&s.typed);
+    out->aside = finish(&s.aside);
+    out->signature = finish(&s.signature);
+    out->doubtful = finish(&s.doubtful);
+    out->quoted = finish(&s.quoted);
+    out->is_stop = tl_reply_is_stop(out->typed);
+    /* Without our words, nothing tells a plain quote below STOP from one with answers in it. */
+    out->needs_person =
+        s.doubtful.len > 0 || (s.quote_says_more && (ours != NULL || !out->is_stop));
+    out->by_phone = s.by_phone && s.typed.len == 0 && !out->needs_person;
+    tl_mem_free(s.unquoted.chars);
+    tl_mem_free(s.quoted_words.chars);
+    tl_mem_free(lines.item);
+    tl_mem_free(copy.chars);
+}
+
+void tl_reply_parts_fini(struct tl_reply_parts *parts)
+{
+    tl_mem_free(parts->typed);
+    tl_mem_free(parts->aside);
+    tl_mem_free(parts->signature);
+    tl_mem_free(parts->doubtful);
+    tl_mem_free(parts->quoted);
+    *parts = (struct tl_reply_parts){.typed = NULL};
+}
+
+char *tl_own_text_new(const char *text)
+{
+    struct tl_reply_parts parts;
+    char *typed;
+
+    tl_reply_split(&parts, tl_bytes(text, text != NULL ? strnlen(text, TL_INTENTS_TEXT_MAX) : 0),
+                   NULL);
+    typed = parts.typed;
+    parts.typed = NULL;
+    tl_reply_parts_fini(&parts);
+    return typed;
+}
+
+/* ---- joining ---- */
+
+/* Cuts between characters, and says so. */
+static void put_part(struct text *out, const char *heading, const char *part, size_t most)
+{
+    const struct tl_bytes whole = tl_trimmed(tl_bytes_str(part != NULL ? part : ""), "", "\n");
+    size_t len = whole.len < most ? whole.len : most;
+
+    if (whole.len == 0)
+        return;
+    while (len < whole.len && len > 0 && (whole.ptr[len] & 0xc0u) == 0x80u)
+        len--;
+    put(out, tl_bytes_str(out->len > 0 ? "\n\n" : ""));
+    put(out, tl_bytes_str(heading));
+    put(out, tl_text_head(whole, len));
+    put(out,
+        tl_bytes_str(len < whole.len ? "\n[This email is cut; the rest is in the mailbox]" : ""));
+}
+
+char *tl_reply_join(const struct tl_reply_parts *parts, const char *notes)
+{
+    struct text out = {NULL, 0, 0};
+
+    put_part(&out, "", parts->typed, TYPED_MAX);
+    put_part(&out, "", notes, NOTES_MAX);
+    put_part(&out, TL_MARK_ASIDE "\n", parts->aside, ASIDE_MAX);
+    put_part(&out, TL_MARK_QUOTED "\n", parts->quoted, SIZE_MAX);
+    return finish(&out);
+}
+
+/* ---- subjects ---- */
+
+static size_t tag_len(struct tl_bytes subject)
+{
+    static const char words[] =
+        "ext |external|extern|spam|caution|suspicious|suspected|bulk |junk |"
+        "secure |encrypt|warning|outside|unverified|phish|marketing|newsletter";
+    const size_t open = tl_text_begins(subject, "[|(|{|<|***|**|*");
+    const struct tl_bytes inside = tl_text_head(tl_text_after(subject, open), TAG_MAX);
+    const size_t close = tl_text_find(inside, "]|)|}|>|*");
+    char *folded;
+    bool known;
+
+    if (open == 0 || close == inside.len)
+        return tl_text_begins(subject,
+                              "External:|External Email:|External -|EXT:|Externo:|SPAM:|Caution:");
+    folded = tl_cues_fold(tl_text_head(inside, close));
+    known = tl_cue_found(folded, words);
+    tl_mem_free(folded);
+    /* Any tag that stands before a mail program's prefix is a program's too. */
+    known |= tl_text_begins(tl_trimmed(tl_text_after(subject, open + close + 1u), "* ", ""),
+                            "Re:|Fw:|Fwd:|Automatic reply") > 0;
+    return known ? open + close + 1u : 0;
+}
+
+struct tl_bytes tl_subject_untagged(struct tl_bytes subject)
+{
+    subject = tl_trimmed(subject, TL_WHITESPACE, TL_WHITESPACE);
+    for (size_t len = tag_len(subject); len > 0; len = tag_len(subject))
+        subject = tl_trimmed(tl_text_after(subject, len), "*:- \t", "");
+    return subject;
+}
+
+static size_t prefix_len(struct tl_bytes subject)
+{
+    return tl_text_begins(subject,
+                          "Re:|Re :|Fw:|Fwd:|RV:|AW:|WG:|SV:|VS:|TR:|RES:|ENC:|Antw:|Odp:|R:");
+}
+
+struct tl_bytes tl_subject_bare(struct tl_bytes subject)
+{
+    subject = tl_subject_untagged(subject);
+    while (prefix_len(subject) > 0)
+        subject = tl_subject_untagged(tl_text_after(subject, prefix_len(subject)));
+    return subject;
 }
 
 bool tl_subject_is_echo(struct tl_bytes subject)
 {
-    return begins(tl_trimmed(subject, TL_WHITESPACE, ""), "Re:|Fw:|Fwd:|RV:") > 0;
+    return prefix_len(tl_subject_untagged(subject)) > 0;
 }

@@ -1,14 +1,39 @@
-/* own_text.h -- sets aside what the debtor did not write.  Stateless. */
+/* own_text.h -- separates what a person typed from all else in a reply (ADR 84).  Stateless.
+ *
+ * It takes raw text and stored replies alike, also those of earlier releases.  Texts are UTF-8. */
 #ifndef TL_INTENTS_OWN_TEXT_H
 #define TL_INTENTS_OWN_TEXT_H
 
 #include "tl/bytes.h"
 
-/* tl_own_text appends `text` without quoted lines, their heading and the quotation in a phone's
- * reaction; it never appends more than text.len + 1 bytes.  It returns the rest of the text from a
- * quoted message on whose lines are not marked: the debtor may have typed in that. */
-struct tl_bytes tl_own_text(struct tl_buf *out, struct tl_bytes text);
-/* Whether an email's subject is ours, behind "Re:". */
+/* No text is NULL.  Only our own words, and the headings above nothing else, are in none. */
+struct tl_reply_parts {
+    char *typed; /* the only words that may cause an act */
+    char *aside; /* signatures, footers and banners, with the next two among them */
+    char *signature;
+    char *doubtful;    /* what is not recognizably boilerplate */
+    char *quoted;      /* what is left of quoted and forwarded messages */
+    size_t echoed;     /* how many of our words it repeats */
+    bool by_phone;     /* it is nothing but a phone's automatic answer */
+    bool is_stop;      /* `typed` is nothing but a request to stop */
+    bool needs_person; /* words that may be the writer's are not in `typed` */
+};
+
+/* `ours` has the words that we sent to the writer; NULL if they are unknown or erased. */
+void tl_reply_split(struct tl_reply_parts *out, struct tl_bytes text, const char *ours);
+void tl_reply_parts_fini(struct tl_reply_parts *parts);
+/* tl_reply_join gives the caller the text to store and show, with a heading above each part that
+ * was set aside.  `notes` about attachments follow the typed words, and may be NULL. */
+char *tl_reply_join(const struct tl_reply_parts *parts, const char *notes);
+
+/* tl_own_text_new gives the caller the typed words of a stored reply's text, which may be NULL. */
+char *tl_own_text_new(const char *text);
+
+/* A subject without the tags of gateways, such as "[EXTERNAL]". */
+struct tl_bytes tl_subject_untagged(struct tl_bytes subject);
+/* The same, also without "Re:" and "Fwd:" in any language. */
+struct tl_bytes tl_subject_bare(struct tl_bytes subject);
+/* Whether it has such a prefix, so that the rest is probably ours. */
 bool tl_subject_is_echo(struct tl_bytes subject);
 
 #endif

@@ -22,9 +22,8 @@ char *tl_ruling_own_text(const char *subject, const char *text)
 {
     const struct tl_bytes title =
         tl_bytes(subject, subject != NULL ? strnlen(subject, TL_INTENTS_TEXT_MAX) : 0);
-    const struct tl_bytes body =
-        tl_bytes(text, text != NULL ? strnlen(text, TL_INTENTS_TEXT_MAX) : 0);
-    const size_t cap = title.len + body.len + 3u;
+    char *typed = tl_own_text_new(text);
+    const size_t cap = title.len + strlen(typed) + 3u;
     char *own = tl_mem_new(cap + 1u, 1);
     struct tl_buf buf = tl_buf(own, cap);
 
@@ -32,7 +31,8 @@ char *tl_ruling_own_text(const char *subject, const char *text)
         tl_buf_put(&buf, title.ptr, title.len);
         tl_buf_put(&buf, "\n\n", 2);
     }
-    (void)tl_own_text(&buf, body);
+    tl_buf_put(&buf, typed, strlen(typed));
+    tl_mem_free(typed);
     own[tl_trimmed(tl_bytes_str(own), "", TL_WHITESPACE).len] = '\0';
     return own;
 }
