@@ -79,7 +79,7 @@ VERDICTS = [
     ("rcpt", "450 Domain not found", "later"),
     ("rcpt", "552 5.2.2 over quota", "later"),
     ("rcpt", "550 5.7.1 blocked, see 5.1.1.9", "later"),
-    ("rcpt", "550 5.4.1 Recipient address rejected: Access denied", "later"),
+    ("rcpt", "550 5.4.1 Recipient address rejected: Access denied", "refused"),
     ("rcpt", "550 mailbox unavailable", "later"),
     ("rcpt", "554 5.7.1 <spam.login@example.org>: Relay access denied", "down"),
     ("rcpt", "550 5.1.1 <billing@example.com>: Sender address rejected: User unknown", "down"),

@@ -72,8 +72,13 @@ struct collector {
 
 static enum tl_status collect(void *host, const struct tl_inbound *inbound, struct tl_why *why)
 {
-    static const char *const kinds[] = {"reply",  "automatic", "opt-out",
-                                        "bounce", "failed",    "delivered"};
+    static const char *const kinds[] = {"reply",
+                                        "automatic",
+                                        "opt-out",
+                                        "bounce",
+                                        "failed",
+                                        "delivered",
+                                        [TL_INBOUND_REFUSED] = "refused"};
     struct collector *collector = host;
     struct tl_json *event;
 

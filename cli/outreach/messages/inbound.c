@@ -1,6 +1,7 @@
 /* Stores what comes back: replies, opt-outs, bounces and the results of calls. */
 #include "pass.h"
 #include "reply_intents.h"
+#include "returned.h"
 
 #include "base/card_numbers.h"
 #include "base/mem.h"
@@ -117,9 +118,16 @@ static void settle_kind(struct receiving *r)
         (!r->named || (r->message.way == TL_WAY_LETTERS && !tl_journal_is(&r->message, TL_SENT) &&
                        !tl_journal_is(&r->message, TL_BOUNCED))))
         r->kind = TL_INBOUND_REPLY;
-    /* Staff share the mailbox, and their own mail bounces too. */
-    if (failure && !r->named)
+    if (failure && !r->named && r->in->way == TL_WAY_EMAIL) {
+        /* Staff share the mailbox, and their own mail bounces too. */
+        r->named = tl_returned_find(r->records, r->in, &r->address, &r->message);
+        r->kind = r->named ? r->kind : TL_INBOUND_AUTOMATIC;
+    } else if (failure && !r->named) {
         r->kind = r->message.id[0] != '\0' ? TL_INBOUND_REPLY : TL_INBOUND_AUTOMATIC;
+    }
+    /* A forwarded copy comes from the forwarder's server, so its refusal is no fault of ours. */
+    if (r->kind == TL_INBOUND_REFUSED && r->in->way == TL_WAY_EMAIL && !is_from_recipient(r))
+        r->kind = TL_INBOUND_FAILED;
 }
 
 static char *masked_copy(const char *text, size_t most)

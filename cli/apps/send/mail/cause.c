@@ -1,106 +1,215 @@
-/* Tells a dead address from other failures.  A dead address is not written to again, so any sign of
- * another cause wins. */
+/* Judges a mail server's text by the first rule of cause_rules.c that fits it. */
 #include "cause.h"
 
 #include "base/ascii.h"
+#include "cause_rules.h"
 #include "text.h"
 
 #include <stdio.h>
+#include <string.h>
 
-#define READ_MAX 4096u
+#define READ_MAX  4096u
+#define WORDS_MAX (2u * READ_MAX)
+#define GAP_MAX   2u /* words between a rule's `words` and its `then` */
+#define BREAKS    " \t\r\n<>()[],;\""
 
-/* Postfix and Exim report a bad sender only at RCPT, in the words for an unknown user. */
-static const char sender[] =
-    "sender address|sender verif|verification failed for|sender rejected|invalid sender|"
-    "unknown sender|sender unknown|sender domain|domain of sender|from address|mail from|relaying|"
-    "relay access|relay not|relay denied|to relay|not relay|no relay|rcpthosts|authenticat|"
-    "auth required|log in|login|starttls|not verified|sending limit|sending quota|client "
-    "host|helo ";
-static const char full[] = "quota|mailbox full|mailbox is full|inbox is full|out of storage|"
-                           "insufficient storage|mailfolder is full";
-static const char policy[] = "spam|block|blacklist|denylist|policy|policies|reputation|dmarc|dkim|"
-                             "spf |virus|denied|not authorized|not allowed|prohibited|banned|"
-                             "too many|at a rate|rate limit|greylist";
-static const char no_address[] =
-    "user unknown|unknown user|no such user|no such mailbox|no such recipient|no such address|"
-    "unknown recipient|recipient unknown|invalid recipient|recipient not found|recipientnotfound|"
-    "user not found|mailbox not found|address not found|does not exist|doesn't exist|no mailbox|"
-    "unrouteable address|domain not found|host not found|couldn't be found|wasn't found at|"
-    "couldn't find any host|account is disabled|reach is disabled|mailbox is disabled|"
-    "mailbox disabled|account has been disabled|reach is inactive";
+struct answer {
+    char status[10];
+    bool temporary;
+    size_t len;
+    char words[WORDS_MAX + 1u]; /* in lowercase, with one space after each */
+};
 
-static size_t digits_at(const char *text)
-{
-    const size_t len = strspn(text, "0123456789");
+/* ---- codes ---- */
 
-    return len <= 3 ? len : 0;
-}
-
-/* A status stands alone, unlike the same digits inside an IP address or a version. */
-static size_t status_at(const char *text)
-{
-    const size_t subject =
-        tl_is_one_of((uint8_t)text[0], "245") && text[1] == '.' ? digits_at(text + 2) : 0;
-    const size_t detail =
-        subject > 0 && text[2 + subject] == '.' ? digits_at(text + 3 + subject) : 0;
-    const size_t len = 3 + subject + detail;
-
-    return detail > 0 && !(text[len] == '.' && tl_is_digit((uint8_t)text[len + 1u])) ? len : 0;
-}
-
-/* The first status, or a later one if the first is as vague as 5.0.0. */
-static void find_status(const char *text, char out[10])
-{
-    for (size_t i = 0; text[i] != '\0' && (out[0] == '\0' || strcmp(out, "5.0.0") == 0); i++) {
-        const size_t len =
-            i == 0 || tl_is_one_of((uint8_t)text[i - 1u], " -#(;:'") ? status_at(text + i) : 0;
-
-        if (len > 0)
-            (void)snprintf(out, 10, "%.*s", (int)len, text + i);
-    }
-}
-
-/* In one line, and without addresses and links, which may hold any word. */
-static struct tl_bytes words_of(struct tl_bytes answer, char out[READ_MAX + 2u])
+static size_t digits_at(struct tl_bytes text, size_t at)
 {
     size_t len = 0;
-    size_t start = 0;
 
-    for (size_t i = 0; i <= answer.len && i <= READ_MAX; i++) {
-        if (i < answer.len && i < READ_MAX && answer.ptr[i] > ' ') {
-            out[len++] = (char)answer.ptr[i];
-            continue;
-        }
-        if (tl_mail_has(tl_bytes(out + start, len - start), "@|://"))
-            len = start;
-        if (len > start)
-            out[len++] = ' ';
-        start = len;
+    while (at + len < text.len && tl_is_digit(text.ptr[at + len]))
+        len++;
+    return len;
+}
+
+static bool is_dot_and_digit(struct tl_bytes text, size_t at)
+{
+    return at + 1u < text.len && text.ptr[at] == '.' && tl_is_digit(text.ptr[at + 1u]);
+}
+
+/* A code stands alone, unlike the same digits inside an IP address, a version or a name. */
+static bool starts_code(struct tl_bytes text, size_t at)
+{
+    return tl_is_one_of(text.ptr[at], "45") &&
+           (at == 0 || tl_is_one_of(text.ptr[at - 1u], " \t\n-#(;:'\"["));
+}
+
+static size_t status_at(struct tl_bytes text, size_t at)
+{
+    const size_t detail = digits_at(text, at + 4u);
+
+    if (!starts_code(text, at) || !is_dot_and_digit(text, at + 1u) ||
+        !is_dot_and_digit(text, at + 3u))
+        return 0;
+    return detail <= 3 && !is_dot_and_digit(text, at + 4u + detail) ? 4u + detail : 0;
+}
+
+static bool is_reply_code_at(struct tl_bytes text, size_t at)
+{
+    return starts_code(text, at) && (at == 0 || !tl_is_one_of(text.ptr[at - 1u], "-[")) &&
+           digits_at(text, at) == 3 && tl_is_one_of(text.ptr[at + 1u], "023457") &&
+           (at + 3u == text.len || tl_is_one_of(text.ptr[at + 3u], " \r\n-:,"));
+}
+
+bool tl_mail_has_code(struct tl_bytes line)
+{
+    for (size_t i = 0; i < line.len; i++)
+        if (status_at(line, i) > 0 || is_reply_code_at(line, i))
+            return true;
+    return false;
+}
+
+/* Gateways put these before the code that they were given. */
+static bool is_vague(const char *status)
+{
+    return status[0] == '\0' || strcmp(status, "5.0.0") == 0 || strcmp(status, "5.1.0") == 0 ||
+           strcmp(status, "5.3.0") == 0;
+}
+
+static void read_codes(struct answer *out, struct tl_bytes text)
+{
+    uint8_t first_reply = 0;
+
+    for (size_t i = 0; i < text.len; i++) {
+        const size_t len = status_at(text, i);
+
+        if (first_reply == 0 && is_reply_code_at(text, i))
+            first_reply = text.ptr[i];
+        if (len > 0 && is_vague(out->status) &&
+            (out->status[0] == '\0' || !tl_mail_begins(tl_mail_after(text, i), "5.0.0")))
+            (void)snprintf(out->status, sizeof out->status, "%.*s", (int)len,
+                           (const char *)text.ptr + i);
     }
-    out[len] = '\0';
-    return tl_bytes(out, len);
+    out->temporary = first_reply == '4' || out->status[0] == '4';
 }
 
-static bool is_among(const char *status, const char *list)
-{
-    char word[16];
+/* ---- words ---- */
 
-    (void)snprintf(word, sizeof word, " %s ", status);
-    return strstr(list, word) != NULL;
+static bool is_letter(uint8_t c)
+{
+    return ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || c >= 0x80;
 }
 
-static enum tl_mail_cause cause_of(struct tl_bytes words, const char *status)
+/* Addresses, links and host names may hold any word.  Exchange's RESOLVER.ADR.Name is no host. */
+static bool is_name(struct tl_bytes token)
 {
-    if (tl_mail_has(words, sender) || is_among(status, " 5.1.7 5.1.8 5.7.8 "))
-        return TL_CAUSE_SENDER;
-    if (tl_mail_has(words, full) || is_among(status, " 4.2.2 5.2.2 "))
-        return TL_CAUSE_FULL;
-    if (tl_mail_has(words, policy) || (status[0] != '\0' && status[2] == '7'))
-        return TL_CAUSE_POLICY;
-    if (is_among(status, " 5.1.1 5.1.2 5.1.3 5.1.6 5.1.10 "))
-        return TL_CAUSE_NO_ADDRESS;
-    return status[0] != '4' && tl_mail_has(words, no_address) ? TL_CAUSE_NO_ADDRESS
-                                                              : TL_CAUSE_UNKNOWN;
+    if (tl_mail_has(token, "@|://"))
+        return true;
+    for (size_t i = 1; i + 1u < token.len; i++)
+        if (token.ptr[i] == '.' && token.ptr[i - 1u] != '.' && is_letter(token.ptr[i + 1u]))
+            return !tl_mail_has(token, "RESOLVER.|STOREDRV.|QUEUE.|Exception");
+    return false;
+}
+
+/* Digits go too, because each line of a long answer repeats the codes in the middle of a phrase. */
+static void put_token(struct answer *out, struct tl_bytes token)
+{
+    if (is_name(token))
+        token = tl_bytes_str(tl_mail_has(token, "spamhaus.org|spamcop.net") ? "dnsbl" : "");
+    for (size_t i = 0; i <= token.len && out->len < WORDS_MAX; i++) {
+        const uint8_t c = i < token.len ? token.ptr[i] : ' ';
+
+        if (tl_mail_begins(tl_mail_after(token, i), "’"))
+            i += 2;
+        else if (is_letter(c))
+            out->words[out->len++] = (char)(c < 0x80 ? c | 0x20 : c);
+        else if (c != '\'' && out->len > 0 && out->words[out->len - 1u] != ' ')
+            out->words[out->len++] = ' ';
+    }
+}
+
+static void read_words(struct answer *out, struct tl_bytes text)
+{
+    while (text.len > 0) {
+        size_t len = 0;
+
+        while (len < text.len && !tl_is_one_of(text.ptr[len], BREAKS))
+            len++;
+        put_token(out, tl_bytes(text.ptr, len));
+        text = tl_mail_after(text, len + 1u);
+    }
+}
+
+/* ---- rules ---- */
+
+static const char *next_word(const char *at)
+{
+    at += strcspn(at, " ");
+    return *at == ' ' ? at + 1 : at;
+}
+
+/* Gives the length of the phrase if the text begins with it, and else 0. */
+static size_t phrase_at(const char *at, const char *phrase, size_t len)
+{
+    if (*at != *phrase)
+        return 0;
+    if (phrase[len - 1u] == '$')
+        return strncmp(at, phrase, len - 1u) == 0 && strlen(at) <= len ? len - 1u : 0;
+    return strncmp(at, phrase, len) == 0 ? len : 0;
+}
+
+static const char *next_phrase(const char *phrases, size_t len)
+{
+    return phrases + len + (phrases[len] == '|' ? 1 : 0);
+}
+
+static bool follows(const char *at, const char *phrases)
+{
+    for (size_t len; (len = strcspn(phrases, "|")) > 0; phrases = next_phrase(phrases, len)) {
+        const char *word = at;
+
+        for (unsigned gap = 0; gap <= GAP_MAX; gap++, word = next_word(word))
+            if (phrase_at(word, phrases, len) > 0)
+                return true;
+    }
+    return false;
+}
+
+static bool says(const char *text, const char *phrases, const char *then)
+{
+    for (size_t len; (len = strcspn(phrases, "|")) > 0; phrases = next_phrase(phrases, len))
+        for (const char *at = text; *at != '\0'; at = next_word(at)) {
+            const size_t found = phrase_at(at, phrases, len);
+
+            if (found > 0 && (then == NULL || follows(next_word(at + found - 1u), then)))
+                return true;
+        }
+    return false;
+}
+
+static bool has_status(const struct answer *answer, const char *statuses)
+{
+    char either[sizeof answer->status];
+
+    memcpy(either, answer->status, sizeof either);
+    either[0] = 'X';
+    for (const char *at = statuses; answer->status[0] != '\0' && *at != '\0'; at = next_word(at)) {
+        const size_t len = strcspn(at, " ");
+
+        if (len == strlen(either) && memcmp(at, *at == 'X' ? either : answer->status, len) == 0)
+            return true;
+    }
+    return false;
+}
+
+static bool fits(const struct tl_cause_rule *rule, const struct answer *answer,
+                 enum tl_cause_source source)
+{
+    return (rule->source == TL_SAID_ANYWHERE || rule->source == source) &&
+           !(rule->cause == TL_CAUSE_NO_ADDRESS && answer->temporary) &&
+           (rule->statuses == NULL || has_status(answer, rule->statuses)) &&
+           (rule->words == NULL || says(answer->words, rule->words, rule->then)) &&
+           (rule->with == NULL || says(answer->words, rule->with, NULL)) &&
+           (rule->unless == NULL || !says(answer->words, rule->unless, NULL));
 }
 
 static const char *const fault_words[] = {
@@ -123,21 +232,39 @@ enum tl_mail_fault tl_mail_fault_in(const char *detail)
     return TL_MAIL_FAULT_NONE;
 }
 
+static struct tl_mail_failure judge(struct tl_bytes text, enum tl_cause_source source)
+{
+    static const char *const cause_words[] = {[TL_CAUSE_UNKNOWN] = "not delivered",
+                                              [TL_CAUSE_NO_ADDRESS] = "the address does not exist",
+                                              [TL_CAUSE_FULL] = "the mailbox is full",
+                                              [TL_CAUSE_POLICY] = "blocked by a filter or a policy",
+                                              [TL_CAUSE_PASSING] =
+                                                  "the server could not take it for now"};
+    struct tl_mail_failure failure = {.cause = TL_CAUSE_UNKNOWN};
+    struct answer answer = {.len = 0};
+    const struct tl_cause_rule *rule = tl_cause_rules;
+
+    text.len = text.len < READ_MAX ? text.len : READ_MAX;
+    read_codes(&answer, text);
+    read_words(&answer, text);
+    while ((rule->statuses != NULL || rule->words != NULL) && !fits(rule, &answer, source))
+        rule++;
+    failure.fault = rule->fault;
+    failure.cause = rule->fault != TL_MAIL_FAULT_NONE ? TL_CAUSE_SENDER : rule->cause;
+    if (failure.cause == TL_CAUSE_UNKNOWN && answer.temporary)
+        failure.cause = TL_CAUSE_PASSING;
+    failure.words =
+        failure.cause == TL_CAUSE_SENDER ? fault_words[failure.fault] : cause_words[failure.cause];
+    memcpy(failure.status, answer.status, sizeof failure.status);
+    return failure;
+}
+
 struct tl_mail_failure tl_mail_failure_of(struct tl_bytes answer)
 {
-    static const char *const said[] = {[TL_CAUSE_UNKNOWN] = "not delivered",
-                                       [TL_CAUSE_NO_ADDRESS] = "the address does not exist",
-                                       [TL_CAUSE_FULL] = "the mailbox is full",
-                                       [TL_CAUSE_POLICY] = "blocked by a filter or a policy",
-                                       [TL_CAUSE_SENDER] =
-                                           "the server does not accept the sender or the login"};
-    struct tl_mail_failure failure = {.cause = TL_CAUSE_UNKNOWN};
-    char text[READ_MAX + 2u];
-    const struct tl_bytes words = words_of(answer, text);
+    return judge(answer, TL_SAID_BY_OUR_SERVER);
+}
 
-    find_status(text, failure.status);
-    failure.cause = cause_of(words, failure.status);
-    failure.fault = failure.cause == TL_CAUSE_SENDER ? TL_MAIL_FAULT_LOGIN : TL_MAIL_FAULT_NONE;
-    failure.words = said[failure.cause];
-    return failure;
+struct tl_mail_failure tl_mail_bounce_failure_of(struct tl_bytes text)
+{
+    return judge(text, TL_SAID_IN_A_BOUNCE);
 }

@@ -34,9 +34,13 @@ struct tl_mail_failure {
     const char *words;        /* the cause or fault, as static text */
 };
 
-/* tl_mail_failure_of judges the codes and words in the first 4 KiB of a server's text.  A temporary
- * status is never NO_ADDRESS. */
+/* Both judge the codes and words in the first 4 KiB of a text, and never call an address dead on a
+ * temporary code.  tl_mail_failure_of is for an answer of our own server. tl_mail_bounce_failure_of
+ * is for a bounce, where "relay access denied" or "access denied" is the recipient's matter. */
 struct tl_mail_failure tl_mail_failure_of(struct tl_bytes answer);
+struct tl_mail_failure tl_mail_bounce_failure_of(struct tl_bytes text);
+/* tl_mail_has_code: the line holds the reply code or the status of a failure. */
+bool tl_mail_has_code(struct tl_bytes line);
 /* tl_mail_fault_in gives the fault whose `words` are in the detail of an event or a hand-off. */
 enum tl_mail_fault tl_mail_fault_in(const char *detail);
 

@@ -3,6 +3,7 @@
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "prose.h"
 #include "quotes.h"
 #include "reports.h"
 
@@ -69,11 +70,32 @@ static bool find_returned_id(struct reading *reading, struct tl_bytes headers)
            find_id_after(reading, tl_mail_field(headers, "List-Unsubscribe"), "=unsubscribe%20");
 }
 
+/* Staff answer in our threads, and the bounce of such an answer repeats its references. */
+static void find_bounced_id(struct reading *reading)
+{
+    const struct tl_mime *mime = &reading->mime;
+    const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
+    const struct tl_bytes parent = tl_mail_field(headers, "In-Reply-To");
+
+    if (find_message_id(reading, tl_prose_returned(mime, "Message-ID")) ||
+        find_id_after(reading, tl_prose_returned(mime, "List-Unsubscribe"), "=unsubscribe%20") ||
+        find_message_id(reading,
+                        tl_mail_field(tl_mail_bytes(&mime->report), "X-Original-Message-ID")) ||
+        tl_prose_returned(mime, "In-Reply-To").len > 0 ||
+        tl_prose_returned(mime, "References").len > 0)
+        return;
+    (void)find_message_id(reading, parent.len > 0 ? parent : tl_mail_field(headers, "References"));
+}
+
 static void find_id(struct reading *reading)
 {
     const struct tl_mime *mime = &reading->mime;
     const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
 
+    if (mime->report_kind <= TL_REPORT_DELIVERY && tl_prose_is_by_server(mime)) {
+        find_bounced_id(reading);
+        return;
+    }
     if (find_message_id(reading, tl_mail_field(headers, "In-Reply-To")) ||
         find_returned_id(reading, tl_mail_bytes(&mime->returned)) ||
         find_message_id(reading, tl_mail_field(headers, "References")) ||
@@ -157,7 +179,8 @@ static enum tl_status show(struct reading *reading, struct tl_inbound event, str
     event.only_if_ours = reading->only_if_ours;
     event.id = or_null(reading->id);
     event.time_s = reading->time_s;
-    event.subject = or_null(subject.chars);
+    if (!tl_mail_is_failure(event.kind))
+        event.subject = or_null(subject.chars);
     if (event.id == NULL && event.address == NULL)
         event.address = TL_EMAIL_NOBODY;
     status = reading->taker->take(reading->taker->host, &event, why);
@@ -174,6 +197,7 @@ static enum tl_status show_findings(struct reading *reading, const struct tl_mai
         status = show(reading,
                       (struct tl_inbound){.kind = findings[i].kind,
                                           .address = or_null(findings[i].address),
+                                          .subject = or_null(findings[i].subject),
                                           .detail = or_null(findings[i].detail)},
                       why);
     return status;
@@ -295,6 +319,19 @@ static enum tl_status show_written(struct reading *reading, struct tl_why *why)
     return status;
 }
 
+/* Without a subject to compare, another Message-ID in our own domain shows that staff wrote it. */
+static void ignore_staffs_own(const struct reading *reading, struct tl_mail_finding *findings,
+                              size_t count)
+{
+    const struct tl_bytes id = tl_trimmed(tl_prose_returned(&reading->mime, "Message-ID"), "", ">");
+
+    if (reading->id[0] != '\0' || !tl_mail_ends(id, strchr(reading->settings->from, '@')))
+        return;
+    for (size_t i = 0; i < count; i++)
+        if (findings[i].subject[0] == '\0' && tl_mail_is_failure(findings[i].kind))
+            findings[i].kind = TL_INBOUND_AUTOMATIC;
+}
+
 static bool names_recipients(const struct reading *reading, const struct tl_mail_finding *findings,
                              size_t count)
 {
@@ -323,6 +360,7 @@ enum tl_status tl_email_take(const struct tl_email_settings *settings, struct tl
     find_id(&reading);
     count = reading.too_large ? 0 : tl_mail_report(&reading.mime, settings, findings);
     if (names_recipients(&reading, findings, count)) {
+        ignore_staffs_own(&reading, findings, count);
         /* Our messages have one recipient.  Of a list behind it, one dead member says nothing. */
         if (count > 1)
             reading.id[0] = '\0';

@@ -412,6 +412,19 @@ void tl_mime_fini(struct tl_mime *mime)
         tl_mem_free(texts[i]->chars);
 }
 
+void tl_mime_put_decoded(struct tl_mail_text *out, struct tl_bytes value)
+{
+    char *raw = g_strndup(value.len > 0 ? (const char *)value.ptr : "", value.len);
+    char *text;
+
+    start();
+    text = g_mime_utils_header_decode_text(NULL, raw);
+    tl_mail_add(out, "");
+    put_unfolded(out, text);
+    g_free(text);
+    g_free(raw);
+}
+
 int64_t tl_mime_time(const char *date)
 {
     GDateTime *moment;

@@ -24,6 +24,8 @@ struct tl_mime {
 /* tl_mime_read takes any bytes. */
 void tl_mime_read(struct tl_mime *out, struct tl_bytes raw);
 void tl_mime_fini(struct tl_mime *mime);
+/* tl_mime_put_decoded appends the value of a header as one line of UTF-8 (RFC 2047). */
+void tl_mime_put_decoded(struct tl_mail_text *out, struct tl_bytes value);
 /* tl_mime_time reads an RFC 5322 date as Unix time; 0: it is none. */
 int64_t tl_mime_time(const char *date);
 

@@ -2,24 +2,18 @@
 #include "reports.h"
 
 #include "base/ascii.h"
-#include "cause.h"
+#include "base/mem.h"
+#include "prose.h"
+#include "ses_reports.h"
 
 #include <strings.h>
 
-#define NOTICE_MAX     4096u
-#define AROUND_ADDRESS " \t\n<>()[],;:\""
-
-static bool is_system_address(const char *address)
-{
-    return tl_mail_begins(tl_bytes_str(address), "mailer-daemon|postmaster@|microsoftexchange");
-}
+#define ANSWER_MAX     4096u
+#define AROUND_ADDRESS " \t\n<>()[],;:\"*"
 
 bool tl_mail_is_from_server(const struct tl_mime *mime)
 {
-    const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
-
-    return is_system_address(mime->from.chars) ||
-           tl_mail_field(headers, "X-Failed-Recipients").len > 0;
+    return tl_prose_is_system(mime->from.chars) || tl_prose_is_by_server(mime);
 }
 
 static bool is_same(const char *address, const char *ours)
@@ -40,7 +34,7 @@ static bool find_address(struct tl_bytes text, const struct tl_email_settings *s
         word = tl_trimmed(word, "'", ".'");
         (void)snprintf(out, 256, "%.*s", word.len < 256 ? (int)word.len : 0,
                        (const char *)word.ptr);
-        if (tl_email_is_address(out) && !is_system_address(out) && !is_same(out, settings->from) &&
+        if (tl_email_is_address(out) && !tl_prose_is_system(out) && !is_same(out, settings->from) &&
             !is_same(out, settings->reply_to) && !is_same(out, settings->return_path))
             return true;
     }
@@ -48,11 +42,13 @@ static bool find_address(struct tl_bytes text, const struct tl_email_settings *s
     return false;
 }
 
-static void note_failure(struct tl_mail_finding *out, const struct tl_mail_failure *failure)
+void tl_mail_finding_fail(struct tl_mail_finding *out, const struct tl_mail_failure *failure)
 {
-    out->kind = failure->cause == TL_CAUSE_NO_ADDRESS ? TL_INBOUND_BOUNCE
-                : failure->cause == TL_CAUSE_SENDER   ? TL_INBOUND_REFUSED
-                                                      : TL_INBOUND_FAILED;
+    out->kind = TL_INBOUND_FAILED;
+    if (failure->cause == TL_CAUSE_NO_ADDRESS)
+        out->kind = TL_INBOUND_BOUNCE;
+    else if (failure->cause == TL_CAUSE_SENDER)
+        out->kind = TL_INBOUND_REFUSED;
     (void)snprintf(out->detail, sizeof out->detail, "%s%s%s", failure->status,
                    failure->status[0] != '\0' ? " " : "", failure->words);
 }
@@ -67,40 +63,69 @@ static struct tl_bytes next_block(struct tl_bytes *rest)
     return block;
 }
 
-static bool read_recipient(struct tl_bytes block, const struct tl_email_settings *settings,
-                           struct tl_mail_finding *out)
+/* The remote server's own words come first, because many relays make up the status. */
+static struct tl_mail_failure failure_of_block(struct tl_bytes block)
 {
-    const struct tl_bytes action = tl_mail_field(block, "Action");
     const struct tl_bytes status = tl_mail_field(block, "Status");
     const struct tl_bytes diagnostic = tl_mail_field(block, "Diagnostic-Code");
-    char answer[NOTICE_MAX];
-    struct tl_mail_failure failure;
+    char answer[ANSWER_MAX];
+
+    (void)snprintf(answer, sizeof answer, "%.*s %.*s",
+                   (int)(diagnostic.len < ANSWER_MAX / 2u ? diagnostic.len : ANSWER_MAX / 2u),
+                   (const char *)diagnostic.ptr,
+                   (int)(tl_mail_has_code(diagnostic) ? tl_mail_find(status, " ") : status.len),
+                   (const char *)status.ptr);
+    return tl_mail_bounce_failure_of(tl_bytes_str(answer));
+}
+
+/* `told` stands in where the fields give no cause; it is NULL if it may be about another. */
+static bool read_recipient(struct tl_bytes block, const struct tl_email_settings *settings,
+                           const struct tl_mail_failure *told, struct tl_mail_finding *out)
+{
+    const struct tl_bytes action = tl_mail_field(block, "Action");
+    struct tl_mail_failure failure = failure_of_block(block);
+    char final[sizeof out->address];
 
     *out = (struct tl_mail_finding){.kind = TL_INBOUND_AUTOMATIC};
+    (void)find_address(tl_mail_field(block, "Final-Recipient"), settings, final);
     if (!find_address(tl_mail_field(block, "Original-Recipient"), settings, out->address))
-        (void)find_address(tl_mail_field(block, "Final-Recipient"), settings, out->address);
+        memcpy(out->address, final, sizeof final);
     if (tl_mail_begins(action, "delivered"))
         out->kind = TL_INBOUND_DELIVERED;
-    if (!tl_mail_begins(action, "failed"))
-        return tl_mail_begins(action, "delivered|delayed|relayed|expanded");
-    (void)snprintf(answer, sizeof answer, "%.*s %.*s", (int)status.len, (const char *)status.ptr,
-                   (int)diagnostic.len, (const char *)diagnostic.ptr);
-    failure = tl_mail_failure_of(tl_bytes_str(answer));
-    note_failure(out, &failure);
+    if (!tl_mail_begins(action, "fail|expired"))
+        return tl_mail_begins(action, "deliver|delayed|relayed|expanded");
+    if (failure.cause == TL_CAUSE_UNKNOWN && told != NULL && told->cause != TL_CAUSE_UNKNOWN &&
+        !tl_mail_has_code(tl_mail_field(block, "Diagnostic-Code")))
+        failure = *told;
+    tl_mail_finding_fail(out, &failure);
+    /* A forwarded copy comes from the forwarder's server, which our SPF record cannot name. */
+    if (out->kind == TL_INBOUND_REFUSED && final[0] != '\0' && !is_same(final, out->address))
+        out->kind = TL_INBOUND_FAILED;
     return true;
 }
 
-static size_t read_statuses(struct tl_bytes report, const struct tl_email_settings *settings,
-                            struct tl_mail_finding *out)
+static size_t count_recipients(struct tl_bytes report)
 {
     size_t count = 0;
 
-    while (report.len > 0) {
+    while (report.len > 0)
+        count += tl_mail_field(next_block(&report), "Action").len > 0 ? 1u : 0u;
+    return count;
+}
+
+/* 0: the fields are missing or not understood. */
+static size_t read_statuses(struct tl_bytes report, const struct tl_email_settings *settings,
+                            const struct tl_prose *prose, struct tl_mail_finding *out)
+{
+    const struct tl_mail_failure *told = count_recipients(report) == 1 ? &prose->failure : NULL;
+    size_t count = 0;
+
+    while (report.len > 0 && count < TL_REPORT_RECIPIENTS_MAX) {
         const struct tl_bytes block = next_block(&report);
 
         if (tl_mail_field(block, "Action").len == 0)
             continue;
-        if (count == TL_REPORT_RECIPIENTS_MAX || !read_recipient(block, settings, &out[count]))
+        if (!read_recipient(block, settings, told, &out[count]))
             return 0;
         count++;
     }
@@ -120,7 +145,8 @@ static size_t read_feedback(const struct tl_mime *mime, const struct tl_email_se
         return 1;
     }
     *out = (struct tl_mail_finding){.kind = TL_INBOUND_OPT_OUT, .detail = "reported as spam"};
-    if (!find_address(tl_mail_field(report, "Original-Rcpt-To"), settings, out->address))
+    if (!find_address(tl_mail_field(report, "Original-Rcpt-To"), settings, out->address) &&
+        !find_address(tl_mail_field(report, "Removal-Recipient"), settings, out->address))
         (void)find_address(tl_mail_field(tl_mail_bytes(&mime->returned), "To"), settings,
                            out->address);
     if (tl_mail_has(tl_bytes_str(out->address), "redacted"))
@@ -128,59 +154,77 @@ static size_t read_feedback(const struct tl_mime *mime, const struct tl_email_se
     return tl_mail_begins(type, "abuse|fraud|opt-out|other") ? 1 : 0;
 }
 
-/* ---- bounces in prose ---- */
-
-/* What the server wrote, without the copy of our message. */
-static struct tl_bytes notice_of(struct tl_bytes body)
+/* Outlook.com's junk mail program sends only the message, with a header of its own. */
+static bool read_junk_report(const struct tl_mime *mime, const struct tl_email_settings *settings,
+                             struct tl_mail_finding *out)
 {
-    struct tl_bytes rest = tl_bytes(body.ptr, body.len < NOTICE_MAX ? body.len : NOTICE_MAX);
-    size_t len = 0;
-
-    while (rest.len > 0) {
-        const struct tl_bytes line = tl_mail_line(&rest);
-
-        if (tl_mail_begins(line,
-                           "Received:|Return-Path:|From:|DKIM-Signature:|Original message|>") ||
-            (tl_mail_begins(line, "--") && tl_mail_has(line, "copy of|original message")))
-            break;
-        len = (size_t)(line.ptr - body.ptr) + line.len;
-    }
-    return tl_bytes(body.ptr, len);
+    *out = (struct tl_mail_finding){.kind = TL_INBOUND_OPT_OUT, .detail = "reported as spam"};
+    return is_same(mime->from.chars, "staff@hotmail.com") &&
+           find_address(tl_mail_field(tl_mail_bytes(&mime->returned), "X-HmXmrOriginalRecipient"),
+                        settings, out->address);
 }
 
-static size_t read_prose(const struct tl_mime *mime, const struct tl_email_settings *settings,
-                         struct tl_mail_finding *out)
-{
-    const struct tl_bytes notice = notice_of(tl_mail_bytes(&mime->body));
-    const struct tl_bytes subject = tl_mail_bytes(&mime->subject);
-    const struct tl_bytes failed =
-        tl_mail_field(tl_mail_bytes(&mime->headers), "X-Failed-Recipients");
-    const struct tl_mail_failure failure = tl_mail_failure_of(notice);
+/* ---- any bounce ---- */
 
+static size_t read_prose(const struct tl_mime *mime, const struct tl_email_settings *settings,
+                         const struct tl_prose *prose, struct tl_mail_finding *out)
+{
     *out = (struct tl_mail_finding){.kind = TL_INBOUND_AUTOMATIC};
-    if (tl_mail_begins(subject, "Re:|Fw:|Fwd:")) /* the postmaster in person */
-        return 0;
-    if (!find_address(failed, settings, out->address))
-        (void)find_address(notice, settings, out->address);
-    if (tl_mail_begins(subject,
-                       "Warning: message|Delivery delayed|Delayed Mail|Warning: could not") ||
-        tl_mail_ends(subject, "(Delay)"))
-        return 1;
-    if (failure.cause == TL_CAUSE_UNKNOWN ||
-        (failed.len == 0 && !tl_mail_has(subject, "undeliver|fail|returned mail|not delivered")))
-        return 0;
-    note_failure(out, &failure);
-    return 1;
+    if (!find_address(tl_mail_field(tl_mail_bytes(&mime->headers), "X-Failed-Recipients"), settings,
+                      out->address))
+        (void)find_address(tl_mail_bytes(&prose->text), settings, out->address);
+    if (prose->kind == TL_PROSE_FAILURE)
+        tl_mail_finding_fail(out, &prose->failure);
+    return prose->kind != TL_PROSE_NONE ? 1 : 0;
+}
+
+/* Exchange repeats the subject in its own. */
+static void note_subject(const struct tl_mime *mime, struct tl_mail_finding *out)
+{
+    static const char mark[] = "Undeliverable:";
+    const struct tl_bytes own = tl_prose_subject(mime);
+    struct tl_mail_text subject = {0};
+
+    tl_mime_put_decoded(&subject, tl_prose_returned(mime, "Subject"));
+    if (subject.len == 0 && tl_mail_begins(own, mark))
+        tl_mime_put_decoded(&subject, tl_mail_after(own, strlen(mark)));
+    if (subject.len < sizeof out->subject)
+        memcpy(out->subject, subject.chars, subject.len + 1u);
+    tl_mem_free(subject.chars);
+}
+
+static size_t read_bounce(const struct tl_mime *mime, const struct tl_email_settings *settings,
+                          struct tl_mail_finding *out)
+{
+    struct tl_prose prose;
+    size_t count;
+
+    tl_prose_read(&prose, mime);
+    count = read_statuses(tl_mail_bytes(&mime->report), settings, &prose, out);
+    if (count == 0)
+        count = read_prose(mime, settings, &prose, out);
+    if (count == 1 && out->address[0] == '\0' && out->kind != TL_INBOUND_AUTOMATIC)
+        (void)find_address(tl_prose_returned(mime, "To"), settings, out->address);
+    if (count > 0)
+        note_subject(mime, out);
+    for (size_t i = 1; i < count; i++)
+        memcpy(out[i].subject, out->subject, sizeof out->subject);
+    tl_mem_free(prose.text.chars);
+    return count;
 }
 
 size_t tl_mail_report(const struct tl_mime *mime, const struct tl_email_settings *settings,
                       struct tl_mail_finding out[TL_REPORT_RECIPIENTS_MAX])
 {
-    const bool from_server = tl_mail_is_from_server(mime);
-
-    if (mime->report_kind == TL_REPORT_DELIVERY && (mime->is_report || from_server))
-        return read_statuses(tl_mail_bytes(&mime->report), settings, out);
     if (mime->report_kind == TL_REPORT_FEEDBACK)
         return read_feedback(mime, settings, out);
-    return from_server ? read_prose(mime, settings, out) : 0;
+    /* Sieve filters refuse a message in the form of a receipt (RFC 5429). */
+    if (mime->report_kind == TL_REPORT_RECEIPT &&
+        !tl_mail_has(tl_mail_bytes(&mime->body), "automatically rejected"))
+        return 0;
+    if (read_junk_report(mime, settings, out))
+        return 1;
+    if (is_same(mime->from.chars, TL_SES_REPORTER))
+        return tl_ses_report(tl_mail_bytes(&mime->body), out);
+    return tl_prose_is_by_server(mime) ? read_bounce(mime, settings, out) : 0;
 }

@@ -1,0 +1,76 @@
+/* Matches a bounce with an email of ours by recipient, subject and time. */
+#include "returned.h"
+
+#include "base/today.h"
+
+#include <string.h>
+
+#define RETRIES_S         (8 * 86400) /* servers give up after five to seven days */
+#define WITHOUT_SUBJECT_S 86400
+#define CLOCKS_S          3600 /* by which the clock of the mailbox may be behind */
+
+struct search {
+    struct tl_records *records;
+    const char *subject;
+    char id[TL_MESSAGE_ID_TEXT];
+};
+
+static size_t without_spaces(const char *text, size_t len)
+{
+    while (len > 0 && text[len - 1u] == ' ')
+        len--;
+    return len;
+}
+
+/* Servers fold a subject and put tags before it.  "Re:" before it is a person's. */
+static bool is_same_subject(const char *ours, const char *theirs)
+{
+    size_t our_len = without_spaces(ours, strlen(ours));
+    size_t len = without_spaces(theirs, strlen(theirs));
+
+    while (our_len > 0 && len > 0 && ours[our_len - 1u] == theirs[len - 1u]) {
+        our_len = without_spaces(ours, our_len - 1u);
+        len = without_spaces(theirs, len - 1u);
+    }
+    return our_len == 0 && (len == 0 || (strchr("[*", theirs[strspn(theirs, " ")]) != NULL &&
+                                         strchr("]*", theirs[len - 1u]) != NULL));
+}
+
+static bool take_email(void *host, const struct tl_db_row *row)
+{
+    struct search *search = host;
+    char id[TL_MESSAGE_ID_TEXT];
+    struct tl_json *words;
+
+    (void)snprintf(id, sizeof id, "%.*s", (int)row->cell[0].bytes.len,
+                   (const char *)row->cell[0].bytes.ptr);
+    words = tl_sealed_open(search->records, id, &row->cell[1]);
+    if (search->subject == NULL ||
+        (words != NULL && is_same_subject(tl_json_get_str(words, "subject"), search->subject)))
+        memcpy(search->id, id, sizeof id);
+    tl_json_free(words);
+    return search->id[0] == '\0';
+}
+
+bool tl_returned_find(struct tl_records *records, const struct tl_inbound *failure,
+                      const struct tl_alias *address, struct tl_journal_row *out)
+{
+    const int64_t now_s = tl_now_s();
+    const int64_t came_s = failure->time_s > 0 && failure->time_s < now_s ? failure->time_s : now_s;
+    const struct tl_cell cells[] = {
+        tl_cell_text(address->text), tl_cell_int(TL_WAY_EMAIL),
+        tl_cell_int(came_s - (failure->subject != NULL ? RETRIES_S : WITHOUT_SUBJECT_S)),
+        tl_cell_int(came_s + CLOCKS_S)};
+    struct search search = {.records = records, .subject = failure->subject};
+
+    /* An id that the journal lacks is that of an alert to staff. */
+    if (failure->id != NULL || address->text[0] == '\0')
+        return false;
+    tl_db_each(records->db,
+               "SELECT id, sealed FROM message WHERE address = ? AND way = ? AND time_s >= ? AND"
+               " time_s <= ? AND state NOT IN ('" TL_TESTED "', '" TL_UNSENT
+               "') ORDER BY time_s DESC",
+               cells, sizeof cells / sizeof cells[0], &(struct tl_db_visitor){take_email, &search});
+    return search.id[0] != '\0' &&
+           tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", search.id, out);
+}
