@@ -91,13 +91,14 @@ class Sender(Member):
         answer.set_content(text + "\n\n" + "".join(f"> {line}\n" for line in text_of(to).splitlines()))
         self.replies.add(answer)
 
-    def bounce(self, message, status="5.1.1"):
+    def bounce(self, message, status="5.1.1", returned=None):
+        returned = returned or f"Message-ID: {message.parsed['Message-ID']}"
         self.replies.add(
             "From: MAILER-DAEMON@example.com\nTo: billing@example.com\nSubject: Undelivered\nMIME-Version: 1.0\n"
             'Content-Type: multipart/report; report-type=delivery-status; boundary="b"\n\n--b\n\nIt failed.\n'
             "--b\nContent-Type: message/delivery-status\n\nReporting-MTA: dns; mail.example.com\n\n"
             f"Final-Recipient: rfc822; {message.recipients[0]}\nAction: failed\nStatus: {status}\n"
-            f"--b\nContent-Type: text/rfc822-headers\n\nMessage-ID: {message.parsed['Message-ID']}\n\n--b--\n")
+            f"--b\nContent-Type: text/rfc822-headers\n\n{returned}\n\n--b--\n")
 
 
 def text_of(message):

@@ -87,7 +87,9 @@ def what_comes_back(m, sent):
     m.go(1, 15)
     m.reply(sent["ap1"], "The second invoice is wrong.")
     m.reply(sent["ap4"], "Stop.")
-    m.bounce(sent["ap5"])
+    # A relay replaced our Message-ID for ap5, and staff wrote to ap2 themselves.
+    m.bounce(sent["ap5"], returned=f"Message-ID: <1@relay.example.net>\nSubject: [EXT] {sent['ap5'].parsed['Subject']}")
+    m.bounce(sent["ap2"], returned=f"Message-ID: <2@relay.example.net>\nSubject: Re: {sent['ap2'].parsed['Subject']}")
     m.bounce(sent["ap6"], "5.2.2")
     m.node.stop()
     m.send("--timeout", 1, code=None)
