@@ -24,9 +24,13 @@
 #define BEFORE_RECIPIENT                                                                           \
     "after mail from|to mail from|our mail from|rejected mail from|mail from command|"             \
     "after mail command|after pipelined mail from|sender was rejected|name was rejected|"          \
-    "initial connection|greeting failed|refused to talk|helo |ehlo "
+    "initial connection|greeting failed|refused to talk|after helo|after ehlo"
 
 const struct tl_cause_rule tl_cause_rules[] = {
+    {OURS(SEND_AS), .statuses = "5.7.60 5.2.252"},
+    {OURS(SEND_AS), .words = "sendasdenied|send as denied|to send as|send mail as|not owned by|"
+                             "sender login mismatch|to send on behalf"},
+
     /* ---- the recipient's own rules, in words like those for our faults ---- */
     {FILTER, IN_A_BOUNCE, .words = LISTED "|blocked|banned|rejected|refused",
      .then = "by recipient|by the recipient|by user|by the user|by this user|for this recipient",
@@ -41,9 +45,6 @@ const struct tl_cause_rule tl_cause_rules[] = {
      .statuses = "5.7.12 5.7.124 5.7.129 5.7.133 5.7.134 5.7.135 5.7.136 5.7.193 5.7.513 5.7.703"},
 
     /* ---- ours ---- */
-    {OURS(SEND_AS), .statuses = "5.7.60 5.2.252"},
-    {OURS(SEND_AS), .words = "sendasdenied|send as denied|to send as|send mail as|not owned by|"
-                             "sender login mismatch|to send on behalf"},
     {OURS(SUSPENDED), .statuses = "5.7.501 5.7.502 5.7.503 5.7.705 5.7.708 5.7.750"},
     {OURS(SUSPENDED), .words = "bad outbound sender|sending paused|sending suspended|"
                                "sending is paused|recognized as a valid sender"},
@@ -75,9 +76,9 @@ const struct tl_cause_rule tl_cause_rules[] = {
                             "domain of sender|address is not verified|verified sender"},
     {OURS(SENDER), .words = "sender |senders |from address|from domain|return path",
      .then = MISSING "|not verified|must exist|must resolve|does not resolve",
-     .unless = "to sender|original sender"},
-    {OURS(SENDER), .words = "invalid|unknown|unroutable|unrouteable|unverified|bad ",
-     .then = "sender|from address"},
+     .unless = "to sender|original sender|sender recipient|sender rcpt"},
+    {OURS(SENDER), .words = "invalid sender|unknown sender|unroutable sender|unrouteable sender|"
+                            "unverified sender|bad sender|invalid from address"},
     {OURS(SENDER), .words = BEFORE_RECIPIENT, .with = MISSING "|no such"},
     {OURS(LOGIN), .statuses = "5.7.8 5.7.57 5.7.139"},
     {OURS(LOGIN), .words = "sasl authentication failed|smtp auth|must issue a starttls"},
