@@ -7,7 +7,6 @@
 
 #define RETRIES_S         (8 * 86400) /* servers give up after five to seven days */
 #define WITHOUT_SUBJECT_S 86400
-#define CLOCKS_S          3600 /* by which the clock of the mailbox may be behind */
 
 struct search {
     struct tl_records *records;
@@ -57,19 +56,20 @@ bool tl_returned_find(struct tl_records *records, const struct tl_inbound *failu
 {
     const int64_t now_s = tl_now_s();
     const int64_t came_s = failure->time_s > 0 && failure->time_s < now_s ? failure->time_s : now_s;
-    const struct tl_cell cells[] = {
-        tl_cell_text(address->text), tl_cell_int(TL_WAY_EMAIL),
-        tl_cell_int(came_s - (failure->subject != NULL ? RETRIES_S : WITHOUT_SUBJECT_S)),
-        tl_cell_int(came_s + CLOCKS_S)};
+    const int64_t span_s = failure->subject != NULL ? RETRIES_S : WITHOUT_SUBJECT_S;
+    const struct tl_cell cells[] = {tl_cell_text(address->text),  tl_cell_int(TL_WAY_EMAIL),
+                                    tl_cell_int(came_s - span_s), tl_cell_int(came_s),
+                                    tl_cell_int(now_s - span_s),  tl_cell_int(came_s)};
     struct search search = {.records = records, .subject = failure->subject};
 
     /* An id that the journal lacks is that of an alert to staff. */
     if (failure->id != NULL || address->text[0] == '\0')
         return false;
+    /* The mailbox's clock can be behind, so an email that seems to be later comes second. */
     tl_db_each(records->db,
                "SELECT id, sealed FROM message WHERE address = ? AND way = ? AND time_s >= ? AND"
-               " time_s <= ? AND state NOT IN ('" TL_TESTED "', '" TL_UNSENT
-               "') ORDER BY time_s DESC",
+               " (time_s <= ? OR time_s >= ?) AND state NOT IN ('" TL_TESTED "', '" TL_UNSENT
+               "') ORDER BY time_s > ?, time_s DESC",
                cells, sizeof cells / sizeof cells[0], &(struct tl_db_visitor){take_email, &search});
     return search.id[0] != '\0' &&
            tl_journal_find(records, TL_JOURNAL_SELECT "id = ?", search.id, out);

@@ -42,17 +42,6 @@ static bool find_address(struct tl_bytes text, const struct tl_email_settings *s
     return false;
 }
 
-void tl_mail_finding_fail(struct tl_mail_finding *out, const struct tl_mail_failure *failure)
-{
-    out->kind = TL_INBOUND_FAILED;
-    if (failure->cause == TL_CAUSE_NO_ADDRESS)
-        out->kind = TL_INBOUND_BOUNCE;
-    else if (failure->cause == TL_CAUSE_SENDER)
-        out->kind = TL_INBOUND_REFUSED;
-    (void)snprintf(out->detail, sizeof out->detail, "%s%s%s", failure->status,
-                   failure->status[0] != '\0' ? " " : "", failure->words);
-}
-
 /* ---- RFC 3464 ---- */
 
 static struct tl_bytes next_block(struct tl_bytes *rest)

@@ -1,7 +1,9 @@
 /* Reads the bounces, complaints and deliveries that Amazon SES publishes through SNS. */
 #include "ses_reports.h"
 
+#include "base/email_address.h"
 #include "base/mem.h"
+#include "mime.h"
 
 #include "tl/json.h"
 

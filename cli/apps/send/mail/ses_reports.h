@@ -2,7 +2,7 @@
 #ifndef TL_SEND_MAIL_SES_REPORTS_H
 #define TL_SEND_MAIL_SES_REPORTS_H
 
-#include "reports.h"
+#include "finding.h"
 
 #define TL_SES_REPORTER "no-reply@sns.amazonaws.com"
 
