@@ -78,6 +78,7 @@ tl_fuzz(card_event tl_commands SEEDS 100 MUTATIONS 20)
 tl_fuzz(map tl_commands)
 tl_fuzz(bank_text tl_commands SEEDS 100 MUTATIONS 10)
 tl_fuzz(provider tl_send SEEDS 40 MUTATIONS 20)
+tl_fuzz(dns tl_send SEEDS 40 MUTATIONS 20)
 tl_fuzz(rows tl_send SEEDS 100 MUTATIONS 10)
 tl_fuzz(step tl_bft)
 # A whole history each, so the replay tries fewer.

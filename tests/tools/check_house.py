@@ -56,6 +56,7 @@ DOORS = {
     "curl/": {"cli/common/http/curl_library.h"},
     "microhttpd.h": {"cli/apps/serve/http/listener.c"},
     "gmime/": {"cli/apps/send/mail/mime.c"},
+    "resolv.h": {"cli/apps/send/mail/dns.c"},
     "csv.h": {"cli/common/base/csv_rows.c"},
     "yaml.h": {"node/host/yaml.c"},
     "utf8proc.h": {"cli/common/base/words.c"},

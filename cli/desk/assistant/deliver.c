@@ -8,6 +8,7 @@
 #include "base/today.h"
 #include "book/answer_ref.h"
 #include "debtor/links.h"
+#include "messages/faults.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -276,6 +277,8 @@ static enum tl_status intend(struct delivery *d, struct tl_why *why)
         put_off(d, "messages were held");
     else if (stop == TL_STOP_DEAD || (stop == TL_STOP_OPTED_OUT && d->rank < TL_RANK_STOP))
         drop(d, "the address or number has opted out, or does not exist");
+    else if (d->rank != TL_RANK_SAFETY && tl_fault_wait(d->p, &d->message).reason != NULL)
+        put_off(d, "a fault on our side held it");
     if (d->course == GOES) {
         keep_message(d);
         tl_answer_row_set(records, d->id, d->facts, d->message.id, false);
@@ -301,8 +304,9 @@ static void note_result(struct delivery *d, const struct tl_handoff *result)
         p->today++;
     } else if (result->kind == TL_HANDOFF_UNCLEAR) {
         p->unclear++;
-    } else if (result->kind == TL_HANDOFF_DOWN) {
-        (void)snprintf(p->closed[d->message.way], TL_REASON_TEXT, "%s", result->detail);
+    } else if (result->kind == TL_HANDOFF_DOWN || tl_fault_excuses(p, d->message.way, result)) {
+        if (result->blame.level == TL_BLAME_NONE)
+            (void)snprintf(p->closed[d->message.way], TL_REASON_TEXT, "%s", result->detail);
         tl_json_set_str(d->facts, "delivery", "It waits for the server.");
         put_off(d, result->detail);
     } else {
@@ -328,6 +332,7 @@ static enum tl_status hand_over(struct delivery *d, struct tl_why *why)
                     taken                               ? TL_SENT
                     : result.kind == TL_HANDOFF_UNCLEAR ? TL_UNCLEAR
                                                         : TL_UNSENT);
+    tl_fault_handed(d->p, &d->p->given, m, &result);
     if (taken && m->way == TL_WAY_TEXTS)
         tl_db_put(records->db, "UPDATE message SET awaited = 1 WHERE id = ?",
                   (const struct tl_cell[]){tl_cell_text(m->id)}, 1);

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "messages/journal.h"
+#include "records/channel_holds.h"
 #include "records/messages.h"
 #include "records/register.h"
 #include "records/routine.h"
@@ -64,6 +65,7 @@ static void write_sender(struct tl_records *records, FILE *to)
                    "SELECT count(*) FROM message WHERE state <> recorded AND state = '" TL_PRINTED
                    "'"}};
     const int64_t pass_s = tl_message_tables_exist(records) ? tl_sender_number(records, "pass") : 0;
+    struct tl_json *holds;
     char text[16];
 
     if (pass_s == 0)
@@ -74,6 +76,10 @@ static void write_sender(struct tl_records *records, FILE *to)
     tl_metric(to, "tally_sender_live", "1 if that pass was live.", strcmp(text, "live") == 0);
     tl_sender_text(records, "held", text, sizeof text);
     tl_metric(to, "tally_sender_held", "1 if a guard holds the messages.", text[0] != '\0');
+    holds = tl_channel_holds(records);
+    tl_metric(to, "tally_sender_channels_held", "Channels that are held for a fault of ours.",
+              (double)tl_json_count(holds));
+    tl_json_free(holds);
     tl_metric(to, "tally_sender_stopped", "1 if a person has stopped sending.",
               tl_sender_number(records, "stopped") != 0);
     for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++)

@@ -53,6 +53,18 @@ struct tl_outbound {
     const char *secret; /* of its links to the portal (tl/debtor.h); NULL: they open nothing */
 };
 
+/* Whether a failure is a fault of ours: of our sender, number, domain or account (ADR 88). */
+enum tl_blame_level {
+    TL_BLAME_NONE,    /* it is the recipient's own, or passes by itself */
+    TL_BLAME_UNKNOWN, /* it is ours if several recipients in a row have the same `detail` */
+    TL_BLAME_LIKELY,  /* it is ours, but perhaps only this recipient's server minds */
+    TL_BLAME_CERTAIN  /* our own provider says so, which holds the channel at once */
+};
+struct tl_blame {
+    enum tl_blame_level level;
+    const char *remedy; /* static text in lowercase; optional */
+};
+
 /* What became of the attempt to hand a message over. */
 enum tl_handoff_kind {
     TL_HANDOFF_UNCLEAR,  /* it may have left: a person decides */
@@ -66,6 +78,8 @@ struct tl_handoff {
     enum tl_handoff_kind kind;
     char tracking[TL_MESSAGE_TRACKING]; /* the provider's id for it; optional */
     char detail[TL_MESSAGE_DETAIL];     /* the cause, without personal data or secrets */
+    struct tl_blame blame;              /* with LATER or DOWN */
+    bool rejected;                      /* a mail server refused the data for good */
 };
 
 /* ---- sending ---- */
@@ -237,6 +251,7 @@ struct tl_inbound {
     const char *subject;  /* UTF-8; optional */
     const char *text;     /* UTF-8, without quoted text; optional.  Longer text is cut and marked */
     const char *detail;   /* of a failure, without personal data; optional */
+    struct tl_blame blame; /* of FAILED, and of REFUSED, where it is at least LIKELY */
     enum tl_contact_outcome outcome;
     const char *thread; /* of an email: its Message-ID, in angle brackets; optional */
     bool by_machine;    /* a program may have written it, so the assistant leaves it alone */
@@ -290,11 +305,13 @@ TL_MUST_USE enum tl_status tl_send_status(struct tl_workspace *ws, struct tl_sin
  *   mode, pass_at   of the last pass: list, test or live, and its time
  *   paused_at       when somebody stopped sending
  *   held            why the last pass held messages
+ *   faults          a sentence for each channel that a fault of ours holds
  *   unclear         how many messages are
  *   batches         that wait to be mailed: batch, letters, day, outdated, has_file */
 TL_MUST_USE enum tl_status tl_send_state(struct tl_workspace *ws, struct tl_json **out,
                                          struct tl_why *why);
-/* Stops all sending, also a pass that is under way, or lets it go on. */
+/* Stops all sending, also a pass that is under way, or lets it go on.  That also ends the holds for
+ * faults of ours. */
 TL_MUST_USE enum tl_status tl_send_switch(struct tl_workspace *ws, bool on, struct tl_why *why);
 
 struct tl_message_filter {

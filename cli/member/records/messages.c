@@ -1,6 +1,7 @@
 /* Makes the tables of automatic messages, and the aliases and ciphertexts in them. */
 #include "messages.h"
 
+#include "channel_holds.h"
 #include "labels.h"
 
 #include "base/mem.h"
@@ -74,8 +75,10 @@ static const struct tl_records_part ask_part = {"asks", ask_steps,
 
 enum tl_status tl_message_tables_need(struct tl_records *records, struct tl_why *why)
 {
-    const enum tl_status status = tl_records_need(records, &part, why);
+    enum tl_status status = tl_records_need(records, &part, why);
 
+    if (status == TL_OK)
+        status = tl_channel_holds_need(records, why);
     return status == TL_OK ? tl_records_need(records, &ask_part, why) : status;
 }
 

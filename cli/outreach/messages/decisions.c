@@ -1,7 +1,7 @@
 /* What staff and the sender decide about messages: unclear ones, replies, addresses, and the
  * switch. */
 #include "asks.h"
-#include "pass.h"
+#include "faults.h"
 
 #include "base/today.h"
 #include "records/loading.h"
@@ -135,6 +135,7 @@ enum tl_status tl_send_switch(struct tl_workspace *ws, bool on, struct tl_why *w
                      "UPDATE message SET detail = 'before the last start: ' || detail WHERE"
                      " state = '" TL_UNSENT "' AND detail LIKE '" TL_PUT_OFF "%'");
         tl_sender_set(records, "held", 0, "");
+        tl_faults_clear(records);
         tl_loading_clear(records);
         tl_journal_wake(records, true);
     }

@@ -1,5 +1,5 @@
 /* Takes one message from its row to the carrier: at most once, and only if it is still right. */
-#include "pass.h"
+#include "faults.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -143,6 +143,19 @@ static void read_put_off(struct handing *h)
             cells, 4, &(struct tl_db_visitor){take_put_off, &h->put_off});
 }
 
+/* The notice of an automatic payment has its day, and no letter can replace it.  So it may take
+ * the next channel, and else shows among the steps that need a person. */
+static void await_repair(struct handing *h)
+{
+    const struct tl_delay wait = tl_fault_wait(h->p, &h->message);
+
+    if (wait.reason != NULL && h->due->news != TL_PLAN_NO_NEWS)
+        leave(h, (struct tl_delay){"a fault on our side holds this notice about a payment plan", 0,
+                                   true});
+    else if (wait.reason != NULL)
+        leave(h, wait);
+}
+
 static enum tl_status admit(struct handing *h, struct tl_why *why)
 {
     struct tl_pass *p = h->p;
@@ -167,6 +180,8 @@ static enum tl_status admit(struct handing *h, struct tl_why *why)
         leave_for_now(h, p->hold);
     else if (p->closed[way][0] != '\0')
         leave_for_now(h, p->closed[way]);
+    else
+        await_repair(h);
     return h->out || p->request->mode != TL_SEND_LIVE ? TL_OK : await_best_hour(h, why);
 }
 
@@ -324,7 +339,8 @@ static enum tl_status intend(struct handing *h, struct tl_why *why)
 
 static bool gives_up(const struct handing *h, const struct tl_handoff *result)
 {
-    return result->kind == TL_HANDOFF_LATER && h->put_off.earlier_days >= PUT_OFF_DAYS;
+    return result->kind == TL_HANDOFF_LATER && h->put_off.earlier_days >= PUT_OFF_DAYS &&
+           !tl_fault_excuses(h->p, h->message.way, result);
 }
 
 /* An address that refused before says nothing about the server.  Such steps are the oldest, so they
@@ -333,6 +349,10 @@ static void note_refusal(struct handing *h, const struct tl_handoff *result)
 {
     uint32_t *refusals = &h->p->refusals[h->message.way];
 
+    if (tl_journal_is(&h->message, TL_SENDING) && tl_fault_excuses(h->p, h->message.way, result)) {
+        leave_for_now(h, result->detail);
+        return;
+    }
     *refusals = result->kind == TL_HANDOFF_LATER ? *refusals + (h->put_off.times == 0) : 0;
     if (result->kind == TL_HANDOFF_DOWN || *refusals >= REFUSALS_MAX)
         close_channel(h, result->detail);
@@ -381,6 +401,7 @@ static enum tl_status settle(struct handing *h, const struct tl_handoff *result,
     tl_given_begin(&h->o->given);
     if (m->way != TL_WAY_EMAIL || !is_answered(h))
         tl_journal_move(&h->o->given, m, state_after(h, result->kind));
+    tl_fault_handed(h->p, &h->o->given, m, result);
     if (result->kind == TL_HANDOFF_TAKEN && tl_ways[m->way].by_phone)
         tl_db_put(h->p->records->db, "UPDATE message SET awaited = 1 WHERE id = ?", &id, 1);
     if (result->kind == TL_HANDOFF_REFUSED)

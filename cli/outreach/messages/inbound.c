@@ -1,5 +1,5 @@
 /* Stores what comes back: replies, opt-outs, bounces and the results of calls. */
-#include "pass.h"
+#include "faults.h"
 #include "reply_intents.h"
 #include "returned.h"
 
@@ -357,7 +357,11 @@ static void apply(struct receiving *r)
     } else if (r->kind == TL_INBOUND_WRONG_PERSON) {
         disown(r);
     } else if (is_failure(r->kind)) {
+        const bool was_out = tl_journal_is(m, TL_SENT) || tl_journal_is(m, TL_CALLING);
+
         come_back(r);
+        if (was_out)
+            tl_fault_came_back(r->records, &r->given, m, r->in);
     } else if (r->kind == TL_INBOUND_DELIVERED && r->named && tl_journal_is(m, TL_SENT)) {
         m->outcome = TL_CONTACT_DELIVERED;
         tl_journal_move(&r->given, m, TL_SENT);

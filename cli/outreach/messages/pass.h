@@ -6,6 +6,7 @@
  *   timing.c   whether this person may get a message now
  *   facts.c    what the message says
  *   handoff.c  the last check, the intention on disk, and the carrier
+ *   faults.h   channels that are held for a fault of ours
  *   letters.c  whether a letter is still right while its batch waits
  *   ledger.c   the results on the ledger
  *
@@ -31,6 +32,16 @@ struct tl_queued {
     bool lasting; /* it could not go out by any channel when it was last tried */
 };
 
+/* What a pass has seen of one channel (faults.h). */
+struct tl_pass_faults {
+    uint32_t trials_left;
+    uint32_t trials;
+    uint32_t waiting;                /* messages that met the hold */
+    uint32_t failures;               /* that are or may be ours */
+    uint32_t streak;                 /* of those, since the last success */
+    char refusal[TL_MESSAGE_DETAIL]; /* the cause of the last that is ours */
+};
+
 struct tl_pass {
     struct tl_workspace *ws;
     const struct tl_send_request *request;
@@ -53,6 +64,7 @@ struct tl_pass {
     uint64_t flagged;
     uint64_t given_up;              /* messages that were put off for too long */
     uint32_t refusals[TL_ALL_WAYS]; /* passing ones, in a row */
+    struct tl_pass_faults faults[TL_ALL_WAYS];
 };
 
 /* `read` follows the recording of new replies, and `answer` precedes the day's steps. */

@@ -1,5 +1,5 @@
 /* Runs one pass (pass.h), and reports it. */
-#include "pass.h"
+#include "faults.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -9,6 +9,9 @@
 #include "workspace/inside.h"
 
 #include <inttypes.h>
+#include <string.h>
+
+#define HELD_TEXT 2400u
 
 static const struct tl_column messages[] = {
     TL_COLUMN("id", "id", TEXT, .in = TL_IN_DATA),
@@ -84,6 +87,8 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
         status = tl_debtor_tables_need(p->records, why);
     if (status == TL_OK && !p->request->dry_run)
         status = recover(p, why);
+    if (status == TL_OK)
+        status = tl_faults_begin(p, why);
     if (status == TL_OK && !p->request->dry_run)
         status = tl_replies_assign(p->ws, p->records, why);
     if (status == TL_OK && !p->request->dry_run)
@@ -113,15 +118,36 @@ static void join_causes(struct tl_pass *p, char out[TL_REASON_TEXT])
                             len > 0 ? "; " : "", tl_ways[way].word, p->closed[way]);
 }
 
+static void add_cause(char held[HELD_TEXT], const char *lead, const char *cause)
+{
+    const size_t len = strlen(held);
+
+    (void)snprintf(held + len, HELD_TEXT - len, "%s%s%s", len > 0 ? "; " : "", lead, cause);
+}
+
+/* The records have these apart from the other causes, because they outlast the pass. */
+static void join_faults(const struct tl_pass *p, char held[HELD_TEXT])
+{
+    struct tl_json *holds = tl_channel_holds(p->records);
+
+    for (size_t i = 0; i < tl_json_count(holds) && p->request->mode != TL_SEND_TEST; i++)
+        add_cause(held, "", tl_json_get_str(tl_json_at(holds, i), "text"));
+    tl_json_free(holds);
+    for (uint32_t way = 0; way < TL_ALL_WAYS; way++)
+        if (p->faults[way].refusal[0] != '\0' && tl_channel_hold_read(p->records, way).since_s == 0)
+            add_cause(held, "some were refused for a fault on our side: ", p->faults[way].refusal);
+}
+
 static enum tl_status remember(struct tl_pass *p, const char *held, struct tl_why *why)
 {
     if (p->request->dry_run)
         return TL_OK;
     tl_db_reset(p->records->db);
-    tl_db_begin(p->records->db);
+    tl_given_begin(&p->given);
+    tl_faults_end(p);
     tl_sender_set(p->records, "pass", tl_now_s(), modes[p->request->mode]);
     tl_sender_set(p->records, "held", 0, held);
-    return tl_records_commit(p->records->db, why);
+    return tl_given_end(&p->given, why);
 }
 
 static void tell(const struct tl_pass *p, const char *held, int64_t waiting)
@@ -178,7 +204,7 @@ static enum tl_status report(struct tl_pass *p, const char *held, struct tl_why 
 
 static enum tl_status run(struct tl_pass *p, struct tl_why *why)
 {
-    char held[TL_REASON_TEXT];
+    char held[HELD_TEXT];
     enum tl_status status = prepare(p, why);
 
     if (status == TL_OK)
@@ -196,6 +222,7 @@ static enum tl_status run(struct tl_pass *p, struct tl_why *why)
         (void)tl_guards_hold(p);
     join_causes(p, held);
     status = remember(p, held, why);
+    join_faults(p, held);
     if (status == TL_OK)
         status = report(p, held, why);
     if (status == TL_OK &&

@@ -1,5 +1,5 @@
 /* Says how sending stands, and what needs a person. */
-#include "pass.h"
+#include "faults.h"
 #include "reply_intents.h"
 
 #include "base/moment.h"
@@ -38,7 +38,7 @@ static void add(struct telling *t, const char *topic, int64_t count, const char 
     TL_PRINTF(4, 5);
 static void add(struct telling *t, const char *topic, int64_t count, const char *format, ...)
 {
-    char text[600];
+    char text[700];
     va_list args;
 
     va_start(args, format);
@@ -82,6 +82,44 @@ static void add_holds(struct telling *t)
     } else if (text[0] != '\0') {
         add(t, "held", -1, "Messages are held: %s.", text);
     }
+}
+
+/* count, cause, remedy */
+static bool add_refusals(void *host, const struct tl_db_row *row)
+{
+    const int64_t count = row->cell[0].number;
+
+    add(host, "refused", count,
+        "Messages to %" PRId64
+        " %s failed for a fault on our side, and will be tried again: %.*s; %.*s.",
+        count, count == 1 ? "recipient" : "recipients", (int)row->cell[1].bytes.len,
+        (const char *)row->cell[1].bytes.ptr, (int)row->cell[2].bytes.len,
+        (const char *)row->cell[2].bytes.ptr);
+    return true;
+}
+
+/* Refusals that hold no channel show until their recipient has got a message. */
+static void add_faults(struct telling *t)
+{
+    const struct tl_cell since = tl_cell_int(tl_today() - TL_FAULT_RECENT_DAYS);
+    struct tl_json *holds = tl_channel_holds(t->records);
+
+    for (size_t i = 0; i < tl_json_count(holds); i++) {
+        const char *text = tl_json_get_str(tl_json_at(holds, i), "text");
+
+        add(t, "fault", -1,
+            "%c%s. The hold ends when a trial message succeeds, or when you start sending again.",
+            text[0] - 'a' + 'A', text + 1);
+    }
+    tl_json_free(holds);
+    tl_db_each(
+        t->records->db,
+        "SELECT count(DISTINCT address) AS recipients, cause, min(remedy) AS remedy FROM "
+        "message_failure f WHERE ours = 1 AND spent = 0 AND day >= ? AND way NOT IN (SELECT way "
+        "FROM channel_hold WHERE since_s <> 0) AND NOT EXISTS (SELECT 1 FROM message m WHERE "
+        "m.address = f.address AND m.way = f.way AND m.day > f.day AND m.state = '" TL_SENT
+        "') GROUP BY cause ORDER BY 1 DESC, 2 LIMIT " REASONS_MAX,
+        &since, 1, &(struct tl_db_visitor){add_refusals, t});
 }
 
 /* tracking, count, day, how many are outdated */
@@ -187,6 +225,7 @@ static void add_needs(struct telling *t)
     t->needs_person = true;
     add_urgent(t, replies.by_intent);
     add_holds(t);
+    add_faults(t);
     for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++)
         add_count(t, &needs[i], tl_today() - RECENT_DAYS);
     add_deadlines(t, replies);
@@ -307,6 +346,19 @@ static void set_named(struct tl_records *records, struct tl_json *state, const c
         tl_json_set_str(state, text_key, text);
 }
 
+static void set_faults(struct tl_records *records, struct tl_json *state)
+{
+    struct tl_json *holds = tl_channel_holds(records);
+    struct tl_json *texts = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(holds); i++)
+        tl_json_add(texts, tl_json_str(tl_json_get_str(tl_json_at(holds, i), "text")));
+    if (tl_json_count(texts) > 0)
+        tl_json_set(state, "faults", tl_json_keep(texts));
+    tl_json_free(texts);
+    tl_json_free(holds);
+}
+
 enum tl_status tl_send_state(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
 {
     struct tl_records *records;
@@ -322,6 +374,7 @@ enum tl_status tl_send_state(struct tl_workspace *ws, struct tl_json **out, stru
     set_named(records, *out, "pass", "pass_at", "mode");
     set_named(records, *out, "stopped", "paused_at", NULL);
     set_named(records, *out, "held", NULL, "held");
+    set_faults(records, *out);
     tl_json_set_int(*out, "unclear", tl_db_number(records->db, UNCLEAR, NULL, 0, 0));
     tl_db_each(records->db, BATCHES, NULL, 0, &(struct tl_db_visitor){take_batch, batches});
     for (size_t i = 0; i < tl_json_count(batches); i++)

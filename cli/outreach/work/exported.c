@@ -207,7 +207,7 @@ static bool match_return(void *host, const struct tl_db_row *row)
     tl_db_few(m->given->db,
               "SELECT reference, leaf, given_on FROM given_mark JOIN given USING (reference, leaf)"
               " JOIN given_claim USING (reference, leaf) WHERE case_id = ? AND address <> 0"
-              " AND result = 'returned'",
+              " AND result IN ('returned', 'excused')",
               &id, 1, &(struct tl_db_visitor){match_export, m});
     return m->known;
 }
@@ -246,7 +246,8 @@ bool tl_given_is_returned(struct tl_given *given, const char *reference)
     const struct tl_cell cell = tl_cell_text(reference);
 
     return tl_db_number(given->db,
-                        "SELECT count(*) FROM given WHERE reference = ? AND result = 'returned'",
+                        "SELECT count(*) FROM given WHERE reference = ? AND result IN ('returned', "
+                        "'excused')",
                         &cell, 1, 0) > 0;
 }
 
@@ -427,15 +428,22 @@ void tl_given_take_back(struct tl_given *given, const char *reference)
     tl_db_put(given->db, "UPDATE given_claim SET held = 0 WHERE reference = ?", &cell, 1);
 }
 
+void tl_given_excuse(struct tl_given *given, const char *reference)
+{
+    const struct tl_cell cell = tl_cell_text(reference);
+
+    tl_db_put(given->db, "UPDATE given SET result = 'excused' WHERE reference = ?", &cell, 1);
+}
+
 void tl_given_result(struct tl_given *given, const char *reference, const char *result,
                      int32_t sent_on)
 {
     struct tl_cell cells[] = {tl_cell_text(result), tl_cell_text(reference)};
 
-    tl_db_put(
-        given->db,
-        "UPDATE given SET result = ? WHERE reference = ? AND result IS DISTINCT FROM 'returned'",
-        cells, 2);
+    tl_db_put(given->db,
+              "UPDATE given SET result = ? WHERE reference = ? AND coalesce(result, '') NOT IN "
+              "('returned', 'excused')",
+              cells, 2);
     cells[0] = tl_cell_int(given->tick);
     tl_db_put(given->db, "UPDATE given_claim SET held = 0, changed = ? WHERE reference = ?", cells,
               2);

@@ -92,7 +92,9 @@ void tl_given_confirm(struct tl_given *given, const char *reference);
 void tl_given_release(struct tl_given *given, const char *reference, int64_t claimed);
 /* The row never left, though it was claimed or confirmed. */
 void tl_given_take_back(struct tl_given *given, const char *reference);
-/* "returned" is never replaced.  `sent_on` is TL_DATE_NONE for a call. */
+/* The row came back for a fault of ours, which says nothing about its address. */
+void tl_given_excuse(struct tl_given *given, const char *reference);
+/* "returned" and an excuse are never replaced.  `sent_on` is TL_DATE_NONE for a call. */
 void tl_given_result(struct tl_given *given, const char *reference, const char *result,
                      int32_t sent_on);
 

@@ -73,7 +73,7 @@ bool tl_outgoing_may_reach(struct tl_outgoing *o, size_t step)
     return false;
 }
 
-/* A full mailbox or a filter is tried again after a week. */
+/* A full mailbox or a filter is tried again after a week.  A fault of ours does not count. */
 bool tl_outgoing_heeds_returns(struct tl_outgoing *o, const struct tl_due *due)
 {
     struct tl_alias customer;
@@ -87,6 +87,8 @@ bool tl_outgoing_heeds_returns(struct tl_outgoing *o, const struct tl_due *due)
                o->records->db,
                "SELECT CASE WHEN state = 'undelivered' THEN day END FROM message WHERE"
                " customer = ? AND way = ? AND state IN ('undelivered', 'bounced')"
+               " AND NOT EXISTS (SELECT 1 FROM given g WHERE g.reference = message.reference AND "
+               "g.result = 'excused')"
                " ORDER BY day DESC LIMIT 1",
                (const struct tl_cell[]){tl_cell_text(customer.text), tl_cell_int(o->request.way)},
                2, o->day) > o->day - REST_DAYS;

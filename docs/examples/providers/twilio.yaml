@@ -8,8 +8,16 @@ errors:
   opted_out: [21610]
   # Invalid (21211, 21217), or not a mobile number (21614, 21635, 30006).
   bad_number: [21211, 21217, 21614, 21635, 30006]
-  # The login (20003), the account (10001, 20005), or the number that you send from.
-  down: [10001, 20003, 20005, 21210, 21212, 21213, 21601, 21603, 21606, 21659, 21660]
+  # The login (20003), or the number that you send from.
+  down: [20003, 21210, 21212, 21213, 21601, 21603, 21606, 21607, 21659, 21660]
+  # A toll-free number that is not verified (30032), or a local one without an active A2P 10DLC campaign.
+  unregistered: [30032, 30033, 30034, 30035]
+  # Suspended (10001, 20005, 30002, 30037), or a trial that reaches only verified numbers (21219, 21608).
+  account: [10001, 20005, 21219, 21608, 30002, 30037]
+  # A daily limit.
+  limit: [30023, 30027, 63038]
+  # The account's geographic permissions exclude the number.
+  region: [21215, 21408]
 
 texts:
   send:

@@ -3,6 +3,7 @@
 
 #include "base/moment.h"
 #include "base/today.h"
+#include "records/channel_holds.h"
 #include "records/routine.h"
 #include "workspace/unrecorded.h"
 
@@ -53,6 +54,31 @@ static void pulse_say(struct tl_json *row, const struct tl_routine_job *pulse)
         say(row, "running", "last ran at ", when);
 }
 
+/* A pass that somebody typed leaves no problem of the routine. */
+static void holds_add(struct tl_json *problems, struct tl_records *records)
+{
+    struct tl_json *holds = tl_channel_holds(records);
+
+    for (size_t i = 0; i < tl_json_count(holds); i++) {
+        const char *text = tl_json_get_str(tl_json_at(holds, i), "text");
+        struct tl_json *problem;
+        bool told = false;
+
+        for (size_t k = 0; k < tl_json_count(problems); k++)
+            told = told || strstr(tl_json_get_str(tl_json_at(problems, k), "text"), text) != NULL;
+        if (told)
+            continue;
+        problem = tl_json_object();
+        tl_json_set_str(problem, "job", "send");
+        tl_json_set_int(problem, "at_s", tl_json_get_int(tl_json_at(holds, i), "since_s"));
+        tl_json_set(problem, "failed", tl_json_bool(false));
+        tl_json_set_str(problem, "text", text);
+        tl_json_set_str(problem, "command", "tally send status");
+        tl_json_add(problems, problem);
+    }
+    tl_json_free(holds);
+}
+
 void tl_routine_status(struct tl_json *row, struct tl_workspace *ws)
 {
     struct tl_records *records;
@@ -69,6 +95,7 @@ void tl_routine_status(struct tl_json *row, struct tl_workspace *ws)
     }
     tl_routine_job_read(records, TL_ROUTINE_PULSE, &pulse);
     problems = tl_routine_problems(records);
+    holds_add(problems, records);
     if (tl_db_status(records->db, &why) != TL_OK) {
         say(row, "unknown", "unknown: ", why.text);
     } else if (pulse.at_s != 0 || has_settings(ws)) {

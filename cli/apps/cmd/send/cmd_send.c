@@ -60,7 +60,9 @@ const struct tl_cmd tl_cmd_send_check = {
     .name = "send check",
     .usage = "",
     .summary = "check the settings and templates, and log in to the servers",
-    .more = "It reads new replies, and sends nothing.",
+    .more = "It reads new replies, and sends one test email: to test_address, else to the first of "
+            "run.staff, else to your own address.  It warns of missing or broken SPF, DKIM and "
+            "DMARC records.",
     .example = "tally send check",
     .options = check_options,
     .hints = hints,

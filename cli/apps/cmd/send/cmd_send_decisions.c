@@ -70,7 +70,8 @@ static enum tl_status act_start(struct tl_call *call, struct tl_why *why)
 
 const struct tl_cmd tl_cmd_send_start = {.name = "send start",
                                          .usage = "",
-                                         .summary = "let messages go out again after a stop",
+                                         .summary =
+                                             "let messages go out again after a stop or a fault",
                                          .example = "tally send start",
                                          .options = TL_OPTIONS_NONE,
                                          .act = act_start};

@@ -28,7 +28,8 @@ static const struct tl_hint commands[] = {
     {"letters", "tally send mailed"},       {"skipped", "tally send waiting"},
     {"not_live", "tally send --dry-run"},   {"safety", "tally send replies"},
     {"protected", "tally send replies"},    {"overdue", "tally send replies"},
-    {"due_today", "tally send replies"},    {NULL, NULL}};
+    {"due_today", "tally send replies"},    {"fault", "tally send start"},
+    {"refused", "tally send check"},        {NULL, NULL}};
 
 static struct tl_json *with_command(const struct tl_json *found)
 {

@@ -1,6 +1,8 @@
 /* The commands `send`, `send check` and `send templates`. */
 #include "office.h"
 
+#include "mail/domain_check.h"
+
 #include "drop_folder/drop_folder.h"
 #include "records/messages.h"
 #include "workspace/inside.h"
@@ -173,6 +175,12 @@ static void describe(const struct tl_send_settings *settings)
                    "replies stop no reminders");
 }
 
+static void warn_of(void *host, const char *finding)
+{
+    (void)host;
+    tl_warning("%s", finding);
+}
+
 enum tl_status tl_send_check_act(struct tl_call *call, struct tl_why *why)
 {
     struct tl_office office;
@@ -185,6 +193,10 @@ enum tl_status tl_send_check_act(struct tl_call *call, struct tl_why *why)
         status = tl_smtp_new(&office.smtp, &office.settings.email, why);
     if (status == TL_OK && office.smtp != NULL)
         status = tl_smtp_check(office.smtp, why);
+    if (status == TL_OK && office.smtp != NULL) {
+        tl_domain_check(&office.settings.email, &(struct tl_finding_taker){warn_of, NULL});
+        status = tl_office_test_email(&office, why);
+    }
     if (status == TL_OK)
         status = tl_office_collect(&office, why);
     if (status == TL_OK)

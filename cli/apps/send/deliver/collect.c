@@ -1,6 +1,8 @@
 /* Reads the mailbox and the provider, and stores what came back.  It needs no node. */
 #include "office.h"
 
+#include "mail/blame.h"
+
 #include "base/today.h"
 
 /* The provider's clock may differ, and a text may be listed late. */
@@ -9,7 +11,11 @@
 
 static enum tl_status take(void *host, const struct tl_inbound *inbound, struct tl_why *why)
 {
-    return tl_message_receive(((struct tl_office *)host)->ws, inbound, why);
+    struct tl_inbound event = *inbound;
+
+    if (event.way == TL_WAY_EMAIL)
+        event.blame = tl_mail_event_blame(inbound);
+    return tl_message_receive(((struct tl_office *)host)->ws, &event, why);
 }
 
 static enum tl_status ask(void *host, const struct tl_awaited *awaited, bool *final,

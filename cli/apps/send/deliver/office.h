@@ -54,6 +54,10 @@ TL_MUST_USE enum tl_status tl_office_batches_recover(struct tl_office *office, s
 /* collect.c: stores replies, bounces and results.  It tries every source, also after a failure. */
 TL_MUST_USE enum tl_status tl_office_collect(struct tl_office *office, struct tl_why *why);
 
+/* test_email.c: offers the open `smtp` an email to staff or to ourselves.  TL_ERR_DENIED: it
+ * refuses our sender or our message.  Other failures are warnings. */
+TL_MUST_USE enum tl_status tl_office_test_email(struct tl_office *office, struct tl_why *why);
+
 /* The commands. */
 enum tl_status tl_send_act(struct tl_call *call, struct tl_why *why);
 enum tl_status tl_send_preview_act(struct tl_call *call, struct tl_why *why);

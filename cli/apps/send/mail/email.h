@@ -31,7 +31,9 @@ struct tl_email_settings {
     const char *return_path;     /* where bounces go; NULL: `from` */
     struct tl_email_access smtp_access;
     struct tl_email_access mailbox_access;
-    uint32_t timeout_s; /* for each answer of a server; 0: the default */
+    uint32_t timeout_s;        /* for each answer of a server; 0: the default */
+    const char *dkim_selector; /* NULL: the usual ones */
+    const char *resolver;      /* for the check of the domain; NULL: the system's */
 };
 enum tl_email_attach { TL_ATTACH_STATEMENT, TL_ATTACH_INVOICES, TL_ATTACH_NOTHING };
 void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fields);

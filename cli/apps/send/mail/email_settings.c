@@ -1,4 +1,5 @@
 /* Reads and checks the section `email`. */
+#include "domain_check.h"
 #include "server.h"
 
 #include "email_keys.def"
@@ -119,6 +120,7 @@ void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fie
     read_access(fields, map, smtp, &out->smtp_access);
     read_access(fields, map, mailbox, &out->mailbox_access);
     read_link(fields, map, &out->unsubscribe_url);
+    tl_domain_settings_read(out, fields, map);
     tl_fields_word(fields, map, "attach",
                    (const char *const[]){"statement", "invoices", "nothing", NULL}, &out->attach);
     tl_fields_number(fields, map, "timeout_seconds", (struct tl_field_range){1, 1800},

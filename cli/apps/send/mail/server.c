@@ -19,7 +19,7 @@ struct tl_bytes tl_server_of(const char *url)
     return mark != NULL ? tl_bytes(mark + 3, strcspn(mark + 3, "/")) : TL_BYTES_NONE;
 }
 
-static bool is_loopback(const char *url)
+bool tl_server_is_loopback(const char *url)
 {
     const struct tl_bytes server = tl_server_of(url);
     char host[32];
@@ -44,8 +44,9 @@ enum tl_status tl_server_client(struct tl_mail_client **out, const char *url,
         .url = url,
         .user = access->user,
         .ca_file = access->ca_file,
-        .plain = access->tls == TL_TLS_NONE ||
-                 (access->tls == TL_TLS_AUTO && access->ca_file == NULL && is_loopback(url)),
+        .plain =
+            access->tls == TL_TLS_NONE ||
+            (access->tls == TL_TLS_AUTO && access->ca_file == NULL && tl_server_is_loopback(url)),
         .timeout_s = timeout_s != 0 ? timeout_s : TIMEOUT_DEFAULT_S};
     enum tl_status status =
         access->user != NULL ? tl_secret_read(access->password_file, &password, why) : TL_OK;

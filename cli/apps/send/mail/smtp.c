@@ -1,6 +1,6 @@
 /* Hands messages to the mail server, and judges what became of each. */
 #include "base/mem.h"
-#include "cause.h"
+#include "blame.h"
 #include "maildir.h"
 #include "server.h"
 #include "text.h"
@@ -109,17 +109,48 @@ static bool was_stale(const struct tl_smtp_attempt *attempt)
            (attempt->stage <= TL_SMTP_SENDER || attempt->code == 0 || attempt->code == 421);
 }
 
+/* A relay that refuses one recipient may pass on what that recipient's server said, or have a rule
+ * for that domain.  A failure to connect or log in needs no hold: each pass tries it anew. */
+static struct tl_blame blame_of(const struct tl_smtp_attempt *attempt,
+                                const struct tl_mail_failure *failure, enum tl_handoff_kind kind)
+{
+    const enum tl_mail_fault fault = failure->fault;
+    const bool of_account = fault == TL_MAIL_FAULT_SEND_AS || fault == TL_MAIL_FAULT_LIMIT ||
+                            fault == TL_MAIL_FAULT_SUSPENDED;
+    struct tl_blame blame = tl_mail_blame(failure);
+
+    if (attempt->stage == TL_SMTP_OPENING || attempt->code < 400 || attempt->code == 421 ||
+        kind == TL_HANDOFF_REFUSED)
+        return (struct tl_blame){.level = TL_BLAME_NONE};
+    if (failure->cause == TL_CAUSE_SENDER) {
+        if (of_account || attempt->stage != TL_SMTP_RECIPIENT)
+            blame.level = TL_BLAME_CERTAIN;
+        return blame;
+    }
+    if (kind != TL_HANDOFF_DOWN)
+        return blame;
+    blame = tl_mail_blame(&(struct tl_mail_failure){
+        .cause = TL_CAUSE_SENDER,
+        .fault = attempt->code == 530 ? TL_MAIL_FAULT_LOGIN : TL_MAIL_FAULT_SENDER});
+    blame.level = attempt->code >= 500 ? TL_BLAME_CERTAIN : TL_BLAME_NONE;
+    return blame;
+}
+
 static void send_to_server(struct tl_smtp *smtp, const char *to, struct tl_bytes message,
                            struct tl_handoff *out)
 {
     const struct tl_email_settings *settings = smtp->settings;
     const char *from = settings->return_path != NULL ? settings->return_path : settings->from;
     struct tl_smtp_attempt attempt;
+    struct tl_mail_failure failure;
 
     tl_smtp_attempt(smtp->client, from, to, message, &attempt);
     if (was_stale(&attempt))
         tl_smtp_attempt(smtp->client, from, to, message, &attempt);
-    out->kind = verdict(&attempt, tl_mail_failure_of(tl_bytes_str(attempt.answer)).cause);
+    failure = tl_mail_failure_of(tl_bytes_str(attempt.answer));
+    out->kind = verdict(&attempt, failure.cause);
+    out->blame = blame_of(&attempt, &failure, out->kind);
+    out->rejected = attempt.code >= 500 && attempt.stage >= TL_SMTP_DATA;
     smtp->silences = attempt.code == 0 ? smtp->silences + 1u : 0;
     if (out->kind == TL_HANDOFF_LATER && smtp->silences >= SILENCES_MAX)
         out->kind = TL_HANDOFF_DOWN;

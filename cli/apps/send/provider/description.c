@@ -8,6 +8,8 @@
 #define WORDS(...)   ((const char *const[]){__VA_ARGS__, NULL})
 #define REQUEST_KEYS "method", "url", "form", "json"
 #define LIST_KEYS    REQUEST_KEYS, "list", "next", "next_url"
+#define ERROR_MEANINGS                                                                             \
+    "opted_out", "bad_number", "down", "unregistered", "account", "limit", "region"
 
 struct reading {
     struct tl_fields *fields;
@@ -39,6 +41,36 @@ bool tl_api_lists(const struct tl_yaml_node *list, const char *word)
 bool tl_api_means(const struct tl_yaml_node *map, const char *word, const char *meaning)
 {
     return tl_api_lists(child(map, meaning), word);
+}
+
+struct tl_api_fault tl_api_fault_of(const struct tl_api *api, const char *code)
+{
+    static const struct {
+        const char *meaning;
+        struct tl_api_fault fault;
+    } faults[] = {
+        {"unregistered",
+         {"our number is not registered or verified for texting",
+          {TL_BLAME_CERTAIN, "complete its registration with your provider"}}},
+        {"account",
+         {"our account is suspended or restricted",
+          {TL_BLAME_CERTAIN,
+           "check its balance and status with your provider, and upgrade a trial account"}}},
+        {"limit",
+         {"our sending limit is reached",
+          {TL_BLAME_CERTAIN, "wait, or have your provider raise the limit"}}},
+        {"region",
+         {"our account may not reach that country",
+          {TL_BLAME_LIKELY, "allow the country at your provider, or correct the number"}}},
+        {"down",
+         {"the provider refuses our number or account",
+          {TL_BLAME_CERTAIN, "look the error code up at your provider, and check your number and "
+                             "account in the settings"}}}};
+
+    for (size_t i = 0; i < sizeof faults / sizeof faults[0]; i++)
+        if (tl_api_means(api->errors, code, faults[i].meaning))
+            return faults[i].fault;
+    return (struct tl_api_fault){.blame.level = TL_BLAME_UNKNOWN};
 }
 
 static void need_text(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
@@ -255,10 +287,9 @@ void tl_api_read(struct tl_fields *fields, const struct tl_yaml_node *map,
     languages = tl_fields_map(fields, map, "languages", WORDS("en", "es"));
     tl_fields_text(fields, languages, "en", &out->english);
     tl_fields_text(fields, languages, "es", &out->spanish);
-    out->errors =
-        tl_fields_map(fields, map, "errors", WORDS("code", "opted_out", "bad_number", "down"));
+    out->errors = tl_fields_map(fields, map, "errors", WORDS("code", ERROR_MEANINGS));
     need_text(fields, out->errors, "code", &out->error_code);
-    check_meanings(fields, out->errors, WORDS("opted_out", "bad_number", "down"));
+    check_meanings(fields, out->errors, WORDS(ERROR_MEANINGS));
     read_texts(&reading, map, out);
     read_calls(&reading, map, out);
     if (out->texts.send.node == NULL && out->calls.send.node == NULL)

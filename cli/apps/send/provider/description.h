@@ -8,6 +8,8 @@
 
 #include "fields/fields.h"
 
+#include "tl/messages.h"
+
 struct tl_api_request {
     const struct tl_yaml_node *node; /* NULL: not described */
     bool get;
@@ -75,5 +77,12 @@ void tl_api_read(struct tl_fields *fields, const struct tl_yaml_node *map,
 bool tl_api_lists(const struct tl_yaml_node *list, const char *word);
 /* Whether `statuses` or `errors`, which may be NULL, gives the word that meaning. */
 bool tl_api_means(const struct tl_yaml_node *map, const char *word, const char *meaning);
+
+/* The fault of ours that an error code stands for.  If it is none, the blame is UNKNOWN. */
+struct tl_api_fault {
+    const char *words; /* static; NULL: none */
+    struct tl_blame blame;
+};
+struct tl_api_fault tl_api_fault_of(const struct tl_api *api, const char *code);
 
 #endif

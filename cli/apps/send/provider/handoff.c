@@ -32,9 +32,27 @@ static enum tl_handoff_kind refusal_kind(const struct tl_api *api,
         return TL_HANDOFF_OPTED_OUT;
     if (tl_api_means(api->errors, code.text, "bad_number"))
         return TL_HANDOFF_REFUSED;
-    if (tl_api_means(api->errors, code.text, "down") || (http >= 402 && http <= 407) || http == 415)
+    if (tl_api_fault_of(api, code.text).words != NULL || (http >= 402 && http <= 407) ||
+        http == 415)
         return TL_HANDOFF_DOWN;
     return TL_HANDOFF_LATER;
+}
+
+/* A wrong login needs no hold, and 429 only asks us to slow down. */
+static void blame(const struct tl_api *api, const struct tl_exchange *exchange,
+                  struct tl_handoff *out, struct tl_why *why)
+{
+    const struct tl_api_fault fault =
+        tl_api_fault_of(api, tl_answer_word(exchange->answer, api->error_code).text);
+
+    if (exchange->code == 401 || (out->kind != TL_HANDOFF_LATER && out->kind != TL_HANDOFF_DOWN))
+        return;
+    if (fault.words != NULL) {
+        out->blame = fault.blame;
+        (void)tl_why_wrap(why, TL_ERR_DENIED, "%s", fault.words);
+    } else if (out->kind == TL_HANDOFF_LATER && exchange->code != 429) {
+        out->blame = fault.blame;
+    }
 }
 
 static void judge(const struct tl_provider *provider, const struct tl_api_channel *channel,
@@ -45,6 +63,7 @@ static void judge(const struct tl_provider *provider, const struct tl_api_channe
     if (exchange->code / 100 != 2) {
         out->kind = refusal_kind(&provider->api, exchange);
         (void)tl_exchange_refusal(provider, exchange, why);
+        blame(&provider->api, exchange, out, why);
     } else if (id.text[0] == '\0') {
         out->kind = TL_HANDOFF_UNCLEAR;
         (void)tl_why_set(why, TL_ERR_ENCODING, "%s answered HTTP %u without a readable id",

@@ -29,9 +29,9 @@ void tl_provider_send(struct tl_provider *provider, const struct tl_provider_mes
                       struct tl_handoff *out);
 
 /* tl_provider_ask fetches what became of one message, and shows each event: for a text DELIVERED,
- * BOUNCE, FAILED or OPT_OUT; for a call CALL_ENDED, then OPT_OUT or REPLY for a key.  *final is
- * false if more may follow, so ask again later; some texts never get a result.  TL_ERR_ENCODING and
- * TL_ERR_NOT_FOUND concern this message alone, so go on with the next. */
+ * BOUNCE, FAILED, REFUSED or OPT_OUT; for a call REFUSED, or CALL_ENDED, then OPT_OUT or REPLY for
+ * a key.  *final is false if more may follow, so ask again later; some texts never get a result.
+ * TL_ERR_ENCODING and TL_ERR_NOT_FOUND concern this message alone, so go on with the next. */
 struct tl_provider_sent {
     enum tl_way way;
     const char *tracking;

@@ -12,6 +12,7 @@ struct asking {
     struct tl_json *more;
     struct tl_answer_word status;
     struct tl_answer_word code;
+    struct tl_api_fault fault;
     int64_t time_s; /* of the result; 0: the provider gives none */
     char detail[TL_MESSAGE_DETAIL];
     size_t events;
@@ -38,10 +39,19 @@ static enum tl_status unknown_status(const struct asking *asking, struct tl_why 
                       asking->provider->host, tl_answer_shown(&asking->status));
 }
 
+/* A failure, which is a refusal if its code stands for a fault of ours. */
+static struct tl_inbound failure_of(const struct asking *asking)
+{
+    return (struct tl_inbound){.kind = asking->fault.words != NULL ? TL_INBOUND_REFUSED
+                                                                   : TL_INBOUND_FAILED,
+                               .detail = asking->detail,
+                               .blame = asking->fault.blame};
+}
+
 static enum tl_status show_text(const struct asking *asking, struct tl_why *why)
 {
     const struct tl_api *api = &asking->provider->api;
-    struct tl_inbound event = {.kind = TL_INBOUND_FAILED, .detail = asking->detail};
+    struct tl_inbound event = failure_of(asking);
 
     if (tl_api_means(api->texts.statuses, asking->status.text, "delivered"))
         event = (struct tl_inbound){.kind = TL_INBOUND_DELIVERED};
@@ -109,7 +119,8 @@ static enum tl_status show_call(struct asking *asking, bool *final, struct tl_wh
         if (!tl_api_means(asking->provider->api.calls.statuses, asking->status.text,
                           ends[i].meaning))
             continue;
-        status = show(asking, "ended", event, why);
+        status = show(asking, "ended",
+                      !played && asking->fault.words != NULL ? failure_of(asking) : event, why);
         return status == TL_OK && played ? show_keys(asking, final, why) : status;
     }
     return unknown_status(asking, why);
@@ -125,8 +136,11 @@ static enum tl_status fetch(struct asking *asking, const struct tl_api_channel *
     asking->status = tl_answer_word(answer, channel->status);
     asking->code = tl_answer_word(answer, channel->code);
     asking->time_s = tl_answer_time(answer, channel->time);
-    (void)snprintf(asking->detail, sizeof asking->detail, "status %.30s, error code %.30s",
-                   tl_answer_shown(&asking->status), tl_answer_shown(&asking->code));
+    asking->fault = tl_api_fault_of(&asking->provider->api, asking->code.text);
+    (void)snprintf(asking->detail, sizeof asking->detail, "%.80s%sstatus %.30s, error code %.30s",
+                   asking->fault.words != NULL ? asking->fault.words : "",
+                   asking->fault.words != NULL ? ": " : "", tl_answer_shown(&asking->status),
+                   tl_answer_shown(&asking->code));
     tl_json_free(answer);
     return status;
 }

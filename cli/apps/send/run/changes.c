@@ -3,6 +3,8 @@
 
 #include "jobs.h"
 
+#include "mail/domain_check.h"
+
 #include "base/mem.h"
 #include "base/today.h"
 #include "dry_run/rules.h"
@@ -135,6 +137,11 @@ static void reload(struct changing *c)
 
 /* ---- what changes no file ---- */
 
+static void finding_add(void *host, const char *finding)
+{
+    tl_run_append(((struct changing *)host)->outcome, " Warning: %s.", finding);
+}
+
 static enum tl_status test_send(struct changing *c, const char *to, struct tl_why *why)
 {
     const struct tl_email words = {
@@ -154,8 +161,11 @@ static enum tl_status test_send(struct changing *c, const char *to, struct tl_wh
     tl_staff_email(c->round, smtp, &words, &handoff);
     tl_smtp_free(smtp);
     if (handoff.kind != TL_HANDOFF_TAKEN)
-        return tl_why_set(why, TL_ERR_IO, "the test email was not accepted: %s", handoff.detail);
+        return tl_why_set(why, TL_ERR_IO, "the test email was not accepted: %s%s%s", handoff.detail,
+                          handoff.blame.remedy != NULL ? "; " : "",
+                          handoff.blame.remedy != NULL ? handoff.blame.remedy : "");
     tl_run_append(c->outcome, "The mail server accepted it. Look in your inbox, and in spam.");
+    tl_domain_check(&c->round->settings->email, &(struct tl_finding_taker){finding_add, c});
     return TL_OK;
 }
 

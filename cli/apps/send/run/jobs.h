@@ -42,6 +42,8 @@ void tl_job_backup(const struct tl_round *round);
 void tl_job_summary(const struct tl_round *round);
 /* tl_job_alarm emails the staff at once when the assistant has met a safety concern. */
 void tl_job_alarm(const struct tl_round *round);
+/* tl_job_fault_alarm emails them once for each channel that a fault of ours holds. */
+void tl_job_fault_alarm(const struct tl_round *round);
 /* tl_staff_email sends the recipient, subject and text of `words` to a colleague. */
 void tl_staff_email(const struct tl_round *round, struct tl_smtp *smtp,
                     const struct tl_email *words, struct tl_handoff *handoff);

@@ -5,13 +5,15 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/asks.h"
+#include "records/channel_holds.h"
 
 #include "tl/entry.h"
 
 #include <inttypes.h>
 #include <string.h>
 
-#define UNREAD_S (7 * 86400)
+#define UNREAD_S      (7 * 86400)
+#define ALARM_RETRY_S 3600
 
 static enum tl_status save(const struct tl_round *round, const struct tl_summary *summary,
                            struct tl_why *why)
@@ -97,6 +99,42 @@ void tl_job_alarm(const struct tl_round *round)
         tl_warning("cannot tell all staff of a safety concern: %s", why.text);
     if (left)
         tl_sender_set(round->records, TL_SAFETY_TOLD, alarms, "");
+}
+
+/* A relay that refuses customers' email may still take the staff's, so it is tried all the same.
+ * `told` has the beginning of the last hold that staff know of. */
+static void fault_tell(const struct tl_round *round, const struct tl_json *hold)
+{
+    const int64_t since_s = tl_json_get_int(hold, "since_s");
+    char text[TL_ROUTINE_TEXT] = "";
+    const struct tl_summary alarm = {.subject = "Messages to customers are held", .text = text};
+    struct tl_why why = {0};
+    bool left = false;
+    char told[32];
+    char tried[32];
+
+    (void)snprintf(told, sizeof told, "fault_told_%d", (int)tl_json_get_int(hold, "way"));
+    (void)snprintf(tried, sizeof tried, "fault_tried_%d", (int)tl_json_get_int(hold, "way"));
+    if (tl_sender_number(round->records, told) == since_s ||
+        tl_now_s() - tl_sender_number(round->records, tried) < ALARM_RETRY_S)
+        return;
+    tl_run_append(text,
+                  "At %s, %s.\n\nThe messages stay due, and go out once a trial message succeeds. "
+                  "When the fault is fixed, you can also choose \"It is fixed\" on the Today page, "
+                  "or run: tally send start\n",
+                  round->member, tl_json_get_str(hold, "text"));
+    if (email_all(round, &alarm, &left, &why) != TL_OK)
+        tl_warning("cannot tell all staff that messages are held: %s", why.text);
+    tl_sender_set(round->records, left ? told : tried, left ? since_s : tl_now_s(), "");
+}
+
+void tl_job_fault_alarm(const struct tl_round *round)
+{
+    struct tl_json *holds = tl_channel_holds(round->records);
+
+    for (size_t i = 0; i < tl_json_count(holds) && round->plan->staff_count > 0; i++)
+        fault_tell(round, tl_json_at(holds, i));
+    tl_json_free(holds);
 }
 
 /* Where nobody gets the email, `tally status` goes on showing what a person must review. */

@@ -229,6 +229,7 @@ static void jobs_do(const struct tl_round *round)
         tl_job_send(round, "a dropped file waits or has failed, or people are not matched yet");
         tl_job_alarm(round);
     }
+    tl_job_fault_alarm(round);
     tl_job_backup(round);
 }
 

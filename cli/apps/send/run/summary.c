@@ -209,9 +209,10 @@ static void see_sending(void *host, const char *list, const struct tl_json *row)
         strcmp(topic, "calls") == 0 || strcmp(topic, "letters_written") == 0)
         return;
     add(host,
-        strcmp(topic, "safety") == 0 ? SAFETY
-        : person                     ? PERSON
-                                     : WENT_OUT,
+        strcmp(topic, "safety") == 0  ? SAFETY
+        : strcmp(topic, "fault") == 0 ? FAILED
+        : person                      ? PERSON
+                                      : WENT_OUT,
         tl_json_get_str(row, "text"), person && command[0] == '\0' ? "tally send status" : command);
 }
 

@@ -8,6 +8,16 @@
 #define HOURS       24
 #define HOURS_LEAST 8 /* in a chart, so that one bar does not fill it */
 
+static void add_faults(struct tl_json *sender, const struct tl_json *texts)
+{
+    struct tl_json *faults = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(texts); i++)
+        tl_json_add(faults, tl_desk_cause(tl_json_chars(tl_json_at(texts, i))));
+    tl_json_set(sender, "faults", faults);
+    tl_json_set(sender, "has_fault", tl_json_bool(tl_json_count(texts) > 0));
+}
+
 bool tl_desk_add_sender(struct tl_page *page)
 {
     struct tl_why why = {0};
@@ -28,6 +38,7 @@ bool tl_desk_add_sender(struct tl_page *page)
         tl_json_set(sender, "held", tl_desk_cause(tl_json_get_str(state, "held")));
     if (strstr(tl_json_get_str(state, "held"), "payments may be missing") != NULL)
         tl_json_set(sender, "needs_file", tl_json_bool(true));
+    add_faults(sender, tl_json_get(state, "faults"));
     tl_json_set(sender, "unclear",
                 tl_desk_count(tl_json_get_int(state, "unclear"), "message", "messages"));
     for (size_t i = 0; i < tl_json_count(tl_json_get(state, "batches")); i++) {

@@ -84,7 +84,10 @@ static void turn(struct tl_page *page, bool on)
 
     if (!tl_desk_went_well(page, tl_send_switch(page->ws, on, &why), &why))
         return;
-    tl_page_notice(page, on ? "sending is no longer paused" : "you have paused sending");
+    tl_page_notice(page, tl_page_exact(page, "mended")[0] != '\0'
+                             ? "held messages go out at the next check"
+                         : on ? "sending is no longer paused"
+                              : "you have paused sending");
     tl_page_go(page, strcmp(tl_page_exact(page, "from"), "sending") == 0 ? "/sending" : "/");
 }
 

@@ -1,0 +1,106 @@
+/* Stores the holds of channels. */
+#include "channel_holds.h"
+
+#include <stdio.h>
+
+/* channel_hold: see struct tl_channel_hold.
+ * message_failure: a message that failed for a cause that is or may be ours.  `ours`: it does not
+ * count against the recipient.  `trial`: its number among the trials of a hold, or 0.  `spent`: a
+ * hold has ended since it was sent, so it is no reason for another. */
+static const char *const steps[] = {
+    "CREATE TABLE channel_hold (way INTEGER PRIMARY KEY, since_s INTEGER NOT NULL,"
+    " mended_s INTEGER NOT NULL, trial_s INTEGER NOT NULL, trials INTEGER NOT NULL,"
+    " waiting INTEGER NOT NULL, stamp INTEGER NOT NULL, late INTEGER NOT NULL,"
+    " trial TEXT NOT NULL, cause TEXT NOT NULL, remedy TEXT NOT NULL);"
+    "CREATE TABLE message_failure (message TEXT PRIMARY KEY, way INTEGER NOT NULL,"
+    " address TEXT NOT NULL, day INTEGER NOT NULL, ours INTEGER NOT NULL, late INTEGER NOT NULL,"
+    " trial INTEGER NOT NULL, spent INTEGER NOT NULL, cause TEXT NOT NULL, remedy TEXT NOT NULL);"
+    "CREATE INDEX message_failure_address ON message_failure (address, way);"};
+static const struct tl_records_part part = {"channel_holds", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_channel_holds_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+#define HOLDS                                                                                      \
+    "SELECT way, since_s, mended_s, trial_s, trials, waiting, stamp, late, trial, cause, remedy"   \
+    " FROM channel_hold WHERE "
+
+static bool take_hold(void *host, const struct tl_db_row *row)
+{
+    struct tl_channel_hold *hold = host;
+    const struct tl_cell *cell = row->cell;
+
+    *hold = (struct tl_channel_hold){.since_s = cell[1].number,
+                                     .mended_s = cell[2].number,
+                                     .trial_s = cell[3].number,
+                                     .trials = cell[4].number,
+                                     .waiting = cell[5].number,
+                                     .stamp = cell[6].number,
+                                     .late = cell[7].number != 0};
+    tl_cell_copy(hold->trial, sizeof hold->trial, &cell[8]);
+    tl_cell_copy(hold->cause, sizeof hold->cause, &cell[9]);
+    tl_cell_copy(hold->remedy, sizeof hold->remedy, &cell[10]);
+    return false;
+}
+
+struct tl_channel_hold tl_channel_hold_read(struct tl_records *records, uint32_t way)
+{
+    const struct tl_cell cell = tl_cell_int(way);
+    struct tl_channel_hold hold = {.since_s = 0};
+
+    tl_db_few(records->db, HOLDS "way = ?", &cell, 1, &(struct tl_db_visitor){take_hold, &hold});
+    return hold;
+}
+
+void tl_channel_hold_write(struct tl_records *records, uint32_t way,
+                           const struct tl_channel_hold *hold)
+{
+    const struct tl_cell cells[] = {
+        tl_cell_int(way),           tl_cell_int(hold->since_s), tl_cell_int(hold->mended_s),
+        tl_cell_int(hold->trial_s), tl_cell_int(hold->trials),  tl_cell_int(hold->waiting),
+        tl_cell_int(hold->stamp),   tl_cell_int(hold->late),    tl_cell_text(hold->trial),
+        tl_cell_text(hold->cause),  tl_cell_text(hold->remedy)};
+
+    tl_db_put(records->db,
+              "INSERT INTO channel_hold VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (way)"
+              " DO UPDATE SET since_s = excluded.since_s, mended_s = excluded.mended_s, trial_s ="
+              " excluded.trial_s, trials = excluded.trials, waiting = excluded.waiting, stamp ="
+              " excluded.stamp, late = excluded.late, trial = excluded.trial, cause ="
+              " excluded.cause, remedy = excluded.remedy",
+              cells, sizeof cells / sizeof cells[0]);
+}
+
+/* The records store these numbers of enum tl_way. */
+enum { EMAIL = 2, TEXTS = 3 };
+
+static bool add_hold(void *holds, const struct tl_db_row *row)
+{
+    const int64_t way = row->cell[0].number;
+    struct tl_json *item = tl_json_object();
+    struct tl_channel_hold hold;
+    char text[500];
+
+    (void)take_hold(&hold, row);
+    (void)snprintf(text, sizeof text, "%s are held for a fault on our side: %s; %s",
+                   way == EMAIL   ? "emails"
+                   : way == TEXTS ? "texts"
+                                  : "recorded calls",
+                   hold.cause, hold.remedy);
+    tl_json_set_int(item, "way", way);
+    tl_json_set_int(item, "since_s", hold.since_s);
+    tl_json_set_str(item, "text", text);
+    tl_json_add(holds, item);
+    return true;
+}
+
+struct tl_json *tl_channel_holds(struct tl_records *records)
+{
+    struct tl_json *holds = tl_json_array();
+
+    if (tl_db_has(records->db, "channel_hold"))
+        tl_db_few(records->db, HOLDS "since_s <> 0 ORDER BY way", NULL, 0,
+                  &(struct tl_db_visitor){add_hold, holds});
+    return holds;
+}
