@@ -75,10 +75,9 @@ static void write_sender(struct tl_records *records, FILE *to)
     tl_sender_text(records, "pass", text, sizeof text);
     tl_metric(to, "tally_sender_live", "1 if that pass was live.", strcmp(text, "live") == 0);
     tl_sender_text(records, "held", text, sizeof text);
-    tl_metric(to, "tally_sender_held", "1 if a guard holds the messages.", text[0] != '\0');
     holds = tl_channel_holds(records);
-    tl_metric(to, "tally_sender_channels_held", "Channels that are held for a fault of ours.",
-              (double)tl_json_count(holds));
+    tl_metric(to, "tally_sender_held", "1 if a guard or a fault holds messages.",
+              text[0] != '\0' || tl_json_count(holds) > 0);
     tl_json_free(holds);
     tl_metric(to, "tally_sender_stopped", "1 if a person has stopped sending.",
               tl_sender_number(records, "stopped") != 0);
