@@ -795,7 +795,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally send check*
 	Check the settings and templates, and log in to the servers.
 
-	It reads new replies, and sends nothing.
+	It reads new replies, and sends one test email: to test\_address, else to the first of run.staff, else to your
+	own address. It warns of missing or broken SPF, DKIM and DMARC records.
 
 *tally send templates* FOLDER
 	Write the shipped templates into a folder, for editing.
@@ -822,7 +823,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	works while the node is down.
 
 *tally send start*
-	Let messages go out again after a stop.
+	Let messages go out again after a stop or a fault.
 
 ## WHAT MESSAGES LEAVE FOR STAFF
 
@@ -869,12 +870,13 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Look for its id in the log of your mail server, or for its time in your provider's.
 
-*tally assistant try* FILE [--sheet NAME]
+*tally assistant try* FILE [--business] [--invoices LIST] [--today DATE] [--sheet NAME]
 	Show the intents that are recognized in each message.
 
-	Reads the column 'text' of a CSV file or workbook, and prints CSV with 'text', 'intents' and 'handed\_over' for
-	each row. A message is handed over to a person unless all of it is routine, or it is a bare STOP. JSON adds
-	the language, amount and day. The command needs no node, and sends and records nothing.
+	Reads the column 'text' of a CSV file or workbook, and prints CSV with a row for each message. It is
+	'handed\_over' to a person unless all of it is routine, or it is a bare STOP. 'acts' has the intents on which
+	the assistant would protect the writer without asking anyone. 'invoices', 'amount' and 'date' are what it
+	understood. The command needs no node, and sends and records nothing.
 
 ## THE DEBTOR'S PAGE
 

@@ -13,6 +13,15 @@
 #define SHARE_ONE_IN 10
 #define ASK_PROVIDER "ask your provider why several recipients failed this way"
 
+/* A trial that is refused at once costs nothing.  One that is refused later costs a fee or
+ * reputation. */
+int64_t tl_trial_pause_s(const struct tl_channel_hold *hold)
+{
+    if (hold->late)
+        return (int64_t)3600 << (hold->trials < 4 ? hold->trials : 4);
+    return hold->trials < 8 ? 900 : 3600;
+}
+
 static void open_hold(struct tl_records *records, enum tl_way way, const struct tl_failure *failure)
 {
     struct tl_channel_hold hold = tl_channel_hold_read(records, way);

@@ -12,15 +12,6 @@
 static const enum tl_way ways[] = {TL_WAY_EMAIL, TL_WAY_TEXTS, TL_WAY_VOICE};
 #define WAYS (sizeof ways / sizeof ways[0])
 
-/* A trial that is refused at once costs nothing.  One that is refused later costs a fee or
- * reputation. */
-int64_t tl_trial_pause_s(const struct tl_channel_hold *hold)
-{
-    if (hold->late)
-        return (int64_t)3600 << (hold->trials < 4 ? hold->trials : 4);
-    return hold->trials < 8 ? 900 : 3600;
-}
-
 static void end_hold(struct tl_records *records, enum tl_way way)
 {
     const struct tl_cell cell = tl_cell_int(way);

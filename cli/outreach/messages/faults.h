@@ -37,7 +37,7 @@ void tl_fault_came_back(struct tl_records *records, struct tl_given *given,
 /* Staff say that every fault is mended. */
 void tl_faults_clear(struct tl_records *records);
 
-/* Between the two files. */
+/* What fault_holds.c needs of fault_evidence.c. */
 struct tl_failure {
     const struct tl_journal_row *message;
     const char *cause;
