@@ -132,6 +132,8 @@ static void bounces_in_prose_name_our_message(void **state)
         {TL_INBOUND_BOUNCE, DAEMON "In-Reply-To: " OURS "\nContent-Transfer-Encoding: "
                                    "quoted-printable\n\npat@example.org: no su=\nch user\n"},
         {TL_INBOUND_BOUNCE, DAEMON "\nCheck for spam filters and SPF.\n\n" DEAD COPY},
+        {TL_INBOUND_BOUNCE, DAEMON "Content-Type: multipart/mixed; boundary=b\n\n--b\n\n" DEAD
+                                   "--b\nContent-Disposition: attachment\n\n" COPY "--b--\n"},
         {TL_INBOUND_FAILED, DAEMON "\nSomething odd happened.\n\n" COPY},
         {TL_INBOUND_FAILED,
          DAEMON "\nSubject: Account not found\npat@example.org: 554 no\n\n" COPY},
@@ -180,6 +182,7 @@ static void other_message_ids_leave_recipient_and_subject(void **state)
     (void)state;
     assert_true(relayed.kind == TL_INBOUND_BOUNCE && relayed.about_pat && !relayed.named);
     assert_string_equal(relayed.subject, "Señor");
+    assert_string_equal(take(DAEMON "\nSubject: 'Your acc...'\n\n" DEAD).subject, "");
     assert_false(in_our_thread.named);
     assert_true(by_ses.kind == TL_INBOUND_BOUNCE && by_ses.about_pat);
     assert_string_equal(by_ses.subject, "Hi");

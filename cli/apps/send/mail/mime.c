@@ -283,6 +283,19 @@ static enum tl_mime_report report_of(GMimeObject *part)
                                                                 : TL_REPORT_NONE;
 }
 
+/* Some servers return the headers as a text file. */
+static void read_text_file(struct tl_mime *out, GMimeObject *part)
+{
+    struct tl_mail_text text = {0};
+
+    put_content(&text, part);
+    if (tl_mail_field(tl_mail_bytes(&text), "Received").len > 0 &&
+        tl_mail_field(tl_mail_bytes(&text), "Message-ID").len > 0)
+        tl_mail_put(&out->returned, text.chars, text.len);
+    tl_mem_free(text.chars);
+    note_file(out, part);
+}
+
 static void read_leaf(struct tl_mime *out, GMimeObject *part)
 {
     if (report_of(part) != TL_REPORT_NONE) {
@@ -299,6 +312,8 @@ static void read_leaf(struct tl_mime *out, GMimeObject *part)
         put_content(&html, part);
         tl_html_text(&out->body, tl_bytes(html.chars, html.len));
         tl_mem_free(html.chars);
+    } else if (is_type(part, "text", "plain")) {
+        read_text_file(out, part);
     } else {
         note_file(out, part);
     }

@@ -182,6 +182,13 @@ static void note_subject(const struct tl_mime *mime, struct tl_mail_finding *out
     tl_mem_free(subject.chars);
 }
 
+/* Without the headers, a subject is the server's retelling, which may be cut, quoted or garbled.
+ * An address that is dead today is dead for our email too, so the recipient is then enough. */
+static bool needs_subject(const struct tl_mime *mime, const struct tl_mail_finding *finding)
+{
+    return finding->kind != TL_INBOUND_BOUNCE || tl_prose_returned(mime, "Message-ID").len > 0;
+}
+
 static size_t read_bounce(const struct tl_mime *mime, const struct tl_email_settings *settings,
                           struct tl_mail_finding *out)
 {
@@ -194,7 +201,7 @@ static size_t read_bounce(const struct tl_mime *mime, const struct tl_email_sett
         count = read_prose(mime, settings, &prose, out);
     if (count == 1 && out->address[0] == '\0' && out->kind != TL_INBOUND_AUTOMATIC)
         (void)find_address(tl_prose_returned(mime, "To"), settings, out->address);
-    if (count > 0)
+    if (count > 1 || (count == 1 && needs_subject(mime, out)))
         note_subject(mime, out);
     for (size_t i = 1; i < count; i++)
         memcpy(out[i].subject, out->subject, sizeof out->subject);
