@@ -24,7 +24,7 @@ LAYERS = {
     "contracts": ("money", "case", "policy", "law", "run", "person", "balance", "lifecycle", "entries", "members", "engine",
                   "proof", "metro2"),
     "node": ("host", "consensus", "signer", "work", "net", "state", "agree", "sync", "vault", "api", ""),
-    "cli/common": ("base", "result", "db", "http", "intake", "fields", "template"),
+    "cli/common": ("base", "result", "db", "http", "intake", "fields", "oauth", "template"),
     "cli/formats": ("mapping", "lists", "bank_files", "policy"),
     "cli/member": ("drop_folder", "client", "replay", "records", "show", "book", "workspace", "import", "post", "receipt",
                    "vault", "tokens", "staff"),

@@ -1,0 +1,155 @@
+/* Asks the token server, and judges its answer (RFC 6749, section 5). */
+#include "parts.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+#include "fields/fields.h"
+#include "http/http_client.h"
+
+#include "tl/clock.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#define ANSWER_MAX (64u << 10)
+#define TIMEOUT_MS 20000u
+#define TRIES      3u
+#define PAUSE_MS   300u
+#define USUAL_S    3600
+#define LONGEST_S  (366 * 86400)
+
+/* A server's text can repeat what it was sent, so only these words are shown. */
+const char *tl_oauth_error_name(const char *error)
+{
+    static const char *const names[] = {
+        "access_denied",       "admin_policy_enforced",  "consent_required",
+        "deleted_client",      "interaction_required",   "invalid_client",
+        "invalid_grant",       "invalid_request",        "invalid_scope",
+        "login_required",      "server_error",           "temporarily_unavailable",
+        "unauthorized_client", "unsupported_grant_type", "unsupported_response_type"};
+
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        if (strcmp(names[i], error) == 0)
+            return names[i];
+    return "unknown error";
+}
+
+static bool may_pass(uint16_t code)
+{
+    return code >= 500 || code == 429 || code == 408;
+}
+
+static enum tl_status post(const struct tl_oauth_app *app, const char *form,
+                           struct tl_http_response *response, struct tl_why *why)
+{
+    static const char *const headers[] = {"Content-Type: application/x-www-form-urlencoded",
+                                          "Accept: application/json", NULL};
+    const struct tl_http_request request = {.url = app->token_url,
+                                            .body = tl_bytes_str(form),
+                                            .headers = headers,
+                                            .ca_file = app->ca_file,
+                                            .timeout_ms = TIMEOUT_MS};
+
+    for (unsigned tries = 1;; tries++) {
+        enum tl_status status = tl_http_send(&request, response, why);
+
+        if (status == TL_OK && may_pass(response->code))
+            status = tl_why_set(why, TL_ERR_UNREACHABLE, "it answered %u", response->code);
+        if (status == TL_OK || status == TL_ERR_USAGE || status == TL_ERR_IO)
+            return status;
+        if (tries == TRIES || response->retry_after_s > 1)
+            return tl_why_wrap(why, TL_ERR_UNREACHABLE, "the sign-in server is not available");
+        tl_clock_sleep_ms((response->retry_after_s == 1 ? 1000u : PAUSE_MS) * tries);
+    }
+}
+
+static enum tl_status refusal(uint16_t code, const struct tl_json *answer, struct tl_why *why)
+{
+    const char *error = tl_oauth_error_name(tl_json_get_str(answer, "error"));
+    int64_t number = 0;
+    char cause[80];
+
+    /* Microsoft's number is what its help pages are found by. */
+    if (tl_json_number(tl_json_at(tl_json_get(answer, "error_codes"), 0), &number))
+        (void)snprintf(cause, sizeof cause, "%s, AADSTS%" PRId64, error, number);
+    else
+        (void)snprintf(cause, sizeof cause, "%s", error);
+    if (tl_json_get(answer, "error") == NULL)
+        return tl_why_set(why, TL_ERR_UNREACHABLE,
+                          "the sign-in server answered %u without a usable token", code);
+    if (strcmp(error, "invalid_grant") == 0 || strstr(error, "_required") != NULL)
+        return tl_why_set(why, TL_ERR_REFUSED, "the sign-in is not valid (%s)", cause);
+    return tl_why_set(why, TL_ERR_DENIED,
+                      "the application is refused (%s); check its registration, ID and secret",
+                      cause);
+}
+
+/* It goes into headers and logins, where a control character would end it. */
+static bool is_token(const char *text)
+{
+    for (const char *at = text; *at != '\0'; at++)
+        if ((unsigned char)*at < ' ' || (unsigned char)*at > '~')
+            return false;
+    return text[0] != '\0';
+}
+
+/* Some servers write the number as a text. */
+static int64_t lifetime_s(const struct tl_json *answer)
+{
+    const char *text = tl_json_get_chars(answer, "expires_in");
+    const int64_t seconds =
+        text != NULL ? strtoll(text, NULL, 10) : tl_json_get_int_or(answer, "expires_in", USUAL_S);
+
+    return seconds < 0 ? 0 : seconds > LONGEST_S ? LONGEST_S : seconds;
+}
+
+static enum tl_status answer_take(const struct tl_http_response *response, struct tl_json *tokens,
+                                  struct tl_why *why)
+{
+    char ignored[80];
+    struct tl_json *answer = tl_json_parse(tl_buf_bytes(&response->body), ignored, sizeof ignored);
+    const char *type = tl_json_get_chars(answer, "token_type");
+    enum tl_status status = TL_OK;
+
+    if (response->code == 200 && is_token(tl_json_get_str(answer, "access_token")) &&
+        (type == NULL || strcasecmp(type, "bearer") == 0)) {
+        tl_json_set_str(tokens, "access", tl_json_get_str(answer, "access_token"));
+        tl_json_set_int(tokens, "expires_s", tl_now_s() + lifetime_s(answer));
+        if (is_token(tl_json_get_str(answer, "refresh_token")))
+            tl_json_set_str(tokens, "refresh", tl_json_get_str(answer, "refresh_token"));
+    } else {
+        status = refusal(response->code, answer, why);
+    }
+    tl_json_free(answer);
+    return status;
+}
+
+enum tl_status tl_oauth_grant(const struct tl_oauth_app *app, const struct tl_query_pair *pairs,
+                              size_t count, struct tl_json *tokens, struct tl_why *why)
+{
+    struct tl_file_bytes secret = {NULL, 0};
+    struct tl_http_response response = {.code = 0};
+    enum tl_status status =
+        app->secret_file != NULL ? tl_secret_read(app->secret_file, &secret, why) : TL_OK;
+    const struct tl_query_pair client[] = {{"client_id", app->client_id},
+                                           {"client_secret", secret.text}};
+    char *start;
+    char *form;
+
+    if (status != TL_OK)
+        return status;
+    start = tl_query_write("", client, 2);
+    form = tl_query_write(start, pairs, count);
+    response.body = tl_buf(tl_mem_new(ANSWER_MAX, 1), ANSWER_MAX);
+    status = post(app, form, &response, why);
+    if (status == TL_OK)
+        status = answer_take(&response, tokens, why);
+    tl_wipe(response.body.ptr, ANSWER_MAX);
+    tl_mem_free(response.body.ptr);
+    tl_query_free(form);
+    tl_query_free(start);
+    tl_file_bytes_free(&secret);
+    return status;
+}
