@@ -40,9 +40,9 @@ class Sender(Member):
         self.settings.write_text(SETTINGS.format(live=str(live).lower(), zone=ZONE, smtp=self.server.url, timeout=timeout,
                                                  more="\n".join(more)))
 
-    def start_tally(self, *words, **environment):
+    def start_tally(self, *words, stdin=subprocess.DEVNULL, **environment):
         return subprocess.Popen(self.node.command(*map(str, words)), env={**self.environment, "TZ": ZONE, **environment},
-                                cwd=self.base, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
+                                cwd=self.base, stdin=stdin, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
 
     def tally(self, *words, code=0, seconds=COMMAND_SECONDS):
         process = self.start_tally(*words)

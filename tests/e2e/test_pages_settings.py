@@ -65,9 +65,10 @@ def first_settings(acme, admin, smtp, imap):
     form.send()
     mail = {"from": LOGIN[0], "smtp": f"127.0.0.1:{smtp.port}", "user": LOGIN[0], "password": LOGIN[1], "mailbox": imap.url}
     for wrong, cause in (({"from": "Billing <b@example.com>"}, "one email address"), ({"smtp": "maildir:sent"}, "mail server like"),
+                         ({"smtp": "127.0.0.1:465x"}, "mail server like"), ({"mailbox": "127.0.0.1:99300"}, "server like"),
                          ({"password": ""}, "Enter the password"), ({"user": ""}, "needs a user name")):
         refused = page.submit("Save mail server", 422, **(mail | wrong)).has(cause)
-        expect(b"w0rd" not in refused.raw and imap.url.encode() in refused.raw, "the form shows the password, or lost the rest")
+        expect(b"w0rd" not in refused.raw and (mail | wrong)["mailbox"].encode() in refused.raw, "the form shows the password, or lost the rest")
     page.submit("Save mail server", **mail)
     expect(admin.get("/settings").text.count("Waiting") == 2, "a double click made two changes")
     acme.node.run("run", "--once", check=False)
@@ -80,7 +81,8 @@ def first_settings(acme, admin, smtp, imap):
 
 def sending(acme, admin, manager, file, smtp):
     page = settled(admin, SENDING)
-    expect("Done" in outcome(page, "Send a test email", to="me@example.com"), "the test email failed")
+    said = outcome(page, "Send a test email", to="me@example.com")
+    expect("Done" in said and "incoming server works" in said, said)
     expect([message.recipients for message in smtp.messages] == [["me@example.com"]] and smtp.logins, "no test email came")
     before = file.read_text()
     page.submit("Save mail server", 422, smtp="127.0.0.1:1").has("Enter the password")
@@ -124,6 +126,18 @@ def unsigned(acme, admin, file):
     acme.node.run("run", "--once", check=False)
     admin.get(SENDING).has("Failed", "key of the staff")
     expect(file.read_text() == before, "an unsigned change was written")
+
+
+def ports(admin, file):
+    """Only the two ports of RFC 8314 begin with TLS, whatever their digits begin with."""
+    before = file.read_text()
+    for smtp, imap, secure in (("127.0.0.1:46599", "127.0.0.1:9931/Bills", ""), ("[::1]:465", "127.0.0.1:993/Bills", "s")):
+        admin.get(SENDING).submit("Save mail server", smtp=smtp, mailbox=imap, password=LOGIN[1])
+        asked = dict(admin.get(SENDING).form("Save mail server").pairs)
+        expect((asked["smtp"], asked["mailbox"]) == (smtp, imap), asked)
+        admin.get(SENDING).submit("Save mail server", smtp=f"smtp{secure}://{smtp}", mailbox=f"imap{secure}://{imap}").has(
+            "Nothing was changed")
+    expect(file.read_text() == before, "no routine runs, so none of these servers is tried")
 
 
 def templates(acme, manager, file):
@@ -183,7 +197,8 @@ def roles(server, manager):
         clerk.get(path, 403)
     for path in (f"{SENDING}/sender", f"{SENDING}/test", f"{SENDING}/mode", SCHEDULE, REMINDER):
         clerk.post(path, 403)
-    manager.post(f"{SENDING}/mail", 403)
+    for form in ("mail", "login", "sign-in"):
+        manager.post(f"{SENDING}/{form}", 403)
 
 
 def pages_settings(build, _):
@@ -199,5 +214,6 @@ def pages_settings(build, _):
             schedule(acme, manager)
         unsigned(acme, admin, file)
         broken_by_hand(acme, admin, file, smtp)
+        ports(admin, file)
         for path in (acme.home / "routine.log", server.log, *pathlib.Path(acme.node.dir, "records").glob("*.*")):
             expect(b"w0rd" not in path.read_bytes(), f"{path.name} has the password")

@@ -202,6 +202,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_send,
          &tl_cmd_send_preview,
          &tl_cmd_send_check,
+         &tl_cmd_send_login,
          &tl_cmd_send_templates,
          &tl_cmd_send_status,
          &tl_cmd_send_waiting,

@@ -94,6 +94,7 @@ extern const struct tl_cmd tl_cmd_run_setup;
 extern const struct tl_cmd tl_cmd_send;
 extern const struct tl_cmd tl_cmd_send_preview;
 extern const struct tl_cmd tl_cmd_send_check;
+extern const struct tl_cmd tl_cmd_send_login;
 extern const struct tl_cmd tl_cmd_send_templates;
 extern const struct tl_cmd tl_cmd_send_status;
 extern const struct tl_cmd tl_cmd_send_waiting;

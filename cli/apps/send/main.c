@@ -9,6 +9,7 @@ int main(int argc, char **argv)
                                                  {"send", tl_send_act},
                                                  {"send preview", tl_send_preview_act},
                                                  {"send check", tl_send_check_act},
+                                                 {"send login", tl_send_login_act},
                                                  {"send templates", tl_send_templates_act},
                                                  {NULL, NULL}};
 

@@ -34,11 +34,15 @@ static enum tl_status perform(struct tl_mail_client *client, const char *url, co
 
     if (handle != NULL && TL_CURL_SET(URL, url) && TL_CURL_SET(CUSTOMREQUEST, command) &&
         TL_CURL_SET(WRITEFUNCTION, on_data) && TL_CURL_SET(WRITEDATA, out))
-        result = tl_curl.easy_perform(handle);
+        do
+            result = tl_mail_client_perform(client);
+        while (tl_mail_client_retries(client, result));
     if (result == CURLE_OK)
         return TL_OK;
     tl_mail_client_close(client);
     status = status_of(result);
+    if (tl_mail_client_refusal(client, result) != NULL)
+        return tl_why_set(why, status, "%s", tl_mail_client_refusal(client, result));
     return tl_why_set(why, status, "%s",
                       status == TL_ERR_DENIED       ? "the server refused the login or the folder"
                       : result == CURLE_QUOTE_ERROR ? "the server refused a command"

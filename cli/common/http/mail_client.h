@@ -9,13 +9,21 @@
 #include "tl/bytes.h"
 #include "tl/why.h"
 
+/* Gives an OAuth access token for each new connection, to be freed with tl_mem_free.  `refused` is
+ * NULL, or the one that the server has just refused.  `host` is borrowed for the client's life. */
+struct tl_mail_bearer {
+    enum tl_status (*token)(const void *host, const char *refused, char **out, struct tl_why *why);
+    const void *host;
+};
+
 struct tl_mail_server {
     const char *url;      /* smtp, smtps, imap or imaps; an SMTP path is the name for EHLO */
     const char *user;     /* NULL: no login */
     const char *password; /* with `user` */
-    const char *ca_file;  /* the only authorities to trust; NULL: the system's */
-    bool plain;           /* without TLS; has no effect with a login, smtps or imaps */
-    uint32_t timeout_s;   /* for connecting, for each answer, and for a stalled transfer */
+    struct tl_mail_bearer bearer; /* in the place of `password`: XOAUTH2 */
+    const char *ca_file;          /* the only authorities to trust; NULL: the system's */
+    bool plain;                   /* without TLS; has no effect with a login, smtps or imaps */
+    uint32_t timeout_s;           /* for connecting, for each answer, and for a stalled transfer */
 };
 
 struct tl_mail_client;
@@ -41,7 +49,7 @@ struct tl_smtp_attempt {
     bool reused;       /* it began on a connection that was open already */
     unsigned code;     /* the answer at that stage; 0: none came */
     char answer[600];  /* its lines, which may hold addresses */
-    const char *error; /* static text; NULL if libcurl saw no failure */
+    const char *error; /* lent until the client's next call; NULL if libcurl saw no failure */
 };
 
 /* tl_smtp_attempt offers the message once. */

@@ -24,6 +24,7 @@ enum tl_status tl_mail_client_new(struct tl_mail_client **out, const struct tl_m
     **out = (struct tl_mail_client){.url = copy(server->url),
                                     .user = copy(server->user),
                                     .password = copy(server->password),
+                                    .bearer = server->bearer,
                                     .ca_file = copy(server->ca_file),
                                     .plain = server->plain && server->user == NULL,
                                     .timeout_s = (long)server->timeout_s};
@@ -60,7 +61,20 @@ static bool set_security(CURL *handle, const struct tl_mail_client *client)
            (client->ca_file == NULL ||
             (TL_CURL_SET(CAINFO, client->ca_file) && TL_CURL_SET(CAPATH, (const char *)NULL))) &&
            (client->user == NULL ||
-            (TL_CURL_SET(USERNAME, client->user) && TL_CURL_SET(PASSWORD, client->password)));
+            (TL_CURL_SET(USERNAME, client->user) &&
+             (client->bearer.token != NULL || TL_CURL_SET(PASSWORD, client->password))));
+}
+
+/* libcurl passes on each line of the server's as a header. */
+static size_t on_line(char *data, size_t size, size_t count, void *client)
+{
+    tl_mail_client_hear(client, tl_bytes(data, size * count));
+    return size * count;
+}
+
+static bool set_listener(CURL *handle, struct tl_mail_client *client)
+{
+    return TL_CURL_SET(HEADERFUNCTION, on_line) && TL_CURL_SET(HEADERDATA, client);
 }
 
 CURL *tl_mail_client_open(struct tl_mail_client *client)
@@ -70,7 +84,8 @@ CURL *tl_mail_client_open(struct tl_mail_client *client)
     client->handle = tl_curl.easy_init();
     if (client->handle == NULL)
         tl_mem_out();
-    if (!set_limits(client->handle, client->timeout_s) || !set_security(client->handle, client))
+    if (!set_limits(client->handle, client->timeout_s) || !set_security(client->handle, client) ||
+        !set_listener(client->handle, client))
         tl_mail_client_close(client);
     return client->handle;
 }
@@ -88,4 +103,5 @@ void tl_mail_client_close(struct tl_mail_client *client)
         (void)shutdown(socket, SHUT_RD);
     tl_curl.easy_cleanup(handle);
     client->handle = NULL;
+    client->has_token = false;
 }

@@ -96,12 +96,19 @@ static void perform(struct tl_mail_client *client, struct dialogue *dialogue, bo
 
     if (ready && TL_CURL_SET(URL, client->url) && TL_CURL_SET(DEBUGFUNCTION, on_trace) &&
         TL_CURL_SET(DEBUGDATA, dialogue) && TL_CURL_SET(VERBOSE, 1L)) {
-        result = tl_curl.easy_perform(handle);
+        do {
+            dialogue->over = false;
+            enter(dialogue->attempt, TL_SMTP_OPENING);
+            result = tl_mail_client_perform(client);
+        } while (!dialogue->began && tl_mail_client_retries(client, result));
+        client->retrying = false;
         (void)TL_CURL_SET(VERBOSE, 0L);
     }
     if (result == CURLE_OK)
         return;
-    dialogue->attempt->error = tl_curl.easy_strerror(result);
+    dialogue->attempt->error = tl_mail_client_refusal(client, result);
+    if (dialogue->attempt->error == NULL)
+        dialogue->attempt->error = tl_curl.easy_strerror(result);
     /* libcurl would keep the connection, and take a late answer for that to the next message. */
     tl_mail_client_close(client);
 }

@@ -109,6 +109,9 @@ static enum tl_status check_leave(struct delivery *d, struct tl_why *why)
         put_off(d, "it was outside the sending hours");
     else if (d->due->barred && d->rank < TL_RANK_STOP)
         drop(d, "the debt is time-barred");
+    else if (tl_pass_lacks_room(
+                 p, way, d->rank == TL_RANK_SAFETY ? TL_EMAIL_URGENT : TL_EMAIL_ANSWER) != NULL)
+        put_off(d, "the mail server's limit was reached");
     if (d->course != GOES || d->at_once)
         return TL_OK;
     d->due->marks = tl_answer_marks(d->message.step);

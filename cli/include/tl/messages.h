@@ -124,6 +124,12 @@ struct tl_assistant_rules {
     bool safety_waits; /* the crisis line, too, obeys the hours and the contract's permission */
 };
 
+/* The mail server's, for all our email.  0: none. */
+struct tl_email_limits {
+    uint32_t per_minute;
+    uint32_t per_day; /* in any 24 hours */
+};
+
 #define TL_REMINDER_WAYS 3u
 struct tl_send_rules {
     /* A reminder takes the first of these that can reach the person: email, texts, letters. */
@@ -141,6 +147,7 @@ struct tl_send_rules {
     struct tl_max_age max_age[TL_SOURCES];
     const char *name; /* the sender's, in place of the letterhead's; optional */
     struct tl_assistant_rules assistant;
+    struct tl_email_limits email_limits;
 };
 
 struct tl_send_helper;

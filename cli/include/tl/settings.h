@@ -25,7 +25,11 @@ enum tl_setting {
     TL_SETTING_TEMPLATE,   /* language, template, text; or `reset` in the place of text */
     TL_SETTING_SCHEDULE,   /* as tl_schedule_preview takes them */
     TL_SETTING_TEST_EMAIL, /* to.  It changes nothing */
-    TL_SETTING_COUNT       /* none.  It counts what would go out today if sending were live */
+    TL_SETTING_COUNT,      /* none.  It counts what would go out today if sending were live */
+    /* login: microsoft or google; account, client_id, tenant, client_password (the secret).  It
+     * takes the place of MAIL, as MAIL does of it, and begins a sign-in. */
+    TL_SETTING_LOGIN,
+    TL_SETTING_SIGN_IN /* ended_on: the address that the browser ended on */
 };
 /* The names of a setting's values, NULL-ended and static. */
 const char *const *tl_setting_keys(enum tl_setting setting);
@@ -57,11 +61,12 @@ TL_MUST_USE enum tl_status tl_setting_last(struct tl_workspace *ws, enum tl_sett
 
 /* ---- sending ---- */
 
-/* tl_settings_show gives the values of SENDER, MAIL and MODE as they are in force, without
+/* tl_settings_show gives the values of SENDER, MAIL, LOGIN and MODE as they are in force, without
  * passwords, and under `asked` as they will be after the changes that wait.  It adds:
  *   runs, known       the routine is running; it has ever read the settings
  *   problem           why it cannot use the settings, if so
- *   has_password, letters, texts, voice    flags
+ *   has_password, signed_in, letters, texts, voice    flags
+ *   link              of a sign-in that has begun
  *   hours, days       when messages go out: 09:00-19:00, and the days in words */
 TL_MUST_USE enum tl_status tl_settings_show(struct tl_workspace *ws, struct tl_json **out,
                                             struct tl_why *why);

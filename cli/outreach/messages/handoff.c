@@ -156,6 +156,18 @@ static void await_repair(struct handing *h)
         leave(h, wait);
 }
 
+static void await_channel(struct handing *h)
+{
+    const bool has_its_day = h->due->news != TL_PLAN_NO_NEWS;
+    const char *full =
+        tl_pass_lacks_room(h->p, h->message.way, has_its_day ? TL_EMAIL_ANSWER : TL_EMAIL_STEP);
+
+    if (full != NULL)
+        leave_for_now(h, full);
+    else
+        await_repair(h);
+}
+
 static enum tl_status admit(struct handing *h, struct tl_why *why)
 {
     struct tl_pass *p = h->p;
@@ -181,7 +193,7 @@ static enum tl_status admit(struct handing *h, struct tl_why *why)
     else if (p->closed[way][0] != '\0')
         leave_for_now(h, p->closed[way]);
     else
-        await_repair(h);
+        await_channel(h);
     return h->out || p->request->mode != TL_SEND_LIVE ? TL_OK : await_best_hour(h, why);
 }
 

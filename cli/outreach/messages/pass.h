@@ -14,6 +14,7 @@
 #ifndef TL_MESSAGES_PASS_H
 #define TL_MESSAGES_PASS_H
 
+#include "allowance.h"
 #include "journal.h"
 
 #include "work/outgoing.h"
@@ -65,6 +66,7 @@ struct tl_pass {
     uint64_t given_up;              /* messages that were put off for too long */
     uint32_t refusals[TL_ALL_WAYS]; /* passing ones, in a row */
     struct tl_pass_faults faults[TL_ALL_WAYS];
+    struct tl_allowance allowance;
 };
 
 /* `read` follows the recording of new replies, and `answer` precedes the day's steps. */
@@ -92,6 +94,9 @@ void tl_guards_check(struct tl_pass *p);
 /* Sets `hold` if the switch is off or the daily cap is reached, and says whether it is set. */
 bool tl_guards_hold(struct tl_pass *p);
 void tl_guards_count_unclear(struct tl_pass *p, enum tl_way way);
+
+/* allowance.c.  Why a message must wait for the mail server's limits, or NULL. */
+const char *tl_pass_lacks_room(struct tl_pass *p, enum tl_way way, enum tl_email_kind kind);
 
 /* pages.c */
 TL_MUST_USE enum tl_status tl_pages_send(struct tl_pass *p, struct tl_why *why);

@@ -22,6 +22,8 @@ static enum tl_status check(const struct tl_checking *c, struct tl_why *why)
     case TL_SETTING_MODE:
     case TL_SETTING_TEST_EMAIL:
     case TL_SETTING_COUNT:
+    case TL_SETTING_LOGIN:
+    case TL_SETTING_SIGN_IN:
         break;
     }
     return tl_sending_check(c, why);

@@ -3,6 +3,7 @@
 
 #include "base/email_address.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define URL_TEXT   520u
@@ -15,12 +16,27 @@ static const char *scheme_of(const char *key)
     return strcmp(key, "smtp") == 0 ? "smtp" : strcmp(key, "mailbox") == 0 ? "imap" : NULL;
 }
 
+#define PORT_NONE (-1)
+
+/* The port of HOST:PORT/FOLDER, or PORT_NONE.  0: what follows the host is no port. */
+static long port_of(const char *server)
+{
+    const char *host_end = server[0] == '[' ? server + strcspn(server, "]/") : server;
+    const char *colon = host_end + strcspn(host_end, ":/");
+    long port;
+
+    if (*colon != ':')
+        return PORT_NONE;
+    port = strtol(colon + 1, NULL, 10);
+    return strspn(colon + 1, "0123456789") == strcspn(colon + 1, "/") && port <= UINT16_MAX ? port
+                                                                                            : 0;
+}
+
 /* Ports 465 and 993 begin with TLS (RFC 8314); on others, the client asks for it. */
 static const char *url_of(char out[URL_TEXT], const char *scheme, const char *typed)
 {
-    const char *port = strrchr(typed, ':');
-    const bool at_once = port == NULL || strchr(port, ']') != NULL ||
-                         strncmp(port, scheme[0] == 's' ? ":465" : ":993", 4) == 0;
+    const long port = port_of(typed);
+    const bool at_once = port == PORT_NONE || port == (scheme[0] == 's' ? 465 : 993);
 
     if (typed[0] == '\0' || strstr(typed, "://") != NULL || strncmp(typed, "maildir:", 8) == 0)
         return typed;
@@ -42,10 +58,11 @@ static bool is_server(const char *scheme, const char *url)
 {
     const char *host = strstr(url, "://");
 
-    if (host == NULL || strncmp(url, scheme, 4) != 0 || host - url > 5)
+    if (host == NULL || strncmp(url, scheme, 4) != 0 || host != url + (url[4] == 's' ? 5 : 4))
         return false;
     host += 3;
-    return strspn(host, HOST_BYTES) > 0 && strspn(host, HOST_BYTES) == strcspn(host, "/");
+    return strspn(host, HOST_BYTES) > 0 && strspn(host, HOST_BYTES) == strcspn(host, "/") &&
+           port_of(host) != 0;
 }
 
 /* ---- what is in force ---- */
@@ -68,13 +85,27 @@ static struct tl_json *values_of(const struct tl_json *copy)
     tl_json_set_str(values, "mode", "list");
     values_take(values, TL_SETTING_SENDER, tl_json_get(copy, "sender"));
     values_take(values, TL_SETTING_MAIL, copy);
+    values_take(values, TL_SETTING_LOGIN, copy);
     values_take(values, TL_SETTING_MODE, copy);
     return values;
 }
 
+static void values_clear(struct tl_json *values, enum tl_setting setting)
+{
+    for (const char *const *key = tl_setting_keys(setting); *key != NULL; key++)
+        if (strstr(*key, "password") == NULL)
+            tl_json_set_str(values, *key, "");
+}
+
 static void waiting_take(void *asked, const struct tl_setting_change *change)
 {
-    if (change->setting <= TL_SETTING_MODE)
+    if (change->setting == TL_SETTING_MAIL)
+        values_clear(asked, TL_SETTING_LOGIN);
+    if (change->setting == TL_SETTING_LOGIN) {
+        values_clear(asked, TL_SETTING_MAIL);
+        tl_json_set_str(asked, "from", tl_json_get_str(change->values, "account"));
+    }
+    if (change->setting <= TL_SETTING_MODE || change->setting == TL_SETTING_LOGIN)
         values_take(asked, change->setting, change->values);
 }
 
@@ -88,8 +119,8 @@ static struct tl_json *asked_of(struct tl_records *records, const struct tl_json
 
 enum tl_status tl_settings_show(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
 {
-    static const char *const more[] = {"problem", "has_password", "letters", "texts",
-                                       "voice",   "hours",        "days"};
+    static const char *const more[] = {"problem", "has_password", "letters",   "texts", "voice",
+                                       "hours",   "days",         "signed_in", "link"};
     struct tl_records *records;
     struct tl_json *copy;
     struct tl_json *shown;
@@ -209,6 +240,45 @@ static enum tl_status mail_check(const struct tl_checking *c, struct tl_why *why
     return mailbox_login_check(c, why);
 }
 
+/* All of it is asked for, also if nothing differs, because it begins a new sign-in. */
+static enum tl_status login_check(const struct tl_checking *c, const struct tl_json *asked,
+                                  struct tl_why *why)
+{
+    const struct tl_json *typed = c->typed;
+    const bool google = tl_json_has_str(typed, "login", "google");
+    const bool same_app = tl_json_has_str(asked, "login", tl_json_get_str(typed, "login")) &&
+                          tl_json_has_str(asked, "client_id", tl_json_get_str(typed, "client_id"));
+
+    if (!google && !tl_json_has_str(typed, "login", "microsoft"))
+        return tl_why_field(why, TL_ERR_USAGE, "login", "choose Microsoft 365 or Google");
+    if (need_address(c, "account", why) != TL_OK)
+        return TL_ERR_USAGE;
+    if (is_empty(typed, "client_id"))
+        return tl_why_field(why, TL_ERR_USAGE, "client_id", "enter your application's client ID");
+    if (google && !is_empty(typed, "tenant"))
+        return tl_why_field(why, TL_ERR_USAGE, "tenant", "leave the tenant empty for Google");
+    if (google && !same_app && is_empty(typed, "client_password"))
+        return tl_why_field(why, TL_ERR_USAGE, "client_password",
+                            "enter the client secret, which Google needs");
+    for (const char *const *key = tl_setting_keys(TL_SETTING_LOGIN); *key != NULL; key++)
+        tl_json_set_str(c->change->values, *key, tl_json_get_str(typed, *key));
+    (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Began to sign in to %s as %.150s",
+                   google ? "Google" : "Microsoft 365", tl_json_get_str(typed, "account"));
+    return TL_OK;
+}
+
+static enum tl_status sign_in_check(const struct tl_checking *c, struct tl_why *why)
+{
+    const char *address = tl_json_get_str(c->typed, "ended_on");
+
+    if (strchr(address, '?') == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "ended_on",
+                            "paste the whole address from the browser's address bar");
+    tl_json_set_str(c->change->values, "ended_on", address);
+    (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Sign-in to the mailbox");
+    return TL_OK;
+}
+
 static enum tl_status sender_need(const struct tl_json *asked, struct tl_why *why)
 {
     if (is_empty(asked, "name") || is_empty(asked, "address"))
@@ -264,6 +334,10 @@ static enum tl_status check_against(const struct tl_checking *c, const struct tl
 
     if (setting == TL_SETTING_MODE)
         return mode_check(c, asked, why);
+    if (setting == TL_SETTING_LOGIN)
+        return login_check(c, asked, why);
+    if (setting == TL_SETTING_SIGN_IN)
+        return sign_in_check(c, why);
     if (setting == TL_SETTING_TEST_EMAIL)
         return test_check(c, asked, why);
     if (setting == TL_SETTING_COUNT) {

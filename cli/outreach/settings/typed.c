@@ -4,6 +4,7 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/today.h"
+#include "oauth/oauth.h"
 #include "records/routine.h"
 #include "workspace/inside.h"
 
@@ -26,7 +27,9 @@ const char *const *tl_setting_keys(enum tl_setting setting)
                                  "handoff", "handoff_minimum", "agencies", "commission",
                                  "charge_off"},
         [TL_SETTING_TEST_EMAIL] = {"to"},
-        [TL_SETTING_COUNT] = {NULL}};
+        [TL_SETTING_COUNT] = {NULL},
+        [TL_SETTING_LOGIN] = {"login", "account", "client_id", "tenant", "client_password"},
+        [TL_SETTING_SIGN_IN] = {"ended_on"}};
 
     return keys[setting];
 }
@@ -37,7 +40,10 @@ static enum tl_status clean(struct tl_json *into, const char *key, const char *t
     const bool template = strcmp(key, "text") == 0;
     const bool lines = template || strcmp(key, "address") == 0 || strcmp(key, "pay") == 0;
     const bool exact = template || strstr(key, "password") != NULL;
-    const size_t most = template ? TEMPLATE_BYTES : lines ? LINES_BYTES : LINE_BYTES;
+    const size_t most = template                       ? TEMPLATE_BYTES
+                        : strcmp(key, "ended_on") == 0 ? TL_OAUTH_ADDRESS_MAX
+                        : lines                        ? LINES_BYTES
+                                                       : LINE_BYTES;
     const struct tl_bytes raw =
         exact ? tl_bytes_str(text) : tl_trimmed(tl_bytes_str(text), " \t\r\n", " \t\r\n");
     char *kept = tl_mem_new(raw.len + 1u, 1);

@@ -17,9 +17,10 @@
 #define KEYS_DEEP   3u
 #define FOLDER_DEEP 2u /* templates, and those of a language */
 
-/* Each setting that names a file, a folder, or a map of files. */
+/* Each setting that names a file, a folder, or a map of files.  OAuth tokens stay out (ADR 86). */
 static const char *const naming[][KEYS_DEEP] = {{"templates"},
                                                 {"email", "password_file"},
+                                                {"email", "client_secret_file"},
                                                 {"email", "ca_file"},
                                                 {"email", "mailbox_password_file"},
                                                 {"email", "mailbox_ca_file"},

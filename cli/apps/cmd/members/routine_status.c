@@ -4,6 +4,7 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "records/channel_holds.h"
+#include "records/messages.h"
 #include "records/routine.h"
 #include "workspace/unrecorded.h"
 
@@ -79,6 +80,29 @@ static void holds_add(struct tl_json *problems, struct tl_records *records)
     tl_json_free(holds);
 }
 
+/* Without its sign-in the sender can email nobody, so this is shown also if no routine ran the
+ * pass. */
+static void sign_in_add(struct tl_records *records, struct tl_json *problems)
+{
+    static const char remedy[] = "tally send login";
+    struct tl_json *problem;
+    char held[TL_WHY_MAX] = "";
+
+    for (size_t i = 0; i < tl_json_count(problems); i++)
+        if (strstr(tl_json_get_str(tl_json_at(problems, i), "text"), remedy) != NULL)
+            return;
+    if (tl_message_tables_exist(records))
+        tl_sender_text(records, "held", held, sizeof held);
+    if (strstr(held, remedy) == NULL)
+        return;
+    problem = tl_json_object();
+    tl_json_set_str(problem, "job", "send");
+    tl_json_set_int(problem, "at_s", tl_sender_number(records, "pass"));
+    tl_json_set(problem, "failed", tl_json_bool(false));
+    tl_json_set_str(problem, "text", held);
+    tl_json_add(problems, problem);
+}
+
 void tl_routine_status(struct tl_json *row, struct tl_workspace *ws)
 {
     struct tl_records *records;
@@ -96,6 +120,7 @@ void tl_routine_status(struct tl_json *row, struct tl_workspace *ws)
     tl_routine_job_read(records, TL_ROUTINE_PULSE, &pulse);
     problems = tl_routine_problems(records);
     holds_add(problems, records);
+    sign_in_add(records, problems);
     if (tl_db_status(records->db, &why) != TL_OK) {
         say(row, "unknown", "unknown: ", why.text);
     } else if (pulse.at_s != 0 || has_settings(ws)) {

@@ -68,6 +68,19 @@ const struct tl_cmd tl_cmd_send_check = {
     .hints = hints,
     .program = TL_SEND_PROGRAM};
 
+static const struct tl_opt login_options[] = {TL_OPT_SETTINGS, TL_OPT_END};
+
+const struct tl_cmd tl_cmd_send_login = {
+    .name = "send login",
+    .usage = "",
+    .summary = "sign in to Microsoft 365 or Google for sending and reading",
+    .more = "It prints a link to open in a browser.  If the browser is on another machine, paste "
+            "the address that it ends on.  See docs/guides/microsoft-google.md.",
+    .example = "tally send login",
+    .options = login_options,
+    .hints = hints,
+    .program = TL_SEND_PROGRAM};
+
 const struct tl_cmd tl_cmd_send_templates = {
     .name = "send templates",
     .usage = "FOLDER",

@@ -23,39 +23,47 @@ static const struct tl_opt options[] = {TL_ROUTINE_OPTIONS, TL_OPT_END};
 
 static enum tl_status needs_check(const struct tl_args *args, struct tl_why *why)
 {
-    static const char *const needs[][2] = {{"live", "sender"},
+    /* An option, what it needs, and what serves as well. */
+    static const char *const needs[][3] = {{"live", "sender"},
                                            {"live", "sender-address"},
                                            {"live", "from"},
                                            {"sender-address", "sender"},
                                            {"sender-phone", "sender"},
                                            {"pay", "sender"},
-                                           {"from", "smtp"},
+                                           {"from", "smtp", "login"},
                                            {"smtp", "from"},
-                                           {"smtp-user", "smtp"},
-                                           {"smtp-user", "smtp-password-file"},
+                                           {"smtp-user", "smtp", "login"},
+                                           {"smtp-user", "smtp-password-file", "login"},
                                            {"smtp-password-file", "smtp-user"},
-                                           {"mailbox", "smtp"},
-                                           {"staff", "smtp"}};
+                                           {"mailbox", "smtp", "login"},
+                                           {"staff", "smtp", "login"},
+                                           {"login", "from"},
+                                           {"login", "client-id"},
+                                           {"client-id", "login"},
+                                           {"tenant", "login"},
+                                           {"client-secret-file", "login"}};
 
     for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++)
-        if (tl_opt_given(args, needs[i][0]) && !tl_opt_given(args, needs[i][1]))
+        if (tl_opt_given(args, needs[i][0]) && !tl_opt_given(args, needs[i][1]) &&
+            (needs[i][2] == NULL || !tl_opt_given(args, needs[i][2])))
             return tl_why_set(why, TL_ERR_USAGE, "--%s needs --%s", needs[i][0], needs[i][1]);
     return TL_OK;
 }
 
-static enum tl_status password_read(struct tl_routine_setup *setup, const char *path,
-                                    struct tl_why *why)
+static enum tl_status secret_read(struct tl_file_bytes *out, const struct tl_args *args,
+                                  const char *option, const char *noun, struct tl_why *why)
 {
-    const enum tl_status status = tl_file_read(path, SMALL_FILE_MAX, &setup->password, why);
-    const char *text = setup->password.text;
+    const char *path = tl_opt_value(args, option);
+    const enum tl_status status =
+        path != NULL ? tl_file_read(path, SMALL_FILE_MAX, out, why) : TL_OK;
     size_t len;
 
-    if (status != TL_OK)
-        return tl_why_wrap(why, status, "cannot use --smtp-password-file");
-    len = strcspn(text, "\r\n");
-    if (len == 0 || len + strspn(text + len, "\r\n") != setup->password.len)
-        return tl_why_set(why, TL_ERR_USAGE, "'%s' must hold the password alone, on one line",
-                          path);
+    if (path == NULL || status != TL_OK)
+        return tl_why_wrap(why, status, "cannot use --%s", option);
+    len = strcspn(out->text, "\r\n");
+    if (len == 0 || len + strspn(out->text + len, "\r\n") != out->len)
+        return tl_why_set(why, TL_ERR_USAGE, "'%s' must hold the %s alone, on one line", path,
+                          noun);
     return TL_OK;
 }
 
@@ -143,14 +151,16 @@ enum tl_status tl_routine_settings_check(const char *text, struct tl_why *why)
 enum tl_status tl_routine_setup_read(struct tl_routine_setup *setup, const struct tl_args *args,
                                      const struct tl_routine_member *member, struct tl_why *why)
 {
-    const char *password = tl_opt_value(args, "smtp-password-file");
     const char *backup_key = tl_opt_value(args, "backup-key");
     enum tl_status status = needs_check(args, why);
     bool any = false;
 
-    *setup = (struct tl_routine_setup){.live = tl_opt_given(args, "live")};
-    if (status == TL_OK && password != NULL)
-        status = password_read(setup, password, why);
+    *setup = (struct tl_routine_setup){.live = tl_opt_given(args, "live"),
+                                       .signs_in = tl_opt_given(args, "login")};
+    if (status == TL_OK)
+        status = secret_read(&setup->password, args, "smtp-password-file", "password", why);
+    if (status == TL_OK)
+        status = secret_read(&setup->client_secret, args, "client-secret-file", "secret", why);
     if (status == TL_OK && backup_key != NULL)
         status = backup_key_read(setup, backup_key, why);
     if (member->of_machine)
@@ -209,6 +219,8 @@ static enum tl_status files_write(const struct tl_routine_setup *setup, const ch
     if (status == TL_OK)
         status = copy_write(dir, TL_SMTP_PASSWORD_FILE, &setup->password, why);
     if (status == TL_OK)
+        status = copy_write(dir, TL_CLIENT_SECRET_FILE, &setup->client_secret, why);
+    if (status == TL_OK)
         status = copy_write(dir, TL_BACKUP_KEY_FILE, &setup->backup_key, why);
     if (status == TL_OK)
         status = tl_file_write(settings, tl_bytes_str(setup->settings), TL_FILE_SECRET, why);
@@ -253,12 +265,15 @@ void tl_routine_setup_free(struct tl_routine_setup *setup)
     tl_mem_free(setup->settings);
     tl_mem_free(setup->untouched);
     tl_file_bytes_free(&setup->password);
+    tl_file_bytes_free(&setup->client_secret);
     tl_file_bytes_free(&setup->backup_key);
 }
 
 void tl_routine_setup_tell(const struct tl_routine_setup *setup, const char *dir, bool runs,
                            const char *sudo)
 {
+    if (setup->signs_in)
+        (void)printf("\nsign in to your mailbox\n  %stally send login\n", sudo);
     if (!runs)
         (void)printf("\nstart the routine, which takes your files, closes each day and sends\n"
                      "  %stally run\n",

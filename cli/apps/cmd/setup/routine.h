@@ -16,6 +16,10 @@
     {"sender-phone", "NUMBER", "the phone number at which a person answers"}, \
     {"pay", "TEXT", "how to pay you, as messages say it"}, \
     {"from", "ADDRESS", "the address that email comes from"}, \
+    {"login", "PROVIDER", "microsoft or google: its servers, with OAuth instead of a password"}, \
+    {"client-id", "ID", "of the application that you registered there"}, \
+    {"tenant", "ID", "your Microsoft directory (default: the domain of --from)"}, \
+    {"client-secret-file", "FILE", "a file with the application's secret; it is copied"}, \
     {"smtp", "URL", "the server that sends it: smtp://HOST:PORT or smtps://HOST:PORT"}, \
     {"smtp-user", "NAME", "the login at that server"}, \
     {"smtp-password-file", "FILE", "a file with its password; it is copied"}, \
@@ -30,9 +34,11 @@ struct tl_routine_setup {
     char *settings;  /* the text of the file */
     char *untouched; /* that text without any option */
     struct tl_file_bytes password;
+    struct tl_file_bytes client_secret;
     struct tl_file_bytes backup_key;
     char backups[TL_PATH_MAX]; /* a folder that only root can make; or empty */
     bool live;
+    bool signs_in; /* by OAuth, which is still to do */
 };
 
 struct tl_routine_member {

@@ -40,16 +40,22 @@ enum tl_status tl_settings_fill(char **text, const struct tl_args *args, struct 
 {
     const char *user = tl_opt_value(args, "smtp-user");
     const char *mailbox = tl_opt_value(args, "mailbox");
-    const bool logs_in = user != NULL && mailbox != NULL && mailbox[0] == 'i';
+    const bool by_password = tl_opt_given(args, "smtp-password-file");
+    const bool logs_in = by_password && mailbox != NULL && mailbox[0] == 'i';
     const struct tl_fields_edit edits[] = {
         {"sender", "name", tl_opt_value(args, "sender"), false},
         {"sender", "address", tl_opt_value(args, "sender-address"), false},
         {"sender", "phone", tl_opt_value(args, "sender-phone"), false},
         {"sender", "pay", tl_opt_value(args, "pay"), false},
         {"email", "from", tl_opt_value(args, "from"), false},
+        {"email", "login", tl_opt_value(args, "login"), false},
+        {"email", "client_id", tl_opt_value(args, "client-id"), false},
+        {"email", "tenant", tl_opt_value(args, "tenant"), false},
+        {"email", "client_secret_file",
+         tl_opt_given(args, "client-secret-file") ? TL_CLIENT_SECRET_FILE : NULL, false},
         {"email", "smtp", tl_opt_value(args, "smtp"), false},
         {"email", "user", user, false},
-        {"email", "password_file", user != NULL ? TL_SMTP_PASSWORD_FILE : NULL, false},
+        {"email", "password_file", by_password ? TL_SMTP_PASSWORD_FILE : NULL, false},
         {"email", "mailbox", mailbox, false},
         {"email", "mailbox_user", logs_in ? user : NULL, false},
         {"email", "mailbox_password_file", logs_in ? TL_SMTP_PASSWORD_FILE : NULL, false}};

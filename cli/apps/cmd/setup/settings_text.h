@@ -6,6 +6,7 @@
 
 #include "tl/why.h"
 
+#define TL_CLIENT_SECRET_FILE "client.secret"
 #define TL_SMTP_PASSWORD_FILE "smtp.password"
 #define TL_BACKUP_KEY_FILE    "backup.key.pub"
 

@@ -62,6 +62,7 @@ TL_MUST_USE enum tl_status tl_office_test_email(struct tl_office *office, struct
 enum tl_status tl_send_act(struct tl_call *call, struct tl_why *why);
 enum tl_status tl_send_preview_act(struct tl_call *call, struct tl_why *why);
 enum tl_status tl_send_check_act(struct tl_call *call, struct tl_why *why);
+enum tl_status tl_send_login_act(struct tl_call *call, struct tl_why *why);
 enum tl_status tl_send_templates_act(struct tl_call *call, struct tl_why *why);
 
 #endif

@@ -6,6 +6,7 @@
 
 #include "base/email_address.h"
 #include "fields/fields.h"
+#include "oauth/oauth.h"
 
 #include "tl/messages.h"
 
@@ -13,8 +14,9 @@
 struct tl_email_access {
     const char *user; /* NULL: no login */
     const char *password_file;
-    const char *ca_file; /* the only authorities to trust; NULL: the system's */
-    uint32_t tls;        /* enum tl_email_tls */
+    const char *ca_file;       /* the only authorities to trust; NULL: the system's */
+    uint32_t tls;              /* enum tl_email_tls */
+    struct tl_oauth_app oauth; /* with a `client_id`, it takes the place of the password */
 };
 /* AUTO requires TLS, except to a loopback address without a login or a ca_file. */
 enum tl_email_tls { TL_TLS_AUTO, TL_TLS_REQUIRED, TL_TLS_NONE };
@@ -31,9 +33,13 @@ struct tl_email_settings {
     const char *return_path;     /* where bounces go; NULL: `from` */
     struct tl_email_access smtp_access;
     struct tl_email_access mailbox_access;
-    uint32_t timeout_s;        /* for each answer of a server; 0: the default */
-    const char *dkim_selector; /* NULL: the usual ones */
-    const char *resolver;      /* for the check of the domain; NULL: the system's */
+    uint32_t timeout_s;                       /* for each answer of a server; 0: the default */
+    const char *dkim_selector;                /* NULL: the usual ones */
+    const char *resolver;                     /* for the check of the domain; NULL: the system's */
+    const char *login;                        /* microsoft or google; NULL: passwords */
+    const char *tenant;                       /* optional */
+    const struct tl_email_provider *provider; /* of `login` */
+    struct tl_email_limits limits;
 };
 enum tl_email_attach { TL_ATTACH_STATEMENT, TL_ATTACH_INVOICES, TL_ATTACH_NOTHING };
 void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fields);

@@ -1,5 +1,6 @@
 /* Reads and checks the section `email`. */
 #include "domain_check.h"
+#include "login.h"
 #include "server.h"
 
 #include "email_keys.def"
@@ -73,10 +74,17 @@ static void read_access(struct tl_fields *fields, const struct tl_yaml_node *map
     tl_fields_path(fields, map, keys[2], &out->ca_file);
     tl_fields_word(fields, map, keys[3], (const char *const[]){"auto", "required", "none", NULL},
                    &out->tls);
+}
+
+static void check_access(struct tl_fields *fields, const struct tl_yaml_node *map,
+                         const char *const keys[4], const struct tl_email_access *out)
+{
     if (out->user == NULL && out->password_file == NULL)
         return;
-    tl_fields_need(fields, map, keys[0]);
-    tl_fields_need(fields, map, keys[1]);
+    if (out->oauth.store == NULL) {
+        tl_fields_need(fields, map, keys[0]);
+        tl_fields_need(fields, map, keys[1]);
+    }
     if (out->tls == TL_TLS_NONE)
         tl_fields_fail(fields, tl_yaml_get(map, keys[3]),
                        "a password never travels without TLS: remove '%s' or the login", keys[3]);
@@ -110,7 +118,6 @@ void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fie
 
     *out = (struct tl_email_settings){.attach = TL_ATTACH_STATEMENT};
     tl_fields_need(fields, map, "from");
-    tl_fields_need(fields, map, "smtp");
     read_address(fields, map, "from", &out->from);
     read_address(fields, map, "reply_to", &out->reply_to);
     read_address(fields, map, "return_path", &out->return_path);
@@ -119,6 +126,15 @@ void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fie
     read_server(fields, map, "mailbox", "imap", &out->mailbox);
     read_access(fields, map, smtp, &out->smtp_access);
     read_access(fields, map, mailbox, &out->mailbox_access);
+    tl_email_login_read(out, fields, map);
+    if (out->smtp == NULL)
+        tl_fields_need(fields, map, "smtp");
+    check_access(fields, map, smtp, &out->smtp_access);
+    check_access(fields, map, mailbox, &out->mailbox_access);
+    tl_fields_number(fields, map, "per_minute", (struct tl_field_range){0, 1000000},
+                     &out->limits.per_minute);
+    tl_fields_number(fields, map, "per_day", (struct tl_field_range){0, 100000000},
+                     &out->limits.per_day);
     read_link(fields, map, &out->unsubscribe_url);
     tl_domain_settings_read(out, fields, map);
     tl_fields_word(fields, map, "attach",
@@ -127,7 +143,7 @@ void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fie
                      &out->timeout_s);
     if (out->mailbox == NULL)
         return;
-    if (tl_maildir_of(out->mailbox) == NULL)
+    if (tl_maildir_of(out->mailbox) == NULL && out->login == NULL)
         tl_fields_need(fields, map, "mailbox_user");
     if (out->smtp != NULL && strcmp(out->mailbox, out->smtp) == 0)
         tl_fields_fail(fields, tl_yaml_get(map, "mailbox"),

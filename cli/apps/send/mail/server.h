@@ -11,9 +11,13 @@ const char *tl_maildir_of(const char *url);
 /* tl_server_of gives host and port of SCHEME://HOST:PORT/PATH, or nothing. */
 struct tl_bytes tl_server_of(const char *url);
 bool tl_server_is_loopback(const char *url);
-/* tl_server_client reads the password and makes a client, which has not connected yet. */
+/* tl_server_client reads the password and makes a client, which has not connected yet.  The client
+ * borrows `access`. */
 TL_MUST_USE enum tl_status tl_server_client(struct tl_mail_client **out, const char *url,
                                             const struct tl_email_access *access,
                                             uint32_t timeout_s, struct tl_why *why);
+/* tl_mailbox_check logs in to the mailbox's server and opens its folder, and reads no email. */
+TL_MUST_USE enum tl_status tl_mailbox_check(const struct tl_email_settings *settings,
+                                            struct tl_why *why);
 
 #endif

@@ -4,6 +4,8 @@
 #include "jobs.h"
 
 #include "mail/domain_check.h"
+#include "mail/login.h"
+#include "mail/server.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -19,6 +21,7 @@
 #include <string.h>
 
 #define ANSWER_WITHIN_S 600
+#define FREE_PORTS_FROM 49152u
 
 struct changing {
     const struct tl_changes_host *host;
@@ -65,13 +68,38 @@ static struct tl_json *days_copy(uint8_t weekdays)
     return tl_json_str(weekdays == 0x1f ? "Monday to Friday" : days);
 }
 
+static void servers_copy(struct tl_json *copy, const struct tl_email_settings *email)
+{
+    const char *user = email->smtp_access.user;
+    const char *mailbox_user = email->mailbox_access.user;
+
+    text_set(copy, "smtp", email->smtp);
+    text_set(copy, "user", user);
+    text_set(copy, "mailbox", email->mailbox);
+    if (mailbox_user != NULL && (user == NULL || strcmp(user, mailbox_user) != 0))
+        text_set(copy, "mailbox_user", mailbox_user);
+    tl_json_set(copy, "has_password", tl_json_bool(user != NULL));
+}
+
+static void login_copy(struct tl_json *copy, const struct tl_email_settings *email)
+{
+    const struct tl_oauth_app *app = &email->smtp_access.oauth;
+    char *link = tl_oauth_link(app);
+
+    text_set(copy, "login", email->login);
+    text_set(copy, "account", email->from);
+    text_set(copy, "client_id", app->client_id);
+    text_set(copy, "tenant", email->tenant);
+    text_set(copy, "link", link);
+    tl_json_set(copy, "signed_in", tl_json_bool(tl_oauth_is_signed_in(app)));
+    tl_mem_free(link);
+}
+
 static struct tl_json *sending_copy(const struct tl_round *round)
 {
     const struct tl_send_settings *settings = round->settings;
     const struct tl_email_settings *email = &settings->email;
     const struct tl_send_rules *rules = &settings->rules;
-    const char *user = email->smtp_access.user;
-    const char *mailbox_user = email->mailbox_access.user;
     struct tl_json *copy = tl_json_object();
     char hours[48];
 
@@ -79,17 +107,15 @@ static struct tl_json *sending_copy(const struct tl_round *round)
     tl_json_set(copy, "rules", tl_send_rules_copy(rules));
     text_set(copy, "from", email->from);
     text_set(copy, "reply_to", email->reply_to);
-    text_set(copy, "smtp", email->smtp);
-    text_set(copy, "user", user);
-    text_set(copy, "mailbox", email->mailbox);
-    if (mailbox_user != NULL && (user == NULL || strcmp(user, mailbox_user) != 0))
-        text_set(copy, "mailbox_user", mailbox_user);
+    if (email->login != NULL)
+        login_copy(copy, email);
+    else
+        servers_copy(copy, email);
     text_set(copy, "mode",
              !settings->live                  ? "list"
              : settings->test_address != NULL ? "test"
                                               : "live");
     text_set(copy, "test_address", settings->test_address);
-    tl_json_set(copy, "has_password", tl_json_bool(user != NULL));
     tl_json_set(copy, "letters", tl_json_bool(rules->letters));
     tl_json_set(copy, "texts", tl_json_bool(tl_provider_has(settings->provider, TL_WAY_TEXTS)));
     tl_json_set(copy, "voice", tl_json_bool(rules->voice));
@@ -164,9 +190,40 @@ static enum tl_status test_send(struct changing *c, const char *to, struct tl_wh
         return tl_why_set(why, TL_ERR_IO, "the test email was not accepted: %s%s%s", handoff.detail,
                           handoff.blame.remedy != NULL ? "; " : "",
                           handoff.blame.remedy != NULL ? handoff.blame.remedy : "");
-    tl_run_append(c->outcome, "The mail server accepted it. Look in your inbox, and in spam.");
+    if (c->round->settings->email.mailbox != NULL)
+        status = tl_mailbox_check(&c->round->settings->email, why);
+    tl_run_append(c->outcome, "The mail server accepted it%s. Look in your inbox, and in spam.",
+                  c->round->settings->email.mailbox != NULL ? ", and the incoming server works"
+                                                            : "");
     tl_domain_check(&c->round->settings->email, &(struct tl_finding_taker){finding_add, c});
-    return TL_OK;
+    return tl_why_wrap(why, status, "the test email left, but the incoming server failed");
+}
+
+/* The browser is on another machine, where this port most likely has no server that could lead it
+ * away from the address that the person must copy. */
+static enum tl_status sign_in_begin(const struct changing *c, struct tl_why *why)
+{
+    uint16_t chance;
+    enum tl_status status;
+
+    tl_random(&chance, sizeof chance);
+    status =
+        tl_email_login_begin(&c->round->settings->email, (uint16_t)(FREE_PORTS_FROM | chance), why);
+    copies_keep(c);
+    return status;
+}
+
+static enum tl_status sign_in_finish(const struct changing *c, const char *address,
+                                     struct tl_why *why)
+{
+    const struct tl_email_settings *email = &c->round->settings->email;
+    enum tl_status status;
+
+    if (email->login == NULL)
+        return tl_why_set(why, TL_ERR_USAGE, "the mail server was changed meanwhile; start again");
+    status = tl_oauth_finish(&email->smtp_access.oauth, address, why);
+    copies_keep(c);
+    return status;
 }
 
 static enum tl_status child_failed(const struct tl_run_result *result, struct tl_why *why)
@@ -287,7 +344,8 @@ static enum tl_status schedule_change(struct changing *c, const struct tl_json *
 static bool is_in_files(enum tl_setting setting)
 {
     return setting == TL_SETTING_SENDER || setting == TL_SETTING_MAIL ||
-           setting == TL_SETTING_MODE || setting == TL_SETTING_TEMPLATE;
+           setting == TL_SETTING_LOGIN || setting == TL_SETTING_MODE ||
+           setting == TL_SETTING_TEMPLATE;
 }
 
 static enum tl_status settings_begin(struct changing *c, struct tl_why *why)
@@ -307,7 +365,7 @@ static enum tl_status carry_out(struct changing *c, const struct tl_setting_chan
 {
     enum tl_status status = TL_OK;
 
-    if (change->values == NULL || change->setting > TL_SETTING_COUNT)
+    if (change->values == NULL || change->setting > TL_SETTING_SIGN_IN)
         return tl_why_set(why, TL_ERR_CORRUPT, "the request cannot be read; make the change again");
     if (tl_now_s() - change->at_s > TL_SETTING_WAIT_S)
         return tl_why_set(why, TL_ERR_REFUSED,
@@ -317,6 +375,8 @@ static enum tl_status carry_out(struct changing *c, const struct tl_setting_chan
     if (status == TL_OK && is_in_files(change->setting)) {
         status = tl_settings_rewrite(c->round, change, why);
         reload(c);
+        if (status == TL_OK && c->loaded == TL_OK && change->setting == TL_SETTING_LOGIN)
+            status = sign_in_begin(c, why);
         return status;
     }
     if (status != TL_OK)
@@ -325,6 +385,8 @@ static enum tl_status carry_out(struct changing *c, const struct tl_setting_chan
         return tl_why_set(why, TL_ERR_USAGE, "the settings have an error: %s", c->broken.text);
     if (change->setting == TL_SETTING_SCHEDULE)
         return schedule_change(c, change->values, why);
+    if (change->setting == TL_SETTING_SIGN_IN)
+        return sign_in_finish(c, tl_json_get_str(change->values, "ended_on"), why);
     return change->setting == TL_SETTING_COUNT
                ? count(c, why)
                : test_send(c, tl_json_get_str(change->values, "to"), why);
@@ -359,7 +421,7 @@ static void take(void *host, const struct tl_setting_change *change)
         tl_run_append(c->outcome, "%s", why.text);
     }
     tl_change_end(c->round->records, change->reference, status == TL_OK, c->outcome);
-    if (change->setting <= TL_SETTING_SCHEDULE)
+    if (change->setting != TL_SETTING_TEST_EMAIL && change->setting != TL_SETTING_COUNT)
         tl_note("settings: a change by the staff %s", status == TL_OK ? "is in force" : "failed");
 }
 

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "messages/allowance.h"
 #include "records/asks.h"
 #include "records/channel_holds.h"
 
@@ -14,6 +15,8 @@
 
 #define UNREAD_S      (7 * 86400)
 #define ALARM_RETRY_S 3600
+#define ROOM_WAIT_S   63u
+#define ROOM_PULSE_S  600
 
 static enum tl_status save(const struct tl_round *round, const struct tl_summary *summary,
                            struct tl_why *why)
@@ -24,6 +27,36 @@ static enum tl_status save(const struct tl_round *round, const struct tl_summary
     (void)snprintf(path, sizeof path, "%s/summary.txt", round->plan->out);
     return status == TL_OK ? tl_file_write(path, tl_bytes_str(summary->text), TL_FILE_SECRET, why)
                            : status;
+}
+
+static bool has_limits(const struct tl_round *round)
+{
+    return round->settings->email.limits.per_minute > 0 ||
+           round->settings->email.limits.per_day > 0;
+}
+
+/* Steps leave room for staff, so this seldom waits, and then for no more than a minute. */
+static enum tl_status room_wait(const struct tl_round *round, struct tl_why *why)
+{
+    const struct tl_email_limits *limits = &round->settings->email.limits;
+    enum tl_email_room room = TL_ROOM_MINUTE_FULL;
+    enum tl_status status;
+
+    if (!has_limits(round))
+        return TL_OK;
+    status = tl_message_tables_need(round->records, why);
+    if (status != TL_OK)
+        return status;
+    for (unsigned i = 0; i < ROOM_WAIT_S && room == TL_ROOM_MINUTE_FULL && !tl_stop_asked(); i++) {
+        if (i > 0) {
+            tl_round_pulse(round, ROOM_PULSE_S);
+            tl_stop_wait(1000);
+        }
+        room = tl_allowance_ask(&(struct tl_allowance){0}, round->records, limits, TL_EMAIL_URGENT);
+    }
+    if (room != TL_ROOM_NOW)
+        return tl_why_set(why, TL_ERR_FULL, "%s", tl_allowance_reason(room));
+    return TL_OK;
 }
 
 void tl_staff_email(const struct tl_round *round, struct tl_smtp *smtp,
@@ -41,11 +74,15 @@ void tl_staff_email(const struct tl_round *round, struct tl_smtp *smtp,
     email.id = id;
     email.to_staff = true;
     *handoff = (struct tl_handoff){.kind = TL_HANDOFF_DOWN};
-    if (tl_email_write(&round->settings->email, &email, &message, &len, &why) == TL_OK)
+    if (tl_email_write(&round->settings->email, &email, &message, &len, &why) == TL_OK &&
+        room_wait(round, &why) == TL_OK)
         tl_smtp_send(smtp, email.to, tl_bytes(message, len), handoff);
     else
         (void)snprintf(handoff->detail, sizeof handoff->detail, "%.*s",
                        (int)sizeof handoff->detail - 1, why.text);
+    if (has_limits(round) &&
+        (handoff->kind == TL_HANDOFF_TAKEN || handoff->kind == TL_HANDOFF_UNCLEAR))
+        tl_allowance_note(round->records);
     tl_mem_free(message);
 }
 

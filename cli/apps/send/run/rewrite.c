@@ -19,7 +19,8 @@
 #define TEMPLATES_FOLDER      "wording"
 #define PASSWORD_BYTES        4096u
 
-static const char *const password_files[] = {TL_SMTP_PASSWORD_FILE, MAILBOX_PASSWORD_FILE};
+static const char *const password_files[] = {TL_SMTP_PASSWORD_FILE, MAILBOX_PASSWORD_FILE,
+                                             TL_CLIENT_SECRET_FILE};
 #define PASSWORDS (sizeof password_files / sizeof password_files[0])
 
 struct rewriting {
@@ -139,8 +140,66 @@ static void mailbox_edit(struct rewriting *w)
     }
 }
 
+/* Removes all that names a server or logs in to one, so that neither a password nor a token meets a
+ * server that it was not meant for.  What follows sees the file as it is then. */
+static void servers_forget(struct rewriting *w)
+{
+    static const char *const keys[] = {"login",
+                                       "client_id",
+                                       "client_secret_file",
+                                       "tenant",
+                                       "authorize_url",
+                                       "token_url",
+                                       "scope",
+                                       "smtp",
+                                       "user",
+                                       "password_file",
+                                       "ca_file",
+                                       "tls",
+                                       "mailbox_user",
+                                       "mailbox_password_file",
+                                       "mailbox_ca_file",
+                                       "mailbox_tls"};
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        put(w, "email", keys[i], "");
+    if (w->change->setting == TL_SETTING_LOGIN || !is_folder(written(w, "email", "mailbox")))
+        put(w, "email", "mailbox", "");
+    if (w->status != TL_OK)
+        return;
+    tl_fields_close(&w->old);
+    w->status = tl_fields_parse(&w->old, tl_bytes_str(w->text), w->folder, w->why);
+}
+
+/* With the same provider, what an operator has overridden stays. */
+static void login_edit(struct rewriting *w)
+{
+    const char *secret = asked(w, "client_password");
+
+    if (email_differs(w, "login"))
+        servers_forget(w);
+    if (w->status != TL_OK)
+        return;
+    put(w, "email", "from", asked(w, "account"));
+    put(w, "email", "login", asked(w, "login"));
+    put(w, "email", "client_id", asked(w, "client_id"));
+    put(w, "email", "tenant", asked(w, "tenant"));
+    if (secret != NULL && secret[0] != '\0') {
+        w->password[2] = secret;
+        put(w, "email", "client_secret_file", TL_CLIENT_SECRET_FILE);
+    } else if (email_differs(w, "client_id")) {
+        put(w, "email", "client_secret_file", "");
+    }
+}
+
 static void mail_edit(struct rewriting *w)
 {
+    const char *login = written(w, "email", "login");
+
+    if (login[0] != '\0' && strcmp(login, "password") != 0)
+        servers_forget(w);
+    if (w->status != TL_OK)
+        return;
     if ((email_differs(w, "smtp") && is_folder(email_now(w, "smtp"))) ||
         (email_differs(w, "mailbox") && is_folder(email_now(w, "mailbox"))))
         refuse(w, "only your operator can name a folder in the place of a server");
@@ -160,6 +219,8 @@ static void edit(struct rewriting *w)
             put(w, "sender", *key, asked(w, *key));
     if (setting == TL_SETTING_MAIL)
         mail_edit(w);
+    if (setting == TL_SETTING_LOGIN)
+        login_edit(w);
     if (setting == TL_SETTING_MODE) {
         put(w, NULL, "live", test || strcmp(mode, "live") == 0 ? "true" : "false");
         if (test || strcmp(mode, "live") == 0)

@@ -174,6 +174,7 @@ enum tl_status tl_send_settings_read(struct tl_send_settings *settings, struct t
         tl_fields_fail(fields, root,
                        "'invoices' and 'attach: invoices' in 'email' need each other");
     tl_send_rules_read(&settings->rules, fields, ways_of(settings));
+    settings->rules.email_limits = settings->email.limits;
     settings->letters.links = settings->rules.links = settings->sender.portal != NULL;
     read_assistant(settings);
     if (fields->status == TL_OK)

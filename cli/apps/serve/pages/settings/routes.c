@@ -35,6 +35,8 @@ const struct tl_page_route tl_settings_routes[] = {
     {"GET", "/settings/sending", tl_sending_page, TL_CAN_MANAGE, 0},
     {"POST", "/settings/sending/sender", tl_sender_post, TL_CAN_MANAGE, 0},
     {"POST", "/settings/sending/mail", tl_mail_post, TL_CAN_ADMIN, 0},
+    {"POST", "/settings/sending/login", tl_mail_login_post, TL_CAN_ADMIN, 0},
+    {"POST", "/settings/sending/sign-in", tl_mail_sign_in_post, TL_CAN_ADMIN, 0},
     {"POST", "/settings/sending/test", tl_test_email_post, TL_CAN_MANAGE, 0},
     {"POST", "/settings/sending/mode", tl_mode_post, TL_CAN_MANAGE, 0},
     {"GET", "/settings/schedule", tl_schedule_page, TL_CAN_MANAGE, 0},

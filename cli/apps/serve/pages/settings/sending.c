@@ -11,17 +11,24 @@
 /* After an error, the form that was sent has what was typed.  No password is ever shown. */
 static struct tl_json *form_of(struct tl_page *page, const struct tl_json *asked, int sent)
 {
+    static const enum tl_setting shown[] = {TL_SETTING_SENDER, TL_SETTING_MAIL, TL_SETTING_LOGIN,
+                                            TL_SETTING_MODE};
     struct tl_json *form = tl_json_object();
     const char *mode =
         sent == TL_SETTING_MODE ? tl_page_exact(page, "mode") : tl_json_get_str(asked, "mode");
 
-    for (int setting = TL_SETTING_SENDER; setting <= TL_SETTING_MODE; setting++)
-        for (const char *const *key = tl_setting_keys((enum tl_setting)setting); *key != NULL;
-             key++)
+    for (size_t i = 0; i < sizeof shown / sizeof shown[0]; i++)
+        for (const char *const *key = tl_setting_keys(shown[i]); *key != NULL; key++)
             if (strstr(*key, "password") == NULL)
                 tl_json_set_str(form, *key,
-                                setting == sent ? tl_page_exact(page, *key)
-                                                : tl_json_get_str(asked, *key));
+                                (int)shown[i] == sent ? tl_page_exact(page, *key)
+                                                      : tl_json_get_str(asked, *key));
+    tl_json_set(form, "microsoft", tl_json_bool(tl_json_has_str(form, "login", "microsoft")));
+    tl_json_set(form, "google", tl_json_bool(tl_json_has_str(form, "login", "google")));
+    tl_json_set(form, "login_open",
+                tl_json_bool(sent == TL_SETTING_LOGIN || !tl_json_has_str(form, "login", "")));
+    tl_json_set(form, "mail_open",
+                tl_json_bool(sent == TL_SETTING_MAIL || tl_json_has_str(form, "login", "")));
     if (tl_json_get_str(form, "test_address")[0] == '\0' && tl_email_is_address(page->me.login))
         tl_json_set_str(form, "test_address", page->me.login);
     /* A mode that nobody has read yet is not shown as `off`. */
@@ -62,6 +69,8 @@ static void show(struct tl_page *page, int sent)
         tl_json_set_str(page->data, "my_address", page->me.login);
     if (tl_last_change_set(page, "last_sender", TL_SETTING_SENDER, NULL) &&
         tl_last_change_set(page, "last_mail", TL_SETTING_MAIL, NULL) &&
+        tl_last_change_set(page, "last_sign_in", TL_SETTING_SIGN_IN, NULL) &&
+        tl_last_change_set(page, "last_login", TL_SETTING_LOGIN, NULL) &&
         tl_last_change_set(page, "last_test", TL_SETTING_TEST_EMAIL, NULL) &&
         tl_last_change_set(page, "last_mode", TL_SETTING_MODE, NULL))
         tl_page_show(page, "settings/sending", "Sending settings");
@@ -92,6 +101,18 @@ void tl_mail_post(struct tl_page *page)
 {
     post(page, TL_SETTING_MAIL, tl_form_values(page, TL_SETTING_MAIL),
          "The mail server is saved. Send a test email to try it.");
+}
+
+void tl_mail_login_post(struct tl_page *page)
+{
+    post(page, TL_SETTING_LOGIN, tl_form_values(page, TL_SETTING_LOGIN),
+         "The application is saved. Now open the sign-in link under Mail server.");
+}
+
+void tl_mail_sign_in_post(struct tl_page *page)
+{
+    post(page, TL_SETTING_SIGN_IN, tl_form_values(page, TL_SETTING_SIGN_IN),
+         "You are signed in. Send a test email to try it.");
 }
 
 void tl_test_email_post(struct tl_page *page)

@@ -28,6 +28,8 @@ bool tl_change_tell(struct tl_page *page, enum tl_setting setting, struct tl_jso
 void tl_sending_page(struct tl_page *page);
 void tl_sender_post(struct tl_page *page);
 void tl_mail_post(struct tl_page *page);
+void tl_mail_login_post(struct tl_page *page);
+void tl_mail_sign_in_post(struct tl_page *page);
 void tl_test_email_post(struct tl_page *page);
 void tl_mode_post(struct tl_page *page);
 

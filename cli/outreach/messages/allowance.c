@@ -1,0 +1,86 @@
+/* Counts the email of the last minute and the last 24 hours. */
+#include "allowance.h"
+
+#include "pass.h"
+
+#include "base/today.h"
+
+#include "tl/file.h"
+
+#define MINUTE_S 60
+#define DAY_S    86400
+#define NOTED    "staff email "
+
+/* In a test, every channel's messages go out as email.  Naming the days lets the index serve. */
+static uint64_t count_since(struct tl_records *records, int64_t since_s)
+{
+    const int32_t today = tl_today();
+    const struct tl_cell cells[] = {tl_cell_int(today - 2), tl_cell_int(today - 1),
+                                    tl_cell_int(today),     tl_cell_int(today + 1),
+                                    tl_cell_int(since_s),   tl_cell_int(TL_WAY_EMAIL),
+                                    tl_cell_int(since_s)};
+
+    return (uint64_t)tl_db_number(
+        records->db,
+        "SELECT (SELECT count(*) FROM message WHERE day IN (?, ?, ?, ?) AND time_s >= ? AND"
+        " state <> '" TL_UNSENT "' AND (way = ? OR state = '" TL_TESTED "')) +"
+        " (SELECT count(*) FROM sender WHERE name LIKE '" NOTED "%' AND number >= ?)",
+        cells, sizeof cells / sizeof cells[0], 0);
+}
+
+static uint64_t share_of(uint32_t limit, enum tl_email_kind kind)
+{
+    return limit - (uint64_t)limit * (unsigned)kind / 20u;
+}
+
+static bool is_day_full(struct tl_allowance *allowance, struct tl_records *records, uint64_t share)
+{
+    const int64_t now_s = tl_now_s();
+
+    if (now_s - allowance->counted_s >= MINUTE_S ||
+        (allowance->granted > 0 && allowance->counted + allowance->granted >= share))
+        *allowance = (struct tl_allowance){now_s, count_since(records, now_s - DAY_S), 0};
+    return allowance->counted + allowance->granted >= share;
+}
+
+enum tl_email_room tl_allowance_ask(struct tl_allowance *allowance, struct tl_records *records,
+                                    const struct tl_email_limits *limits, enum tl_email_kind kind)
+{
+    if (limits->per_day > 0 && is_day_full(allowance, records, share_of(limits->per_day, kind)))
+        return TL_ROOM_DAY_FULL;
+    if (limits->per_minute > 0 &&
+        count_since(records, tl_now_s() - MINUTE_S) >= share_of(limits->per_minute, kind))
+        return TL_ROOM_MINUTE_FULL;
+    allowance->granted++;
+    return TL_ROOM_NOW;
+}
+
+const char *tl_allowance_reason(enum tl_email_room room)
+{
+    return room == TL_ROOM_DAY_FULL ? "it waits for room in the mail server's limit for 24 hours"
+           : room == TL_ROOM_MINUTE_FULL ? "it waits for room in the mail server's limit a minute"
+                                         : NULL;
+}
+
+void tl_allowance_note(struct tl_records *records)
+{
+    const struct tl_cell old = tl_cell_int(tl_now_s() - DAY_S);
+    uint8_t chance[8];
+    char name[sizeof NOTED + 2u * sizeof chance] = NOTED;
+
+    tl_random(chance, sizeof chance);
+    tl_hex(name + sizeof NOTED - 1u, tl_bytes(chance, sizeof chance));
+    (void)tl_db_run(records->db, "DELETE FROM sender WHERE name LIKE '" NOTED "%' AND number < ?",
+                    &old, 1);
+    tl_sender_set(records, name, tl_now_s(), "");
+}
+
+const char *tl_pass_lacks_room(struct tl_pass *p, enum tl_way way, enum tl_email_kind kind)
+{
+    const enum tl_send_mode mode = p->request->mode;
+
+    if (mode == TL_SEND_LIST || (mode == TL_SEND_LIVE && way != TL_WAY_EMAIL))
+        return NULL;
+    return tl_allowance_reason(
+        tl_allowance_ask(&p->allowance, p->records, &p->rules->email_limits, kind));
+}

@@ -1,0 +1,30 @@
+/* allowance.h -- keeps all our email within the mail server's limits, across passes (ADR 86).
+ *
+ * It counts the journal's emails and those to staff.  Failures stay in records->db.  One thread. */
+#ifndef TL_MESSAGES_ALLOWANCE_H
+#define TL_MESSAGES_ALLOWANCE_H
+
+#include "records/records.h"
+
+#include "tl/messages.h"
+
+/* Each kind leaves a twentieth of a limit to each kind before it. */
+enum tl_email_kind { TL_EMAIL_URGENT, TL_EMAIL_ANSWER, TL_EMAIL_STEP };
+enum tl_email_room { TL_ROOM_NOW, TL_ROOM_MINUTE_FULL, TL_ROOM_DAY_FULL };
+
+/* Spares a pass from counting the whole day for each email.  Zero it for each pass. */
+struct tl_allowance {
+    int64_t counted_s;
+    uint64_t counted;
+    uint64_t granted; /* since then; some may not have left */
+};
+
+/* tl_allowance_ask says whether one more email may go.  The message tables must exist. */
+enum tl_email_room tl_allowance_ask(struct tl_allowance *allowance, struct tl_records *records,
+                                    const struct tl_email_limits *limits, enum tl_email_kind kind);
+/* Why an email waits; NULL for TL_ROOM_NOW.  Static. */
+const char *tl_allowance_reason(enum tl_email_room room);
+/* tl_allowance_note counts an email that the journal will not have. */
+void tl_allowance_note(struct tl_records *records);
+
+#endif

@@ -1,0 +1,86 @@
+"""Email goes out with an OAuth sign-in, within the server's limits, and is held with a remedy when the sign-in ends."""
+import http.client
+import socket
+import tempfile
+import urllib.parse
+
+from consortium import expect
+from sending import Sender, invoice
+from tokenserver import TokenRelay, TokenServer, login, settings
+
+
+def browser(address):
+    """Like a real one, it opens a connection that it does not use, and asks for an icon."""
+    parts = urllib.parse.urlsplit(address)
+    with socket.create_connection(("127.0.0.1", parts.port)):
+        for path, code in (("/favicon.ico", 404), (f"/?{parts.query}", 200)):
+            connection = http.client.HTTPConnection("127.0.0.1", parts.port)
+            connection.request("GET", path)
+            expect(connection.getresponse().status == code, f"the browser gets no {code}")
+            connection.close()
+
+
+def refused(acme, tokens, words):
+    acme.tally("send", "check", code=None)
+    tokens.shows_no_secret(acme.said)
+    expect(words in acme.said, f"no '{words}' in: {acme.said}")
+
+
+def signing_in(acme, tokens, relay):
+    refused(acme, tokens, "tally send login")
+    for wrong, words in (({"state": "other"}, "wrong state"), ({"code_challenge": "other"}, "invalid_grant")):
+        code, said = login(acme, tokens, **wrong)
+        expect(code != 0 and words in said and not (acme.dir / "email.token").exists(), said)
+    expect(login(acme, tokens, browser)[0] == 0 and (acme.dir / "email.token").stat().st_mode & 0o77 == 0, "no private token")
+    acme.tally("send", "check")
+    expect(tokens.refreshes == 0 and len(relay.logins) == 1, "a fresh token was renewed")
+    tokens.access.clear()
+    tokens.outages = 1
+    acme.tally("send", "check")
+    expect(tokens.refreshes == 1 and len(relay.logins) == 3, "a refused login is not tried once more")
+    relay.refusal = "535 5.7.3 Authentication unsuccessful"
+    refused(acme, tokens, "refused the login")
+    expect(len(relay.logins) == 5, "a refused login is tried more than twice")
+    relay.refusal = "535 5.7.139 Authentication unsuccessful, SmtpClientAuthentication is disabled for the Tenant."
+    refused(acme, tokens, "Authenticated SMTP")
+    relay.refusal = None
+
+
+def limits(acme):
+    """Steps get nine tenths of 10 a minute and of 20 a day; the summary counts too."""
+    acme.load([invoice(n, n) for n in range(21)])
+    expect(len(acme.send()) == 9 and not acme.send(), "the limit of a minute does not hold across passes")
+    expect("12 steps were not sent: it waits for room" in str(acme.ask("send", "status", code=None)), "the status does not say so")
+    acme.go(0, 13)
+    acme.round()
+    recipients = [message.recipients[0] for message in acme.server.messages]
+    expect(len(recipients) == 19 and recipients[-1] == "owner@example.com", f"no room was kept for the summary: {recipients}")
+    acme.morning(1, 11)
+    expect(not acme.send() and acme.result["letters"] == 0, "midnight ended the 24 hours, or email became letters")
+    expect(all("24 hours" in reason for reason in acme.waiting().values()) and len(acme.waiting()) == 3, acme.waiting())
+
+
+def revocation(acme, tokens):
+    tokens.revoke()
+    acme.go(1, 14)
+    acme.round()
+    for words in (("send", "status"), ("status",)):
+        shown = acme.tally(*words, "--json", code=None)
+        tokens.shows_no_secret(shown + acme.log)
+        expect("invalid_grant" in shown and "tally send login" in shown, f"{words} does not say how to sign in: {shown}")
+    expect(login(acme, tokens)[0] == 0, "a pasted address does not sign in")
+    expect(len(acme.send()) == 3 and acme.result["letters"] == 0, f"what waited did not go out: {acme.result}")
+
+
+def oauth(build, _):
+    with tempfile.TemporaryDirectory() as folder, TokenServer() as tokens, TokenRelay(folder, tokens) as relay, \
+            Sender(build, relay, ("--policy", "us-commercial")) as acme:
+        acme.morning(0, 12)
+        text = settings(acme, tokens, relay, "per_minute: 10", "per_day: 20") + "run: {staff: [owner@example.com]}\n"
+        acme.settings.write_text(text)
+        signing_in(acme, tokens, relay)
+        limits(acme)
+        revocation(acme, tokens)
+        acme.settings.write_text(f"sender: {{name: Acme}}\nemail: {{from: a@example.com, smtp: '{relay.url}', user: a,"
+                                 f" password_file: client.secret, ca_file: {relay.ca_file}}}\n")
+        refused(acme, tokens, "only OAuth")
