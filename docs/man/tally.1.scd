@@ -798,6 +798,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	It reads new replies, and sends one test email: to test\_address, else to the first of run.staff, else to your
 	own address. It warns of missing or broken SPF, DKIM and DMARC records.
 
+*tally send login*
+	Sign in to Microsoft 365 or Google for sending and reading.
+
+	It prints a link to open in a browser. If the browser is on another machine, paste the address that it ends
+	on. See docs/guides/microsoft-google.md.
+
 *tally send templates* FOLDER
 	Write the shipped templates into a folder, for editing.
 
