@@ -17,7 +17,8 @@ static enum tl_status take(void *host, const struct tl_inbound *event, struct tl
         [TL_INBOUND_REPLY] = "reply",          [TL_INBOUND_AUTOMATIC] = "automatic",
         [TL_INBOUND_OPT_OUT] = "opt_out",      [TL_INBOUND_BOUNCE] = "bounce",
         [TL_INBOUND_FAILED] = "failed",        [TL_INBOUND_DELIVERED] = "delivered",
-        [TL_INBOUND_CALL_ENDED] = "call_ended"};
+        [TL_INBOUND_CALL_ENDED] = "call_ended",
+        [TL_INBOUND_REFUSED] = "refused"};
     struct tl_json *line = tl_json_object();
 
     (void)host;

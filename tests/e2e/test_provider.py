@@ -77,12 +77,18 @@ def verdicts(user, server):
         same(user.send(way, "x" * 4001)["kind"], "later")
     # The handshake fails, so no request was made.
     same(user.send("text", base_url=server.url.replace("http:", "https:"))["kind"], "down")
+    for code, cause in ((21608, "our account"), (21408, "that country")):
+        server.refuse = lambda _message, code=code: code
+        end = user.send("text")
+        expect(end["kind"] == "down" and cause in end["detail"] and str(code) in end["detail"], str(end))
+    server.refuse = lambda _message: None
 
 
 def text_results(user, server):
     for result, wanted in [("sent", ([], False)), ("delivered", (["delivered"], True)),
                            (("undelivered", 30006), (["bounce"], True)), (("failed", 21610), (["opt_out"], True)),
-                           (("undelivered", 30005), (["failed"], True)), ("failed", (["failed"], True))]:
+                           (("undelivered", 30005), (["failed"], True)), (("undelivered", 30032), (["refused"], True)),
+                           (("failed", 30002), (["refused"], True)), ("failed", (["failed"], True))]:
         server.text_result = lambda text, result=result: result
         same(user.ask("text", user.send("text")["tracking"]), wanted)
     server.texts[-1].status = "teleported"

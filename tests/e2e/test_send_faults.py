@@ -1,8 +1,11 @@
 """A fault of ours holds its channel, alerts staff and causes no letter.  `send check` finds it beforehand."""
+import paging
+import serving
 from consortium import expect
 from maildriver import same
 from provider import Provider
 from resolver import SERVER_FAILURE, Resolver
+from routine import ZONE
 from sending import invoice, recipients, sender, text_of
 
 BASE = ("max_age: {list: 0}", "letters: {folder: letters}")
@@ -71,7 +74,11 @@ def failures_without_a_known_cause(m):
     same(len(seen), 5, "attempts until the hold")
     has(needs(m, "fault"), "554", "several recipients")
     refuse(m, "data", "554 Transaction failed", only=f"ap{new[0]}@example.com")
-    m.tally("send", "start")
+    server = serving.Server(m.node)
+    server.environment = m.environment | {"TZ": ZONE}
+    with server:
+        page = paging.sign_in(server, "manager").get("/").has("Emails are held")
+        page.submit("It is fixed").lacks("Emails are held")
     same(len(send(m, "--unattended", code=0)), 6, "emails past one recipient's filter")
     refuse(m, "data", None)
     same(len(send(m, code=0)), 1, "the last email")
