@@ -18,7 +18,7 @@ RELEASES = 7a17442 bba9788 d0711702
 TIDY_PASSED = 412eeb27
 
 .DEFAULT_GOAL := help
-.PHONY: help build check more long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres api stripe browser demo demo-stop deb clean
+.PHONY: help build check more long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres dovecot api stripe browser demo demo-stop deb clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1|\2/p' Makefile | column -t -s '|' 2>/dev/null \
@@ -48,7 +48,7 @@ more: ## the longer end-to-end tests that CI adds to check, with upgrades from e
 	cd build/dev && $(CTEST) --label-regex '^more$$'
 
 long: ## all that takes too long for check, in parts of under 30 minutes; PART=NAME runs one
-	$(call built,release,postgres api browser)
+	$(call built,release,postgres dovecot api browser)
 	$(if $(filter more releases,$(or $(PART),more)),for release in $(RELEASES); do $(call released,$$release) || exit; done)
 	CTEST="$(CTEST)" RELEASES="$(RELEASES)" tests/tools/long.sh build/release $(PART)
 
@@ -137,6 +137,10 @@ coverage: ## line and branch coverage of the unit tests, room by room; fails bel
 postgres: ## the book in a real PostgreSQL server, which the test starts for itself
 	$(call built,dev,postgres,,programs tally_faults member_tests)
 	cd build/dev && $(CTEST) --tests-regex '^e2e_(bank_|send_|staff_)?postgres$$'
+
+dovecot: ## the mailbox on a real IMAP server, which the test starts for itself
+	$(call built,dev,dovecot,,programs tally_faults mail_driver)
+	cd build/dev && $(CTEST) --label-regex '^dovecot$$'
 
 api: ## the HTTP API against other people's tools: validators, a generated client, nginx, promtool
 	$(call built,dev,api,,programs tally_faults)

@@ -58,6 +58,10 @@ list(REMOVE_ITEM found half_year quarter portal_half_year)
 set(with_tools api_nginx api_schema)
 list(REMOVE_ITEM found ${with_tools})
 tl_e2e(COST 60 LABELS long tools part-servers TESTS ${with_tools})
+# These need Dovecot, which `make dovecot` installs.
+set(with_dovecot real_imap dovecot_oauth)
+list(REMOVE_ITEM found ${with_dovecot})
+tl_e2e(COST 30 LABELS long dovecot part-servers TESTS ${with_dovecot})
 # These need Chromium, which `make browser` installs.
 list(REMOVE_ITEM found browser portal_browser)
 tl_e2e(COST 60 LABELS long browser part-servers TESTS browser portal_browser)
@@ -68,7 +72,7 @@ tl_e2e(COST 30 TESTS options growth lost_people)
 tl_e2e(COST 5 TESTS ${found})
 
 # The tests that can show more at a large size: see sized() in consortium.py.
-tl_e2e(LARGE COST 60 TESTS api_nginx documents month_end run_consumers options)
+tl_e2e(LARGE COST 60 TESTS api_nginx documents month_end run_consumers options real_imap shared_mailbox)
 tl_e2e(LARGE COST 60 TESTS demo tour life fines policydiff reimport metro2 metro2_vault acdv reports accounts segments
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers
        flip replay archive opinions censor censorepochs join liars newcomer pruned prunekill remittances library

@@ -35,7 +35,7 @@ def own_count(home):
         if payer := re.match(r"ACH CREDIT (.*?) INV-", row["Description"]):
             money[payer[1]] += decimal.Decimal(row["Amount"])
     answers = [email.message_from_bytes(path.read_bytes(), policy=email.policy.default)
-               for path in home.glob("maildir/replies/.Recorded/*/*")]
+               for path in home.glob("maildir/replies/new/*")]
     wrote = {a["From"].addresses[0].addr_spec for a in answers if not a.is_multipart() and a.get_content().strip() != "STOP"}
     expect((len(answers), len(wrote)) == (4, 2), "the routine did not record two replies, a STOP and a bounce")
     paid = []

@@ -1,6 +1,5 @@
 """Each kind of incoming email becomes the right event, once, from a Maildir and over IMAP."""
 import base64
-import glob
 import mailbox as maildirs
 import os
 import tempfile
@@ -15,7 +14,6 @@ RELAYED = f"Message-ID: <1@relay.example.net>\nList-Unsubscribe:\n <mailto:{FROM
 HEADING = f"On Mon, Mar 2, 2026 at 9:00 AM Billing <\n{FROM}> wrote:\n"
 QUOTE = HEADING + "\n> You owe $20.\n> Reply STOP to stop.\n"
 OUTLOOK = f"________________________________\nFrom: {FROM}\nSent: Monday\n\nReply STOP to stop.\n"
-KEYWORD = "TallystickRecorded"
 LOGIN = ("billing", "hunter2")
 
 
@@ -142,7 +140,7 @@ def subjects(answer):
     return [got["subject"] for got in answer["events"]], answer.get("error")
 
 
-def marks_only_what_was_taken(driver, add):
+def passes_only_what_was_taken(driver, add):
     for subject in ("first", "full disk", "last"):
         add(mail("Hello", subject=subject))
     same(subjects(driver.ask("read", failing=True)), (["first"], "the disk is full"), "a failing taker")
@@ -165,12 +163,12 @@ def from_maildir(build, folder):
             add(raw)
         first = driver.ask("read")
         check_samples(first)
-        marks_only_what_was_taken(driver, add)
-        add(SAMPLES[0][0], "new/0002")
+        passes_only_what_was_taken(driver, add)
+        add(SAMPLES[0][0], "new/copy")
         add(mail("Hello", subject="opened by staff"), "cur/9:2,S")
         again = driver.ask("read")["events"]
         same((again[0]["key"], again[1]["subject"]), (first["events"][0]["key"], "opened by staff"), "a copy, and read mail")
-    same(len(glob.glob(box + "/.Recorded/*/*")), len(added), "the messages that are kept")
+    same(len(maildirs.Maildir(box)), len(added), "the messages that stay in the inbox")
 
 
 def over_imap(build, folder):
@@ -184,8 +182,8 @@ def over_imap(build, folder):
             answer = driver.ask("read")
             check_samples(answer)
             same({got["time"] for got in answer["events"]}, {ARRIVAL[1]}, "the time of arrival")
-            same({tuple(flags) for flags in server.flags.values()}, {(KEYWORD,)}, "the flags")
-            marks_only_what_was_taken(driver, lambda raw: server.add(raw, "\\Seen"))
+            same([m.flags for m in server.folders["INBOX"].mail.values() if m.flags], [], "the flags")
+            passes_only_what_was_taken(driver, lambda raw: server.add(raw, "\\Seen"))
 
             server.withheld = {server.add(mail("Hello", subject="withheld"))}
             server.add(mail("Hello", subject="behind it"))
@@ -193,7 +191,7 @@ def over_imap(build, folder):
             expect(found == ["behind it"] and "did not hand out 1" in error, f"{found}, {error}")
             server.withheld = set()
             for _ in range(20000):
-                server.add(b"old", KEYWORD)
+                server.add(b"Date: 1 Jan 1970 00:00:01 +0000\n\nold", arrived=1)
             backlog = [str(number) for number in range(sized(230, 12000))]
             for subject in backlog:
                 server.add(mail("Hello", subject=subject))
@@ -202,8 +200,6 @@ def over_imap(build, folder):
             server.add(mail("Hello", subject="new"))
             same(subjects(driver.ask("read")), (["new"], None), "one new message")
             expect(len(server.commands) <= 20, f"a large mailbox took {len(server.commands)} commands")
-            server.permanent = "\\Seen"
-            expect("no IMAP keywords" in driver.ask("read")["error"], "a server without keywords")
         for change, words in (({"mailbox_password_file": secret(folder, "hunter3")}, "refused the login"),
                               ({"mailbox": server.url + "/Other"}, "or the folder")):
             with Driver(build, folder, **{**settings, **change}) as driver:

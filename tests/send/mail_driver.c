@@ -1,7 +1,7 @@
 /* mail_driver SETTINGS: runs the email code on requests from standard input, one JSON object a
  * line, and answers each with a line.  "do" is write, send, check or read. */
 #include "base/mem.h"
-#include "mail/email.h"
+#include "mail/mailbox.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -93,20 +93,70 @@ static enum tl_status collect(void *host, const struct tl_inbound *inbound, stru
     set_text(event, "subject", inbound->subject);
     set_text(event, "text", inbound->text);
     set_text(event, "detail", inbound->detail);
+    tl_json_set(event, "only_if_ours", tl_json_bool(inbound->only_if_ours));
     tl_json_set_int(event, "time", inbound->time_s);
     tl_json_add(collector->events, event);
     return TL_OK;
 }
 
+static enum tl_status is_ours(void *host, const struct tl_inbound *inbound, bool *out,
+                              struct tl_why *why)
+{
+    (void)host;
+    (void)why;
+    *out = inbound->id != NULL;
+    return TL_OK;
+}
+
+static struct tl_json *positions; /* by place, until the driver ends */
+
+static enum tl_status load(void *host, const char *place, struct tl_mail_position *out,
+                           struct tl_why *why)
+{
+    const struct tl_json *numbers = tl_json_get(positions, place);
+
+    (void)host;
+    (void)why;
+    out->count = tl_json_count(numbers);
+    out->cap = out->count + 1u;
+    out->number = tl_mem_new(out->cap, sizeof *out->number);
+    for (size_t i = 0; i < out->count; i++)
+        (void)tl_json_number(tl_json_at(numbers, i), (int64_t *)&out->number[i]);
+    return TL_OK;
+}
+
+static enum tl_status store(void *host, const char *place, const struct tl_mail_position *position,
+                            struct tl_why *why)
+{
+    struct tl_json *numbers = tl_json_array();
+
+    (void)host;
+    (void)why;
+    for (size_t i = 0; i < position->count; i++)
+        tl_json_add(numbers, tl_json_int((int64_t)position->number[i]));
+    tl_json_set(positions, place, numbers);
+    return TL_OK;
+}
+
+/* The request may have the times "connected" and "first", and ask for the "folders". */
 static enum tl_status read_mailbox(const struct tl_email_settings *settings,
                                    const struct tl_json *request, struct tl_json *answer,
                                    struct tl_why *why)
 {
     struct collector collector = {tl_json_array(), tl_json_get(request, "failing") != NULL};
-    const enum tl_status status =
-        tl_mailbox_read(settings, &(struct tl_inbound_taker){collect, &collector}, why);
+    const struct tl_mailbox_keeper keeper = {
+        .taker = {collect, &collector},
+        .start = {tl_json_get_int_or(request, "connected", 1000000),
+                  tl_json_get_int_or(request, "first", 1000000)},
+        .is_ours = is_ours,
+        .load = load,
+        .store = store};
+    struct tl_mailbox_folders folders;
+    const enum tl_status status = tl_mailbox_read(settings, &keeper, &folders, why);
 
     tl_json_set(answer, "events", collector.events);
+    if (tl_json_get(request, "folders") != NULL)
+        set_text(answer, "folders", folders.text);
     return status;
 }
 
@@ -151,6 +201,7 @@ int main(int argc, char **argv)
         tl_fields_close(&fields);
         return 1;
     }
+    positions = tl_json_object();
     while (getline(&line, &cap, stdin) > 0) {
         struct tl_json *request = tl_json_parse(tl_bytes_str(line), why.text, sizeof why.text);
 
@@ -158,6 +209,7 @@ int main(int argc, char **argv)
         tl_json_free(request);
     }
     free(line);
+    tl_json_free(positions);
     tl_smtp_free(smtp);
     tl_fields_close(&fields);
     return 0;

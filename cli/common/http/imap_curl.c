@@ -1,7 +1,10 @@
 /* Sends single IMAP requests. */
 #include "mail_curl.h"
 
+#include "base/mem.h"
+
 #include <stdio.h>
+#include <string.h>
 
 #define TOO_LARGE 100 /* CURLE_TOO_LARGE, since libcurl 8.6 */
 
@@ -49,20 +52,49 @@ static enum tl_status perform(struct tl_mail_client *client, const char *url, co
                                                     : tl_curl.easy_strerror(result));
 }
 
-enum tl_status tl_imap_command(struct tl_mail_client *client, const char *command,
-                               struct tl_buf *out, struct tl_why *why)
+/* Gives the three texts in a row, the middle one as %XX, which libcurl decodes. */
+static char *encoded(const char *before, const char *text, const char *after)
 {
-    return perform(client, client->url, command, out, why);
+    const size_t cap = strlen(before) + 3u * strlen(text) + strlen(after) + 1u;
+    char *out = tl_mem_new(cap, 1);
+    size_t len = (size_t)snprintf(out, cap, "%s", before);
+
+    for (const uint8_t *at = (const uint8_t *)text; *at != 0; at++)
+        len += (size_t)snprintf(out + len, cap - len, "%%%02X", *at);
+    (void)snprintf(out + len, cap - len, "%s", after);
+    return out;
 }
 
-enum tl_status tl_imap_fetch(struct tl_mail_client *client, uint32_t uid, struct tl_buf *out,
-                             struct tl_why *why)
+static char *url_of(const struct tl_mail_client *client, const char *folder, const char *part)
 {
-    char url[1024];
-    const int len = snprintf(url, sizeof url, "%s/;UID=%u/;PARTIAL=0.%zu", client->url, uid,
-                             out->cap - out->len);
+    char server[600];
 
-    if (len < 0 || (size_t)len >= sizeof url)
-        return tl_why_set(why, TL_ERR_LIMIT, "the address of the mailbox is too long");
-    return perform(client, url, NULL, out, why);
+    (void)snprintf(server, sizeof server, "%s%s", client->url, folder != NULL ? "/" : "");
+    return encoded(server, folder != NULL ? folder : "", part);
+}
+
+enum tl_status tl_imap_command(struct tl_mail_client *client, const char *folder,
+                               const char *command, struct tl_buf *out, struct tl_why *why)
+{
+    char *url = url_of(client, folder, "");
+    char *request = encoded("", command, "");
+    const enum tl_status status = perform(client, url, request, out, why);
+
+    tl_mem_free(request);
+    tl_mem_free(url);
+    return status;
+}
+
+enum tl_status tl_imap_fetch(struct tl_mail_client *client, const char *folder, uint32_t uid,
+                             struct tl_buf *out, struct tl_why *why)
+{
+    char part[64];
+    char *url;
+    enum tl_status status;
+
+    (void)snprintf(part, sizeof part, "/;UID=%u/;PARTIAL=0.%zu", uid, out->cap - out->len);
+    url = url_of(client, folder, part);
+    status = perform(client, url, NULL, out, why);
+    tl_mem_free(url);
+    return status;
 }

@@ -60,15 +60,17 @@ void tl_smtp_greet(struct tl_mail_client *client, struct tl_smtp_attempt *out);
 
 /* ---- IMAP ----
  *
- * The URL names the folder.  Failures: TL_ERR_DENIED (the login or the folder), TL_ERR_ENCODING
- * (the server refused the request), TL_ERR_LIMIT, TL_ERR_TIMEOUT, TL_ERR_UNREACHABLE. */
+ * `folder` is a name as the server writes it; with NULL, the URL's path counts, if it has one.
+ * Failures: TL_ERR_DENIED (the login or the folder), TL_ERR_ENCODING (the server refused the
+ * request), TL_ERR_LIMIT, TL_ERR_TIMEOUT, TL_ERR_UNREACHABLE. */
 
-/* tl_imap_command appends the lines of the answer, which must hold no literal.  %XX in the command
- * is decoded.  libcurl may garble a line of more than 8 KiB. */
-TL_MUST_USE enum tl_status tl_imap_command(struct tl_mail_client *client, const char *command,
-                                           struct tl_buf *out, struct tl_why *why);
+/* tl_imap_command appends the lines of the answer, without any literal.  libcurl may garble a line
+ * of more than 8 KiB. */
+TL_MUST_USE enum tl_status tl_imap_command(struct tl_mail_client *client, const char *folder,
+                                           const char *command, struct tl_buf *out,
+                                           struct tl_why *why);
 /* tl_imap_fetch appends as much of a message as fits.  It sets \Seen, except after EXAMINE. */
-TL_MUST_USE enum tl_status tl_imap_fetch(struct tl_mail_client *client, uint32_t uid,
-                                         struct tl_buf *out, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_imap_fetch(struct tl_mail_client *client, const char *folder,
+                                         uint32_t uid, struct tl_buf *out, struct tl_why *why);
 
 #endif

@@ -199,6 +199,8 @@ enum tl_status tl_send_check_act(struct tl_call *call, struct tl_why *why)
     }
     if (status == TL_OK)
         status = tl_office_collect(&office, why);
+    if (status == TL_OK && office.folders.text[0] != '\0')
+        tl_note("Replies are read from these folders: %s.", office.folders.text);
     if (status == TL_OK)
         describe(&office.settings);
     tl_office_close(&office);

@@ -58,6 +58,35 @@ static enum tl_status read_provider(struct tl_office *office, struct tl_why *why
     return tl_why_wrap(why, status, "cannot read replies from the provider");
 }
 
+static enum tl_status is_ours(void *host, const struct tl_inbound *inbound, bool *out,
+                              struct tl_why *why)
+{
+    return tl_message_is_ours(((struct tl_office *)host)->ws, inbound, out, why);
+}
+
+static enum tl_status load(void *host, const char *place, struct tl_mail_position *out,
+                           struct tl_why *why)
+{
+    return tl_mail_position_load(((struct tl_office *)host)->ws, place, out, why);
+}
+
+static enum tl_status store(void *host, const char *place, const struct tl_mail_position *position,
+                            struct tl_why *why)
+{
+    return tl_mail_position_store(((struct tl_office *)host)->ws, place, position, why);
+}
+
+static enum tl_status read_mailbox(struct tl_office *office, struct tl_why *why)
+{
+    struct tl_mailbox_keeper keeper = {
+        .taker = {take, office}, .is_ours = is_ours, .load = load, .store = store};
+    const enum tl_status status = tl_mail_start_read(office->ws, &keeper.start, why);
+
+    return status == TL_OK
+               ? tl_mailbox_read(&office->settings.email, &keeper, &office->folders, why)
+               : status;
+}
+
 enum tl_status tl_office_collect(struct tl_office *office, struct tl_why *why)
 {
     enum tl_status status = read_provider(office, why);
@@ -65,8 +94,7 @@ enum tl_status tl_office_collect(struct tl_office *office, struct tl_why *why)
     enum tl_status mail = TL_OK;
 
     if (office->settings.email.mailbox != NULL)
-        mail = tl_mailbox_read(&office->settings.email, &(struct tl_inbound_taker){take, office},
-                               &of_mail);
+        mail = read_mailbox(office, &of_mail);
     if (mail != TL_OK)
         status = tl_why_set(why, mail, "%s", of_mail.text);
     return status;

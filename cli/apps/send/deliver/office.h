@@ -2,6 +2,7 @@
 #ifndef TL_SEND_OFFICE_H
 #define TL_SEND_OFFICE_H
 
+#include "mail/mailbox.h"
 #include "settings/settings.h"
 #include "wording/compose.h"
 
@@ -12,6 +13,7 @@ struct tl_office {
     struct tl_wording *wording;
     struct tl_smtp *smtp;
     struct tl_pdf_maker *maker;
+    struct tl_mailbox_folders folders; /* that tl_office_collect has read */
     /* The message that was written last. */
     struct tl_composed composed;
     char *email;

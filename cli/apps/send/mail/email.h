@@ -83,13 +83,4 @@ void tl_smtp_send(struct tl_smtp *smtp, const char *to, struct tl_bytes message,
 TL_MUST_USE enum tl_status tl_smtp_check(struct tl_smtp *smtp, struct tl_why *why);
 void tl_smtp_free(struct tl_smtp *smtp);
 
-/* tl_mailbox_read shows every message that it has not shown before, and marks it only after `take`
- * returned TL_OK.  A message that it cannot parse is a reply, so that a person reads it.  One
- * message can make several events.  Lines in brackets in a text are ours: they name attachments,
- * and head the signature and a quoted message without quote marks, in which the person may have
- * typed. */
-TL_MUST_USE enum tl_status tl_mailbox_read(const struct tl_email_settings *settings,
-                                           const struct tl_inbound_taker *taker,
-                                           struct tl_why *why);
-
 #endif

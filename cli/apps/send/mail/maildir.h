@@ -10,9 +10,4 @@ TL_MUST_USE enum tl_status tl_maildir_make(const char *folder, struct tl_why *wh
 void tl_maildir_deliver(const char *folder, const char *to, struct tl_bytes message,
                         struct tl_handoff *out);
 
-/* tl_maildir_read is tl_mailbox_read for a Maildir. */
-TL_MUST_USE enum tl_status tl_maildir_read(const struct tl_email_settings *settings,
-                                           const struct tl_inbound_taker *taker,
-                                           struct tl_why *why);
-
 #endif

@@ -96,7 +96,7 @@ enum tl_status tl_mailbox_check(const struct tl_email_settings *settings, struct
                                      : "");
     status = tl_server_client(&client, url, &settings->mailbox_access, settings->timeout_s, why);
     if (status == TL_OK)
-        status = tl_imap_command(client, "CAPABILITY", &ignored, why);
+        status = tl_imap_command(client, NULL, "CAPABILITY", &ignored, why);
     tl_mail_client_free(client);
     return tl_why_wrap(why, status, "cannot read the mailbox at %.*s", (int)server.len,
                        (const char *)server.ptr);

@@ -1,0 +1,116 @@
+/* Keeps where the reading of the mailbox starts, and how far it has come in each folder. */
+#include "tl/mail_positions.h"
+
+#include "journal.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+
+#define CONNECTED    "mailbox_connected"
+#define NUMBER_BYTES 8u
+
+/* `place` is an alias, and `numbers` has NUMBER_BYTES for each, the highest first. */
+static const char *const steps[] = {
+    "CREATE TABLE mail_position (place TEXT PRIMARY KEY, numbers BLOB NOT NULL);"};
+static const struct tl_records_part part = {"mailbox", steps, sizeof steps / sizeof steps[0]};
+
+static enum tl_status open_records(struct tl_workspace *ws, struct tl_records **out,
+                                   struct tl_why *why)
+{
+    struct tl_given given;
+    const enum tl_status status = tl_messages_open(ws, &given, out, why);
+
+    return status == TL_OK ? tl_records_need(*out, &part, why) : status;
+}
+
+enum tl_status tl_mail_start_read(struct tl_workspace *ws, struct tl_mail_start *out,
+                                  struct tl_why *why)
+{
+    struct tl_records *records;
+    const enum tl_status status = open_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    if (tl_sender_number(records, CONNECTED) == 0) {
+        /* After an upgrade or a restore, the mail since the last known pass is unread. */
+        const int64_t pass_s = tl_sender_number(records, "pass");
+
+        tl_sender_set(records, CONNECTED, pass_s != 0 ? pass_s : tl_now_s(), "");
+    }
+    out->connected_s = tl_sender_number(records, CONNECTED);
+    out->first_message_s = tl_db_number(records->db,
+                                        "SELECT time_s FROM message WHERE state NOT IN ('" TL_TESTED
+                                        "', '" TL_UNSENT "') ORDER BY day, time_s LIMIT 1",
+                                        NULL, 0, 0);
+    return tl_db_status(records->db, why);
+}
+
+static bool take_numbers(void *host, const struct tl_db_row *row)
+{
+    struct tl_mail_position *position = host;
+    const struct tl_bytes bytes = row->cell[0].bytes;
+
+    position->count = bytes.len / NUMBER_BYTES;
+    position->cap = position->count + 1u;
+    position->number = tl_mem_new(position->cap, sizeof *position->number);
+    for (size_t i = 0; i < position->count * NUMBER_BYTES; i++)
+        position->number[i / NUMBER_BYTES] = position->number[i / NUMBER_BYTES] << 8 | bytes.ptr[i];
+    return false;
+}
+
+enum tl_status tl_mail_position_load(struct tl_workspace *ws, const char *place,
+                                     struct tl_mail_position *out, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_alias alias;
+    const enum tl_status status = open_records(ws, &records, why);
+
+    *out = (struct tl_mail_position){0};
+    if (status != TL_OK)
+        return status;
+    alias = tl_alias_of(records, "folder", place);
+    tl_db_each(records->db, "SELECT numbers FROM mail_position WHERE place = ?",
+               (const struct tl_cell[]){tl_cell_text(alias.text)}, 1,
+               &(struct tl_db_visitor){take_numbers, out});
+    return tl_db_status(records->db, why);
+}
+
+enum tl_status tl_mail_position_store(struct tl_workspace *ws, const char *place,
+                                      const struct tl_mail_position *position, struct tl_why *why)
+{
+    const size_t len = position->count * NUMBER_BYTES;
+    struct tl_records *records;
+    struct tl_alias alias;
+    uint8_t *bytes;
+    const enum tl_status status = open_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    alias = tl_alias_of(records, "folder", place);
+    bytes = tl_mem_new(len + 1u, 1);
+    for (size_t i = 0; i < len; i++)
+        bytes[i] = (uint8_t)(position->number[i / NUMBER_BYTES] >> (56u - 8u * (i % NUMBER_BYTES)));
+    tl_db_put(
+        records->db,
+        "INSERT INTO mail_position VALUES (?, ?) ON CONFLICT (place) DO UPDATE SET"
+        " numbers = excluded.numbers",
+        (const struct tl_cell[]){tl_cell_text(alias.text), tl_cell_blob(tl_bytes(bytes, len))}, 2);
+    tl_mem_free(bytes);
+    return tl_db_status(records->db, why);
+}
+
+enum tl_status tl_message_is_ours(struct tl_workspace *ws, const struct tl_inbound *inbound,
+                                  bool *out, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_journal_row row;
+    struct tl_alias address;
+    const enum tl_status status = open_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    address = tl_address_alias(records, inbound->address);
+    *out = inbound->id != NULL ||
+           tl_journal_find(records, TL_JOURNAL_SELECT "address = ? LIMIT 1", address.text, &row);
+    return tl_db_status(records->db, why);
+}
