@@ -6,8 +6,8 @@ static const char *remedy_of(enum tl_mail_fault fault)
     static const char *const remedies[] = {
         [TL_MAIL_FAULT_SENDER] =
             "correct the sending address, or verify it with your mail provider",
-        [TL_MAIL_FAULT_SEND_AS] = "send from the login's own address, or have your mail "
-                                  "administrator let the login send as this one",
+        [TL_MAIL_FAULT_SEND_AS] = ("send from the login's own address, or have your mail "
+                                   "administrator let the login send as this one"),
         [TL_MAIL_FAULT_LOGIN] =
             "check the login and the sending address, and that the server relays for them",
         [TL_MAIL_FAULT_SPF] = "list your mail server in the SPF record of your domain",
