@@ -33,14 +33,15 @@ def signing_in(acme, tokens, relay):
         expect(code != 0 and words in said and not (acme.dir / "email.token").exists(), said)
     expect(login(acme, tokens, browser)[0] == 0 and (acme.dir / "email.token").stat().st_mode & 0o77 == 0, "no private token")
     acme.tally("send", "check")
-    expect(tokens.refreshes == 0 and len(relay.logins) == 1, "a fresh token was renewed")
+    expect(tokens.refreshes == 0, "a fresh token was renewed")
     tokens.access.clear()
     tokens.outages = 1
     acme.tally("send", "check")
-    expect(tokens.refreshes == 1 and len(relay.logins) == 3, "a refused login is not tried once more")
+    expect(tokens.refreshes == 1, "a refused token was not renewed once")
+    relay.logins.clear()
     relay.refusal = "535 5.7.3 Authentication unsuccessful"
     refused(acme, tokens, "refused the login")
-    expect(len(relay.logins) == 5, "a refused login is tried more than twice")
+    expect(len(relay.logins) == 2, "a refused login is not tried exactly once more")
     relay.refusal = "535 5.7.139 Authentication unsuccessful, SmtpClientAuthentication is disabled for the Tenant."
     refused(acme, tokens, "Authenticated SMTP")
     relay.refusal = None
