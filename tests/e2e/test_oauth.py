@@ -48,14 +48,15 @@ def signing_in(acme, tokens, relay):
 
 
 def limits(acme):
-    """Steps get nine tenths of 10 a minute and of 20 a day; the summary counts too."""
+    """Steps get nine tenths of 10 a minute and of 22 a day; the emails of two checks and the summary count too."""
+    acme.go(0, 13)
     acme.load([invoice(n, n) for n in range(21)])
     expect(len(acme.send()) == 9 and not acme.send(), "the limit of a minute does not hold across passes")
     expect("12 steps were not sent: it waits for room" in str(acme.ask("send", "status", code=None)), "the status does not say so")
-    acme.go(0, 13)
+    acme.go(0, 14)
     acme.round()
     recipients = [message.recipients[0] for message in acme.server.messages]
-    expect(len(recipients) == 19 and recipients[-1] == "owner@example.com", f"no room was kept for the summary: {recipients}")
+    expect(len(recipients) == 21 and recipients[-1] == "owner@example.com", f"no room was kept for the summary: {recipients}")
     acme.morning(1, 11)
     expect(not acme.send() and acme.result["letters"] == 0, "midnight ended the 24 hours, or email became letters")
     expect(all("24 hours" in reason for reason in acme.waiting().values()) and len(acme.waiting()) == 3, acme.waiting())
@@ -63,7 +64,7 @@ def limits(acme):
 
 def revocation(acme, tokens):
     tokens.revoke()
-    acme.go(1, 14)
+    acme.go(1, 15)
     acme.round()
     for words in (("send", "status"), ("status",)):
         shown = acme.tally(*words, "--json", code=None)
@@ -77,7 +78,7 @@ def oauth(build, _):
     with tempfile.TemporaryDirectory() as folder, TokenServer() as tokens, TokenRelay(folder, tokens) as relay, \
             Sender(build, relay, ("--policy", "us-commercial")) as acme:
         acme.morning(0, 12)
-        text = settings(acme, tokens, relay, "per_minute: 10", "per_day: 20") + "run: {staff: [owner@example.com]}\n"
+        text = settings(acme, tokens, relay, "per_minute: 10", "per_day: 22") + "run: {staff: [owner@example.com]}\n"
         acme.settings.write_text(text)
         signing_in(acme, tokens, relay)
         limits(acme)

@@ -4,6 +4,9 @@
 #include "mail/server.h"
 
 #include "base/mem.h"
+#include "messages/allowance.h"
+#include "records/messages.h"
+#include "workspace/inside.h"
 
 #include "tl/file.h"
 
@@ -41,6 +44,18 @@ static enum tl_status judge(const struct tl_handoff *result, const char *to, str
     return TL_OK;
 }
 
+/* A person asked for it, so it goes even into a full minute, but it takes its room. */
+static void count_email(struct tl_office *office)
+{
+    const struct tl_email_limits *limits = &office->settings.email.limits;
+    struct tl_records *records;
+
+    if ((limits->per_minute > 0 || limits->per_day > 0) &&
+        tl_workspace_records(office->ws, &records, NULL) == TL_OK &&
+        tl_message_tables_need(records, NULL) == TL_OK)
+        tl_allowance_note(records);
+}
+
 enum tl_status tl_office_test_email(struct tl_office *office, struct tl_why *why)
 {
     char id[32];
@@ -65,5 +80,7 @@ enum tl_status tl_office_test_email(struct tl_office *office, struct tl_why *why
         return status;
     tl_smtp_send(office->smtp, email.to, tl_bytes(message, len), &result);
     tl_mem_free(message);
+    if (result.kind == TL_HANDOFF_TAKEN || result.kind == TL_HANDOFF_UNCLEAR)
+        count_email(office);
     return judge(&result, email.to, why);
 }
