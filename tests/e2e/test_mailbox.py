@@ -79,43 +79,35 @@ REPORTS = [
     (feedback("abuse", "Subject: x\n\n"), event("reply", id=None, address="abuse@example.net")),
     (feedback("not-spam"), event("automatic", address=None)),
     (multipart("report", ("text/plain", "Read"), ("message/disposition-notification",
-                                                  f"Original-Message-ID: <{ID}@example.com>\n"), more=""), event("automatic")),
-    (mail("Away", more="Auto-Submitted: auto-replied\n"), event("automatic", id=None)),
-    (mail("Away", subject="Automatic reply: Your account"), event("automatic")),
-    (mail("Our client filed for bankruptcy.", more="Auto-Submitted: auto-generated\n"), event("reply", id=None)),
-    (mail("Summary", sender=FROM, more="Auto-Submitted: auto-generated\n"), event("automatic", id=None, address=FROM)),
+                                                  f"Original-Message-ID: <{ID}@example.com>\n"), more=""),
+     event("reply", source="automatic")),
+    (mail("Away", more="Auto-Submitted: auto-replied\n"), event("reply", id=None, source="automatic")),
+    (mail("Away", subject="Automatic reply: Your account"), event("reply", source="automatic")),
+    (mail("Our client filed for bankruptcy.", more="Auto-Submitted: auto-generated\n"),
+     event("reply", id=None, source="program")),
+    (mail("Summary", sender=FROM, more="Auto-Submitted: auto-generated\n"),
+     event("automatic", id=None, address="unknown@sender.invalid")),
 ]
+# What the words amount to is the library's part: tests/member/test_incoming_mail.c.
 REPLIES = [
-    (mail("Stop, please.\n\nSent from my iPhone\n\n" + QUOTE), event("opt-out")),
-    (mail(QUOTE + "\nBAJA\n-- \nPat Doe\n555-0100\n"), event("opt-out")),
-    (mail("STOP\n\n" + OUTLOOK), event("opt-out")),
-    (mail(QUOTE, subject="unsubscribe"), event("opt-out")),
-    (mail("This message was automatically generated.", subject=f"unsubscribe {ID}", more=""), event("opt-out")),
-    (mail("And I dispute it.", subject=f"unsubscribe {ID}", more=""), event("opt-out"), reply("And I dispute it.")),
-    (mail("STOP", subject="I have a lawyer"), event("opt-out"), reply("STOP", subject="I have a lawyer")),
-    (mail("I have a lawyer.", subject="STOP"), reply("I have a lawyer.", subject="STOP")),
-    (mail("STOP\n" + QUOTE + "I paid in May.\n"), reply("STOP\n\nI paid in May.")),
-    (mail(QUOTE), reply("")),
-    (mail("On Friday I will pay.\n" + QUOTE), reply("On Friday I will pay.")),
-    (mail("> You owe $20.\nNo, $10.\n> Pay now.\nSent from my bank today\n"), reply("No, $10.\n\nSent from my bank today")),
-    (mail("See below\n" + OUTLOOK + "Not mine.\n"),
-     reply(f"See below\n\n[Quoted message, which may hold answers]\n{OUTLOOK}Not mine.")),
-    (mail("Yes\n-- \nP.S. Call me\n"), reply("Yes\n\n[Signature]\nP.S. Call me")),
+    (mail("Stop, please.\n\n" + QUOTE), reply(("Stop, please.\n\n" + QUOTE).strip(), source="person")),
+    (mail("STOP\n\n" + OUTLOOK, subject=f"unsubscribe {ID}", more=""), event("opt-out")),
     (mail("Ya pagué €5".encode("cp1252"), "text/plain; charset=iso-8859-1"), reply("Ya pagué €5")),
     (mail("Ya pagué\x1b".encode("latin-1")), reply("Ya pagué")),
     (mail("支払いました".encode("iso-2022-jp"), "text/plain; charset=iso-2022-jp"), reply("支払いました")),
     (mail("Pagué", "text/plain; charset=nonsense", subject="=?iso-8859-1?q?Se=F1or?="), reply("Pagué", subject="Señor")),
     (mail(base64.encodebytes("stop".encode("utf-16")), "text/plain; charset=utf-16",
           more=f"Content-Transfer-Encoding: base64\nReferences: <{'a' * 20}@example.com>\n <{ID}@example.com>"
-               f" <{'b' * 20}@example.org>\n"), event("opt-out")),
+               f" <{'b' * 20}@example.org>\n"), reply("stop")),
     (mail(f'<style>p{{}}</style><!-- x --><p title="a>b">STOP&nbsp;</p><div>{HEADING.replace("<", "&lt;")}</div>'
-          '<blockquote type="cite">Reply <b>STOP</b><br>now</blockquote>', "text/html"), event("opt-out")),
+          '<blockquote type="cite">Reply <b>STOP</b><br>now</blockquote>', "text/html"),
+     reply(f"STOP \n{' '.join(HEADING.split())}\n> Reply STOP\n> now")),
     (mail('<blockquote class="gmail_quote">You owe</blockquote>1 < 2 &amp; s&iacute; &#x1F600;<blockquote>mine</blockquote>',
-          "text/html"), reply("1 < 2 & sí 😀\nmine")),
+          "text/html"), reply("> You owe\n1 < 2 & sí 😀\nmine")),
     (multipart("alternative", ("text/plain", "Paid"), ("text/html", "<b>Paid</b>")), reply("Paid")),
     (multipart("alternative", ("text/plain", " "), ("text/html", "<b>Paid</b>")), reply("Paid")),
     (multipart("mixed", ("text/plain", "STOP"), ('application/pdf; name="letter.pdf"', "x")),
-     reply("STOP\n\n[Attachment: letter.pdf]")),
+     reply("STOP", notes="[Attachment: letter.pdf]\n")),
     (mail("No boundary here", "multipart/mixed; boundary=b"), reply("No boundary here")),
     (mail("Hi\nA005 OK done\n" + "é" * 20000), event("reply")),
     (b"\x00\xff no email\n", event("reply", id=None, address="unknown@sender.invalid")),
@@ -123,7 +115,7 @@ REPLIES = [
 ]
 LARGE = mail("STOP\n" + ("> " + "x" * 900 + "\n") * 11700)
 SAMPLES = [*REPORTS, *REPLIES,
-           (LARGE, reply("[This email is larger than 10 MiB. Read it in the mailbox.]\n\nSTOP"))]
+           (LARGE, event("reply", notes="[This email is larger than 10 MiB. Read it in the mailbox.]\n"))]
 
 
 def check_samples(answer):
@@ -131,8 +123,9 @@ def check_samples(answer):
     events = iter(answer["events"])
     for raw, *wanted in SAMPLES:
         for fields, got in zip(wanted, events):
+            got["text"] = got.get("text", "").strip()
             same({key: got.get(key) for key in fields}, fields, f"the event of {raw[:900]}")
-            expect("@" not in got.get("detail", "") and len(got.get("text", "").encode()) <= 16384, f"{got}")
+            expect("@" not in got.get("detail", "") and len(got.get("text", "").encode()) <= 128 << 10, f"{got}")
     same(len({got["key"] for got in answer["events"]}), sum(len(sample) - 1 for sample in SAMPLES), "distinct keys")
 
 

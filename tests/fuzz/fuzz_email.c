@@ -1,7 +1,9 @@
 /* Any bytes make at least one event, whose texts are UTF-8 and within their limits. */
 #include "fuzz.h"
 
+#include "base/mem.h"
 #include "base/words.h"
+#include "intents/own_text.h"
 #include "mail/incoming.h"
 #include "tl/check.h"
 
@@ -21,6 +23,19 @@ static void check_text(const char *text, size_t max)
     }
 }
 
+/* Its own second half stands for the words that we sent. */
+static void check_split(const char *text)
+{
+    struct tl_reply_parts parts;
+    char *joined;
+
+    tl_reply_split(&parts, tl_bytes_str(text), text + strlen(text) / 2u);
+    joined = tl_reply_join(&parts, NULL);
+    check_text(joined, 2u * strlen(text) + 200u);
+    tl_mem_free(joined);
+    tl_reply_parts_fini(&parts);
+}
+
 static enum tl_status check_event(void *host, const struct tl_inbound *event, struct tl_why *why)
 {
     (void)why;
@@ -30,7 +45,9 @@ static enum tl_status check_event(void *host, const struct tl_inbound *event, st
     TL_CHECK(event->address == NULL || tl_email_is_address(event->address));
     TL_CHECK(event->detail == NULL || strchr(event->detail, '@') == NULL);
     check_text(event->subject, 500);
-    check_text(event->text, TL_INBOUND_TEXT_MAX);
+    check_text(event->text, TL_EMAIL_BODY_MAX);
+    if (event->text != NULL)
+        check_split(event->text);
     return TL_OK;
 }
 

@@ -79,6 +79,7 @@ static enum tl_status collect(void *host, const struct tl_inbound *inbound, stru
                                         "failed",
                                         "delivered",
                                         [TL_INBOUND_REFUSED] = "refused"};
+    static const char *const sources[] = {NULL, "person", "staff", "bulk", "program", "automatic"};
     struct collector *collector = host;
     struct tl_json *event;
 
@@ -92,6 +93,8 @@ static enum tl_status collect(void *host, const struct tl_inbound *inbound, stru
     set_text(event, "address", inbound->address);
     set_text(event, "subject", inbound->subject);
     set_text(event, "text", inbound->text);
+    set_text(event, "notes", inbound->notes);
+    set_text(event, "source", sources[inbound->source]);
     set_text(event, "detail", inbound->detail);
     tl_json_set(event, "only_if_ours", tl_json_bool(inbound->only_if_ours));
     tl_json_set_int(event, "time", inbound->time_s);

@@ -1,6 +1,7 @@
 #include "email_address.h"
 
 #include <string.h>
+#include <strings.h>
 
 #define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 
@@ -22,4 +23,23 @@ bool tl_email_is_address(const char *text)
     return at != NULL && at - text <= 64 && strlen(text) <= 254 && strstr(text, "=?") == NULL &&
            is_dotted(text, (size_t)(at - text), ALPHANUMERIC ".!#$%&'*+-/=?^_`{|}~") &&
            is_dotted(at + 1, strlen(at + 1), ALPHANUMERIC ".-") && strchr(at, '.') != NULL;
+}
+
+bool tl_email_same_organization(const char *address, const char *other)
+{
+    static const char *const providers[] = {
+        "@gmail.",   "@googlemail.", "@yahoo.",   "@ymail.",     "@outlook.",   "@hotmail.",
+        "@live.",    "@msn.",        "@aol.",     "@icloud.",    "@me.",        "@mac.",
+        "@proton.",  "@protonmail.", "@gmx.",     "@mail.com",   "@zoho.",      "@fastmail.",
+        "@comcast.", "@att.",        "@verizon.", "@sbcglobal.", "@bellsouth.", "@cox.",
+        "@charter.", "@earthlink."};
+    const char *domain = address != NULL ? strrchr(address, '@') : NULL;
+    const char *theirs = other != NULL ? strrchr(other, '@') : NULL;
+
+    if (domain == NULL || theirs == NULL || strcasecmp(domain, theirs) != 0)
+        return false;
+    for (size_t i = 0; i < sizeof providers / sizeof providers[0]; i++)
+        if (strncasecmp(domain, providers[i], strlen(providers[i])) == 0)
+            return false;
+    return true;
 }

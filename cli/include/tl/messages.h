@@ -246,26 +246,39 @@ enum tl_inbound_kind {
      * cause. */
     TL_INBOUND_REFUSED
 };
+/* What the headers of an email say about its writer. */
+enum tl_mail_source {
+    TL_MAIL_NONE, /* the event is no written email */
+    TL_MAIL_PERSON,
+    TL_MAIL_STAFF,    /* of our own domain, and written to somebody else too */
+    TL_MAIL_BULK,     /* a newsletter, or a list */
+    TL_MAIL_PROGRAM,  /* a notification, or a ticket system, through which people write too */
+    TL_MAIL_AUTOMATIC /* an automatic answer */
+};
 #define TL_INBOUND_TEXT_MAX 16384u
 struct tl_inbound {
     enum tl_inbound_kind kind;
-    enum tl_way way;      /* EMAIL, TEXTS or VOICE; for a wrong person also LETTERS */
-    const char *key;      /* the same whenever this event is read again; required */
-    const char *id;       /* of our message that it answers; optional */
-    const char *tracking; /* likewise, by the provider's id; optional */
-    const char *address;  /* who wrote, or which address failed; optional with one of those two */
-    int64_t time_s;       /* when it arrived; 0: now */
-    const char *subject;  /* UTF-8; optional */
-    const char *text;     /* UTF-8, without quoted text; optional.  Longer text is cut and marked */
-    const char *detail;   /* of a failure, without personal data; optional */
+    enum tl_way way;       /* EMAIL, TEXTS or VOICE; for a wrong person also LETTERS */
+    const char *key;       /* the same whenever this event is read again; required */
+    const char *id;        /* of our message that it answers; optional */
+    const char *tracking;  /* likewise, by the provider's id; optional */
+    const char *address;   /* who wrote, or which address failed; optional with one of those two */
+    int64_t time_s;        /* when it arrived; 0: now */
+    const char *subject;   /* UTF-8; optional */
+    const char *text;      /* UTF-8; optional.  Longer text is cut and marked */
+    const char *detail;    /* of a failure, without personal data; optional */
     struct tl_blame blame; /* of FAILED, and of REFUSED, where it is at least LIKELY */
     enum tl_contact_outcome outcome;
     const char *thread; /* of an email: its Message-ID, in angle brackets; optional */
     bool by_machine;    /* a program may have written it, so the assistant leaves it alone */
     /* Dropped without a trace, unless it answers a message of ours or comes from a customer. */
     bool only_if_ours;
-    bool bulk;              /* a newsletter or the like; it counts as `only_if_ours`, mostly */
     const char *former_key; /* under which an earlier release would have stored it; optional */
+    /* With a source, `text` is the whole body, and `kind` is REPLY, or OPT_OUT if the subject is
+     * that of our unsubscribe link.  The words then decide what is stored, if anything. */
+    enum tl_mail_source source;
+    const char *notes; /* lines about attachments and damage; optional */
+    bool incomplete;   /* there is more to it than `text` */
 };
 
 /* Takes events.  The event is borrowed for the call. */

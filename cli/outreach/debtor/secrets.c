@@ -34,6 +34,10 @@ static void mask_after(char *text, const char *path)
 
 void tl_links_mask(char *text)
 {
-    mask_after(text, "/l/");
-    mask_after(text, "/stop/");
+    /* Gateways wrap a link in one of their own, and spell its slashes otherwise. */
+    static const char *const paths[] = {"/l/",     "/stop/",     "%2Fl%2F", "%2Fstop%2F",
+                                        "%2fl%2f", "%2fstop%2f", "_l_",     "_stop_"};
+
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
+        mask_after(text, paths[i]);
 }

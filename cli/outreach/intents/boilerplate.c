@@ -49,14 +49,24 @@ static bool wraps(struct tl_bytes line, struct tl_bytes next)
 {
     static const char openings[] =
         "This |The information|If you|Any |Please |I |We |Sent |Este |Si ";
+    static const char unfinished[] =
+        "the $|of $|to $|by $|from $|and $|or $|for $|any $|de $|el $|la $|y $";
     const uint8_t last = line.len > 0 ? line.ptr[line.len - 1u] : 0;
+    char *end;
+    bool open;
 
     if (line.len < WRAPPED_MIN || next.len < 2)
         return false;
     if (is_small(next.ptr[0]) || next.ptr[0] == '(')
         return true;
-    return last == ',' || (is_capital(last) && is_capital(next.ptr[0]) && !is_small(next.ptr[1]) &&
-                           tl_text_begins(next, openings) == 0 && line.len >= 60);
+    if (tl_text_begins(next, openings) > 0)
+        return false;
+    end = tl_cues_fold(tl_text_after(line, line.len - 8u));
+    open = tl_cue_found(end, unfinished);
+    tl_mem_free(end);
+    return open || last == ',' ||
+           (is_capital(last) && is_capital(next.ptr[0]) && !is_small(next.ptr[1]) &&
+            line.len >= 60);
 }
 
 static bool is_break(struct tl_bytes before, struct tl_bytes gap, struct tl_bytes next)
@@ -76,22 +86,23 @@ static bool is_break(struct tl_bytes before, struct tl_bytes gap, struct tl_byte
             (gap.len == 2 && tl_text_begins(next, "This |The information|If you") > 0));
 }
 
-static struct sentence next_sentence(struct tl_bytes rest)
+/* *line is where the line of `rest` begins, before and after. */
+static struct sentence next_sentence(struct tl_bytes rest, const uint8_t **line)
 {
-    size_t line = 0;
-
     for (size_t at = 0; at < rest.len; at++) {
         size_t end = at;
+        bool ends;
 
         while (end < rest.len && rest.ptr[end] <= ' ')
             end++;
         if (end == at)
             continue;
-        if (at > line && is_break(tl_bytes(rest.ptr + line, at - line),
-                                  tl_bytes(rest.ptr + at, end - at), tl_text_after(rest, end)))
+        ends = at > 0 && is_break(tl_bytes(*line, (size_t)(rest.ptr + at - *line)),
+                                  tl_bytes(rest.ptr + at, end - at), tl_text_after(rest, end));
+        *line = memchr(rest.ptr + at, '\n', end - at) != NULL ? rest.ptr + end : *line;
+        if (ends)
             return (struct sentence){.whole = tl_text_head(rest, end),
                                      .text = tl_text_head(rest, at)};
-        line = memchr(rest.ptr + at, '\n', end - at) != NULL ? end : line;
         at = end - 1u;
     }
     return (struct sentence){.whole = rest, .text = tl_trimmed(rest, "", TL_WHITESPACE)};
@@ -122,6 +133,7 @@ static void read_form(struct sentence *s, const char *folded)
         "tomorrow|today|dear |hi |hello |hola |why |what |who |when |how |leave |go |nunca |ya ";
     struct tl_bytes rest = s->text;
     size_t capitalized = 0;
+    size_t joining = 0;
     size_t small = 0;
 
     while (rest.len > 0 && s->words <= CARD_WORDS_MAX) {
@@ -137,8 +149,10 @@ static void read_form(struct sentence *s, const char *folded)
         small += first == TL_LETTER_MONEY;
         if (first == TL_LETTER_SMALL && !is_contact(word)) {
             char *one = tl_cues_fold(word);
+            const bool joins = tl_cue_found(one, joiners);
 
-            small += !tl_cue_found(one, joiners);
+            joining += joins;
+            small += !joins;
             tl_mem_free(one);
         }
         rest = tl_trimmed(tl_text_after(rest, word.len), " ", "");
@@ -146,10 +160,12 @@ static void read_form(struct sentence *s, const char *folded)
     s->card = small == 0 && s->words <= CARD_WORDS_MAX && !s->stop &&
               !tl_text_ends_in(s->text, "?!") &&
               (!tl_cue_found(folded, statements) || (is_contact(s->text) && s->words <= 4));
-    s->name = s->card && s->words > 0 && s->kind != TL_SENTENCE_TOPICAL &&
-              s->kind != TL_SENTENCE_PERSONAL && !tl_text_ends_in(s->text, ":") &&
-              (s->words <= NAME_WORDS_MAX ? capitalized == s->words
-                                          : capitalized >= 3 && tl_text_has(s->text, ",| - "));
+    s->name =
+        s->card && s->words > 0 && s->kind != TL_SENTENCE_TOPICAL &&
+        s->kind != TL_SENTENCE_PERSONAL && !tl_text_ends_in(s->text, ":") &&
+        (s->words <= NAME_WORDS_MAX
+             ? capitalized == s->words || (capitalized > 1 && capitalized + joining == s->words)
+             : capitalized >= 3 && tl_text_has(s->text, ",| - "));
 }
 
 static void describe(struct sentence *s)
@@ -179,9 +195,10 @@ static void describe(struct sentence *s)
 static struct sentences sentences_of(struct tl_bytes text)
 {
     struct sentences all = {NULL, 0, 0};
+    const uint8_t *line = text.ptr;
 
     for (bool opens_line = true; text.len > 0;) {
-        struct sentence s = next_sentence(text);
+        struct sentence s = next_sentence(text, &line);
 
         s.opens_line = opens_line;
         describe(&s);

@@ -164,7 +164,11 @@ static size_t run_len(const struct comparison *c, size_t from, size_t at)
         len++;
     while (len > 0 && !is_edge(c, from + len, at + len))
         len--;
-    if (len >= RUN_QUOTED)
+    if (len >= RUN_TYPED)
+        return len;
+    while (len > 0 && !theirs[len].opens_line)
+        len--;
+    if (len >= RUN_QUOTED && theirs->opens_line)
         return len;
     /* A few words count only as a whole line of theirs and a whole sentence of ours. */
     return theirs->opens_line && theirs[len].opens_line && ours->opens_sentence &&
@@ -236,6 +240,15 @@ static size_t judge(const struct comparison *c, struct run *run)
     return SIZE_MAX;
 }
 
+/* Without more of ours around it, a lone "Sincerely," is somebody else's. */
+static bool has_echo(const struct comparison *c)
+{
+    for (size_t from = 0; from < c->theirs.count; from++)
+        if (longest_run(c, from).len >= RUN_QUOTED - 1u)
+            return true;
+    return false;
+}
+
 static size_t blank_all(char *text, const struct comparison *c)
 {
     bool all_quoted = false;
@@ -269,7 +282,7 @@ size_t tl_echoes_blank(char *text, struct tl_reply_lines *lines, struct tl_bytes
     for (size_t i = 0; i < c.ours.count; i++)
         c.places[i] = (struct place){c.ours.item[i].hash, i};
     qsort(c.places, c.ours.count, sizeof *c.places, by_hash);
-    blanked = blank_all(text, &c);
+    blanked = has_echo(&c) ? blank_all(text, &c) : 0;
     tl_mem_free(c.places);
     tl_mem_free(c.ours.item);
     tl_mem_free(c.theirs.item);

@@ -124,13 +124,13 @@ static struct tl_intents read_typed(const struct tl_recognizer *recognizer, stru
 
 /* What was set aside only suggests.  A quote that may be ours speaks of disputes and lawyers. */
 static uint32_t suggested(const struct tl_recognizer *recognizer,
-                          const struct tl_reply_parts *parts)
+                          const struct tl_reply_parts *parts, bool ours_known)
 {
     const uint32_t signed_as = search(recognizer, tl_bytes_str(parts->signature)) & ~BIT(ATTORNEY);
     const uint32_t quoted = search(recognizer, tl_bytes_str(parts->quoted));
 
     return TL_INTENTS_PROTECTED & (signed_as | search(recognizer, tl_bytes_str(parts->doubtful)) |
-                                   (parts->echoed > 0 ? quoted : quoted & BIT(SELF_HARM)));
+                                   (ours_known ? quoted : quoted & BIT(SELF_HARM)));
 }
 
 struct tl_intents tl_intents_read(const struct tl_recognizer *recognizer, const char *subject,
@@ -153,9 +153,9 @@ struct tl_intents tl_intents_read_answer(const struct tl_recognizer *recognizer,
 
     tl_reply_split(&parts, within_limit(text, &cut), ours);
     out = read_typed(recognizer, echo ? TL_BYTES_NONE : title, parts.typed);
-    elsewhere = suggested(recognizer, &parts) | titled;
+    elsewhere = suggested(recognizer, &parts, ours != NULL) | titled;
     sure = (out.found & ~out.guessed) | (ours != NULL ? titled : 0);
-    if (cut || parts.needs_person || elsewhere != 0 || !out.understood)
+    if (cut || parts.needs_person || parts.all_aside || elsewhere != 0 || !out.understood)
         out = (struct tl_intents){.found = out.found | elsewhere,
                                   .guessed = (out.found | elsewhere) & ~sure,
                                   .language = out.language};

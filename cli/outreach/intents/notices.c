@@ -55,6 +55,10 @@ static const char *const fixed[] = {
     "debt relief agency|we help people file for bankruptcy&!i |my |me ",
     "^ if you |^ to the extent|^ however if |^ if this debt|^ if the debt&bankruptcy&informational "
     "purposes|not an attempt to collect|not intended as an attempt",
+    "^ reply stop to|^ text stop to|^ to opt out reply stop&!i |my |me |not |t |why ",
+    "^ msg data rates|^ msg and data rates|^ message and data rates|^ message data rates",
+    "^ if you or someone you know|^ if you or a loved one|^ if you are in crisis&call|text",
+    "^ if you are not my client|^ if you are not a client",
     "^ unless you &dispute the validity&assume",
     "intento de cobrar una deuda|es de un cobrador de deudas|informacion obtenida &^ est|^ "
     "cualquier|^ toda&!yo |mi |me |no ",
@@ -111,6 +115,8 @@ static const char *const notices[] = {
     "^ you are receiving this|^ you re receiving this|^ you received this|^ you have received "
     "this|^ you are subscribed|^ you are currently subscribed&because|subscri|list|signed "
     "up|requesting",
+    "^ unsubscribe here $|^ don t want these emails $|^ view in browser $",
+    THIS_MAIL "&protected health information",
     /* gateways */
     THIS_MAIL
     "|^ caution|^ warning|^ external|^ attention|^ notice&originated|came from|comes from|sent "
@@ -149,6 +155,7 @@ static const char formal[] =
     "relied|purpose|penalt|revenue|tax |cooperation|mailing|privacy|in error|entity|"
     "destinatario|remitente|mensaje|correo|elimin|adjunto|legislacion|datos|inmediat|comunicacion";
 static const char formal_alone[] =
+    "^ please delete it $|^ do not forward $|^ to find out more|^ for more information|"
     "^ thank you $|^ thanks $|^ gracias $|^ note $|^ notice $|^ important $|^ warning $|"
     "^ important notice $|^ attention $|^ thank you for your cooperation $";
 
@@ -160,6 +167,8 @@ static const char *const personal[] = {
     "me &!notify me|contact me at|advise me|let me know|it to me|message to me|inform me|calling "
     "me|call me at|notifying me",
     "^ p s |^ ps |^ pps |^ p d |^ pd |^ btw |^ by the way|^ also |^ ademas ",
+    "represented by|our attorney|our lawyer|our employer|do not call|don t call|stop "
+    "calling|unauthorized charge|unauthorized debit|unauthorized payment",
     "we are not the|we re not the|we never|we dispute|we did not|we didn t|we do not owe|we don t "
     "owe|"
     "we paid|we have paid|we already|we will pay|we filed|we have filed|we represent|we want|"

@@ -166,6 +166,7 @@ void tl_reply_split(struct tl_reply_parts *out, struct tl_bytes text, const char
     /* Without our words, nothing tells a plain quote below STOP from one with answers in it. */
     out->needs_person =
         s.doubtful.len > 0 || (s.quote_says_more && (ours != NULL || !out->is_stop));
+    out->all_aside = !s.by_phone && s.typed.len == 0 && s.aside.len > 0;
     out->by_phone = s.by_phone && s.typed.len == 0 && !out->needs_person;
     tl_mem_free(s.unquoted.chars);
     tl_mem_free(s.quoted_words.chars);
@@ -181,6 +182,20 @@ void tl_reply_parts_fini(struct tl_reply_parts *parts)
     tl_mem_free(parts->doubtful);
     tl_mem_free(parts->quoted);
     *parts = (struct tl_reply_parts){.typed = NULL};
+}
+
+size_t tl_reply_echoes(struct tl_bytes text, const char *ours)
+{
+    struct text copy = {NULL, 0, 0};
+    struct tl_reply_lines lines;
+    size_t echoed;
+
+    put(&copy, text);
+    lines = tl_reply_lines_read(tl_bytes(copy.chars, copy.len));
+    echoed = tl_echoes_blank(copy.chars, &lines, tl_bytes_str(ours));
+    tl_mem_free(lines.item);
+    tl_mem_free(copy.chars);
+    return echoed;
 }
 
 char *tl_own_text_new(const char *text)

@@ -15,6 +15,7 @@ struct tl_reply_parts {
     char *quoted;      /* what is left of quoted and forwarded messages */
     size_t echoed;     /* how many of our words it repeats */
     bool by_phone;     /* it is nothing but a phone's automatic answer */
+    bool all_aside;    /* nothing else is left either, which may be a mistake of ours */
     bool is_stop;      /* `typed` is nothing but a request to stop */
     bool needs_person; /* words that may be the writer's are not in `typed` */
 };
@@ -25,6 +26,9 @@ void tl_reply_parts_fini(struct tl_reply_parts *parts);
 /* tl_reply_join gives the caller the text to store and show, with a heading above each part that
  * was set aside.  `notes` about attachments follow the typed words, and may be NULL. */
 char *tl_reply_join(const struct tl_reply_parts *parts, const char *notes);
+
+/* How many of our words a text repeats. */
+size_t tl_reply_echoes(struct tl_bytes text, const char *ours);
 
 /* tl_own_text_new gives the caller the typed words of a stored reply's text, which may be NULL. */
 char *tl_own_text_new(const char *text);

@@ -2,6 +2,7 @@
 #include "faults.h"
 #include "reply_intents.h"
 #include "returned.h"
+#include "sorting.h"
 
 #include "base/card_numbers.h"
 #include "base/mem.h"
@@ -13,10 +14,9 @@
 
 #include <string.h>
 
-#define NUMBER_WORDS_MAX 500u
-#define CUT_NOTE         "\n[cut: the rest is in the mailbox]"
-#define GIVE_UP_S        (2 * 86400)
-#define AWAITED_AT_ONCE  "1000"
+#define CUT_NOTE        "\n[cut: the rest is in the mailbox]"
+#define GIVE_UP_S       (2 * 86400)
+#define AWAITED_AT_ONCE "1000"
 
 struct receiving {
     const struct tl_inbound *in;
@@ -24,48 +24,20 @@ struct receiving {
     struct tl_given given;
     struct tl_journal_row message; /* that it is about; without an id if there is none */
     bool named;                    /* by its id, and not only by the address */
-    bool by_number;                /* by neither, but by an account number in the text */
-    struct tl_json *customers;     /* that the text names, and that have the reply */
-    bool has_debt;                 /* no message was found, but a debt that the text names */
+    bool by_number;                /* by neither, but by a debt that is the writer's or is named */
+    const struct tl_writers_debts *debts; /* those debts */
+    struct tl_json *customers;            /* that the text names, and that have the reply */
+    bool has_debt;                        /* no message was found, but a debt that the text names */
     struct tl_alias id;
     struct tl_alias address;
     int64_t time_s;
     enum tl_inbound_kind kind;
 };
 
-static bool take_numbered(void *host, const struct tl_label *label)
+static void each_debt(struct receiving *r, bool (*take)(void *host, const struct tl_label *label))
 {
-    struct receiving *r = host;
-    char hex[2u * TL_ID_BYTES + 1u];
-
-    if (r->message.id[0] != '\0')
-        return false;
-    tl_hex(hex, tl_bytes(label->case_id.b, TL_ID_BYTES));
-    return !tl_journal_find(r->records,
-                            TL_JOURNAL_SELECT
-                            "id IN (SELECT message FROM message_case WHERE case_id"
-                            " = ?) AND state <> '" TL_TESTED "' ORDER BY time_s DESC LIMIT 1",
-                            hex, &r->message);
-}
-
-/* Shows `take` the debts of each word that may be an account number. */
-static void each_numbered(struct receiving *r, const char *text,
-                          bool (*take)(void *host, const struct tl_label *label))
-{
-    static const char breaks[] = " \t\r\n,;:!?#()<>[]\"'";
-
-    for (size_t words = 0; text != NULL && words < NUMBER_WORDS_MAX; words++) {
-        size_t len;
-
-        text += strspn(text, breaks);
-        len = strcspn(text, breaks);
-        if (len == 0)
-            return;
-        if (len >= 3 && len <= 64 && strcspn(text, "0123456789") < len)
-            tl_labels_numbered(r->records, tl_bytes(text, len - (text[len - 1u] == '.')),
-                               &(struct tl_label_visitor){take, r});
-        text += len;
-    }
+    for (size_t i = 0; i < r->debts->count; i++)
+        tl_label_of(r->records, &r->debts->item[i], &(struct tl_label_visitor){take, r});
 }
 
 static void find_message(struct receiving *r)
@@ -89,10 +61,8 @@ static void find_message(struct receiving *r)
 static void find_by_number(struct receiving *r)
 {
     r->by_number = r->kind == TL_INBOUND_REPLY && r->message.id[0] == '\0';
-    if (r->by_number) {
-        each_numbered(r, r->in->subject, take_numbered);
-        each_numbered(r, r->in->text, take_numbered);
-    }
+    for (size_t i = 0; r->by_number && i < r->debts->count && r->message.id[0] == '\0'; i++)
+        (void)tl_last_message_of(r->records, &r->debts->item[i], &r->message);
 }
 
 static bool is_from_recipient(const struct receiving *r)
@@ -238,8 +208,7 @@ static bool keep_for_further(void *host, const struct tl_label *label)
     const struct receiving *first = host;
     struct receiving r = *first;
 
-    r.message = (struct tl_journal_row){.id = ""};
-    if (take_numbered(&r, label))
+    if (!tl_last_message_of(r.records, &label->case_id, &r.message))
         return true;
     tl_json_set_int(first->customers, customer_of(r.records, label).text, 1);
     if (strcmp(r.message.customer.text, first->message.customer.text) != 0) {
@@ -288,10 +257,8 @@ static bool keep_for_unwritten(void *host, const struct tl_label *label)
 static void keep_for_all_named(struct receiving *r)
 {
     r->customers = tl_json_object();
-    each_numbered(r, r->in->subject, keep_for_further);
-    each_numbered(r, r->in->text, keep_for_further);
-    each_numbered(r, r->in->subject, keep_for_unwritten);
-    each_numbered(r, r->in->text, keep_for_unwritten);
+    each_debt(r, keep_for_further);
+    each_debt(r, keep_for_unwritten);
     tl_json_free(r->customers);
     r->customers = NULL;
 }
@@ -387,19 +354,85 @@ static void pass_on_stray_stop(struct receiving *r)
         keep_for_all_named(r);
 }
 
-static void take_event(struct receiving *r, bool by_staff, const struct tl_listener *listener)
+/* False: the event is known. */
+static bool take_event(struct receiving *r, bool by_staff, const struct tl_listener *listener)
 {
+    find_by_number(r);
+    /* A sender's clock can be wrong, but nothing answers a message before it leaves. */
+    if (r->in->time_s > 0 && r->in->time_s < r->time_s && r->in->time_s >= r->message.time_s)
+        r->time_s = r->in->time_s;
+    settle_kind(r);
     if (!keep(r))
-        return;
+        return false;
     apply(r);
     if (r->kind != TL_INBOUND_OPT_OUT || r->message.id[0] != '\0')
-        return;
+        return true;
     if (by_staff)
         tl_warn(listener, NULL,
                 "no automatic message has gone to that address, so check it; the ledger gets no "
                 "opt-out");
     else
         pass_on_stray_stop(r);
+    return true;
+}
+
+/* An opt-out that says more is stored without words, and again as a reply with them. */
+static void take_sorted(const struct receiving *found, bool by_staff,
+                        const struct tl_listener *listener)
+{
+    struct tl_sorting s = {.message = found->message, .named = found->named};
+    struct receiving r = *found;
+    struct receiving more;
+    struct tl_inbound stop;
+
+    tl_sorting_read(&s, r.records, r.in);
+    r.in = &s.event;
+    r.message = s.message;
+    r.debts = &s.debts;
+    r.kind = s.has_news ? TL_INBOUND_REPLY : s.event.kind;
+    more = r;
+    stop = s.event;
+    if (s.says_more) {
+        stop.subject = stop.text = NULL;
+        r.in = &stop;
+        more.id = tl_alias_of(r.records, "beside a stop", stop.key);
+        more.kind = s.event.kind = TL_INBOUND_REPLY;
+    }
+    if (!s.dropped && take_event(&r, by_staff, listener) && s.says_more)
+        (void)take_event(&more, by_staff, listener);
+    tl_sorting_fini(&s);
+}
+
+static bool is_known(struct tl_records *records, const char *key)
+{
+    const struct tl_alias id = tl_alias_of(records, "event", key);
+
+    return key != NULL && tl_db_number(records->db, "SELECT 1 FROM inbound WHERE id = ?",
+                                       (const struct tl_cell[]){tl_cell_text(id.text)}, 1, 0) != 0;
+}
+
+static void take_new(struct receiving *r, bool by_staff, const struct tl_listener *listener)
+{
+    /* Its new key is stored too, so that it stays known when a move changes its bytes. */
+    if (is_known(r->records, r->in->former_key))
+        r->kind = TL_INBOUND_AUTOMATIC;
+    else
+        find_message(r);
+    if (r->kind == TL_INBOUND_AUTOMATIC && r->in->kind != TL_INBOUND_AUTOMATIC)
+        (void)keep(r);
+    else
+        take_sorted(r, by_staff, listener);
+}
+
+/* Only the search index knows an address to which nothing has gone yet. */
+static void prepare_for_stranger(struct tl_workspace *ws, const struct receiving *r)
+{
+    struct tl_journal_row message;
+
+    if (r->in->source != TL_MAIL_NONE && r->in->id == NULL &&
+        !tl_journal_find(r->records, TL_JOURNAL_SELECT "address = ? LIMIT 1", r->address.text,
+                         &message))
+        tl_addresses_catch_up(ws, r->records);
 }
 
 static enum tl_status receive(struct tl_workspace *ws, const struct tl_inbound *inbound,
@@ -420,15 +453,11 @@ static enum tl_status receive(struct tl_workspace *ws, const struct tl_inbound *
         return status;
     r.id = tl_alias_of(r.records, "event", inbound->key);
     r.address = tl_address_alias(r.records, inbound->address);
+    if (is_known(r.records, inbound->key))
+        return tl_db_status(r.records->db, why);
+    prepare_for_stranger(ws, &r);
     tl_given_begin(&r.given);
-    find_message(&r);
-    find_by_number(&r);
-    /* A sender's clock can be wrong, but nothing answers a message before it leaves. */
-    if (inbound->time_s > 0 && inbound->time_s < r.time_s && inbound->time_s >= r.message.time_s)
-        r.time_s = inbound->time_s;
-    settle_kind(&r);
-    if (!inbound->only_if_ours || r.named || (r.message.id[0] != '\0' && !r.by_number))
-        take_event(&r, by_staff, tl_workspace_listener(ws));
+    take_new(&r, by_staff, tl_workspace_listener(ws));
     return tl_given_end(&r.given, why);
 }
 

@@ -7,16 +7,13 @@
 #include <string.h>
 
 /* Our own subject may name a law firm or a hospital, which says nothing about the debtor. */
-static void blank_our_subject(char *subject, struct tl_records *records, const char *id,
-                              const struct tl_cell *sealed)
+static void blank_our_subject(char *subject, const struct tl_json *words)
 {
-    struct tl_json *words = tl_sealed_open(records, id, sealed);
     const char *ours = tl_json_get_chars(words, "subject");
     char *at = ours != NULL ? strstr(subject, ours) : NULL;
 
     if (at != NULL)
         (void)memset(at, ' ', strlen(ours));
-    tl_json_free(words);
 }
 
 static void recognize(struct tl_stored_reply *reply, struct tl_reply_reader *reader,
@@ -24,13 +21,16 @@ static void recognize(struct tl_stored_reply *reply, struct tl_reply_reader *rea
 {
     const char *given = tl_json_get_chars(reply->words, "subject");
     char *subject = given != NULL && given[0] != '\0' ? tl_mem_copy(given, strlen(given)) : NULL;
+    struct tl_json *ours = tl_sealed_open(reader->records, reply->message, our_words);
 
     if (reader->recognizer == NULL)
         reader->recognizer = tl_recognizer_new();
     if (subject != NULL)
-        blank_our_subject(subject, reader->records, reply->message, our_words);
+        blank_our_subject(subject, ours);
     reply->intents =
-        tl_intents_read(reader->recognizer, subject, tl_json_get_chars(reply->words, "text"));
+        tl_intents_read_answer(reader->recognizer, subject, tl_json_get_chars(reply->words, "text"),
+                               tl_json_get_chars(ours, "text"));
+    tl_json_free(ours);
     reply->about = tl_intent_names[reply->intents.first].title;
     tl_mem_free(subject);
 }

@@ -1,27 +1,26 @@
-/* Decides what an email means.  Whatever is in doubt is a reply, which a person reads. */
+/* Reads what the headers of an email say.  The library judges the words (messages/sorting.h). */
 #include "incoming.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
+#include "intents/own_text.h"
 #include "prose.h"
-#include "quotes.h"
 #include "reports.h"
 
 #include "tl/hash.h"
-#include "tl/intents.h"
 
 #include <strings.h>
 
 #define ID_LEN      (TL_MESSAGE_ID_TEXT - 1u)
 #define SUBJECT_MAX 500u
-#define TYPED_MAX   12000u
 #define NOTE_MAX    1000u
 
 struct reading {
     const struct tl_email_settings *settings;
     const struct tl_inbound_taker *taker;
     struct tl_mime mime;
-    struct tl_hash hash;
+    struct tl_hash hash;     /* of the bytes */
+    struct tl_hash identity; /* of what a move leaves as it is */
     char id[TL_MESSAGE_ID_TEXT];
     int64_t time_s;
     unsigned events;
@@ -110,7 +109,7 @@ static void find_id(struct reading *reading)
 static bool is_unsubscribe(struct reading *reading)
 {
     static const char *const marks[] = {"unsubscribe ", "unsubscribe%20", "unsubscribe+"};
-    const struct tl_bytes subject = tl_trimmed(tl_mail_bytes(&reading->mime.subject), " ", " ");
+    const struct tl_bytes subject = tl_subject_untagged(tl_mail_bytes(&reading->mime.subject));
 
     for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
         if (subject.len == strlen(marks[i]) + ID_LEN && find_id_after(reading, subject, marks[i]))
@@ -132,30 +131,37 @@ static void put_cut(struct tl_mail_text *out, struct tl_bytes text, size_t max)
     tl_mail_add(out, len < text.len ? mark : "");
 }
 
-static void put_section(struct tl_mail_text *out, const char *heading, struct tl_bytes text,
-                        size_t max)
+static void put_visible(struct tl_mail_text *out, struct tl_bytes text)
 {
-    if (text.len == 0)
-        return;
-    tl_mail_add(out, out->len > 0 ? "\n\n" : "");
-    tl_mail_add(out, heading);
-    put_cut(out, tl_trimmed(text, "", "\n"), max);
+    for (size_t i = 0; i < text.len; i++)
+        if (text.ptr[i] > ' ')
+            tl_mail_put(out, text.ptr + i, 1);
+    tl_mail_add(out, "\n");
 }
 
-static char *text_of(const struct reading *reading, const struct tl_reply_parts *parts)
+/* Servers add headers, tag subjects and encode anew.  Some programs repeat a Message-ID. */
+static void identify(struct reading *reading)
 {
-    struct tl_mail_text text = {0};
+    const struct tl_mime *mime = &reading->mime;
+    const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
+    const struct tl_bytes given = tl_mail_field(headers, "Message-ID");
+    const struct tl_bytes id = given.len > 0 ? given : tl_mail_field(headers, "Date");
+    const struct tl_bytes parts[] = {id,
+                                     tl_mail_bytes(&mime->from),
+                                     tl_bytes_str(reading->id),
+                                     tl_subject_untagged(tl_mail_bytes(&mime->subject)),
+                                     tl_mail_bytes(&mime->body),
+                                     tl_mail_bytes(&mime->files),
+                                     tl_mail_bytes(&mime->report)};
+    struct tl_mail_text all = {0};
 
-    tl_mail_add(&text,
-                reading->too_large ? "[This email is larger than 10 MiB. Read it in the mailbox.]"
-                : !reading->mime.readable ? "[This email is damaged. Read it in the mailbox.]"
-                                          : "");
-    put_section(&text, "", tl_mail_bytes(&parts->typed), TYPED_MAX);
-    put_section(&text, "", tl_mail_bytes(&reading->mime.files), NOTE_MAX);
-    put_section(&text, "[Signature]\n", tl_mail_bytes(&parts->signature), NOTE_MAX);
-    put_section(&text, "[Quoted message, which may hold answers]\n",
-                tl_mail_bytes(&parts->unmarked), TL_INBOUND_TEXT_MAX - 100u - text.len);
-    return text.chars;
+    reading->identity = reading->hash;
+    if (id.len == 0)
+        return;
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
+        put_visible(&all, parts[i]);
+    tl_hash_plain(&reading->identity, tl_mail_bytes(&all));
+    tl_mem_free(all.chars);
 }
 
 static const char *or_null(const char *text)
@@ -163,20 +169,23 @@ static const char *or_null(const char *text)
     return text != NULL && text[0] != '\0' ? text : NULL;
 }
 
-/* The key comes from the bytes, so it survives a move to another folder or server. */
 static enum tl_status show(struct reading *reading, struct tl_inbound event, struct tl_why *why)
 {
     struct tl_mail_text subject = {0};
     char hex[33];
     char key[64];
+    char former_key[64];
     enum tl_status status;
 
     tl_hex(hex, tl_bytes(reading->hash.b, 16));
-    (void)snprintf(key, sizeof key, "email-%s-%u", hex, ++reading->events);
+    (void)snprintf(former_key, sizeof former_key, "email-%s-%u", hex, ++reading->events);
+    tl_hex(hex, tl_bytes(reading->identity.b, 16));
+    (void)snprintf(key, sizeof key, "email-%s-%u", hex, reading->events);
     put_cut(&subject, tl_mail_bytes(&reading->mime.subject), SUBJECT_MAX);
     event.way = TL_WAY_EMAIL;
     event.key = key;
-    event.only_if_ours = reading->only_if_ours;
+    event.former_key = former_key;
+    event.only_if_ours |= reading->only_if_ours;
     event.id = or_null(reading->id);
     event.time_s = reading->time_s;
     if (!tl_mail_is_failure(event.kind))
@@ -206,27 +215,24 @@ static enum tl_status show_findings(struct reading *reading, const struct tl_mai
 /* ---- what people and their programs write ---- */
 
 /* Another firm's system may send a notice that matters, so "auto-generated" alone is not enough. */
-static bool is_automatic(const struct reading *reading)
+static bool is_automatic(const struct tl_mime *mime)
 {
-    const struct tl_mime *mime = &reading->mime;
     const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
-    const struct tl_bytes submitted = tl_mail_field(headers, "Auto-Submitted");
-    const struct tl_bytes subject = tl_mail_bytes(&mime->subject);
 
     if (mime->report_kind == TL_REPORT_RECEIPT)
         return true;
     if (mime->report_kind != TL_REPORT_NONE || tl_mail_is_from_server(mime))
         return false;
-    if (tl_mail_begins(submitted, "auto-generated") &&
-        (strcasecmp(mime->from.chars, reading->settings->from) == 0 ||
-         tl_mail_has(subject, "out of office|out of the office|fuera de la oficina")))
-        return true;
-    return tl_mail_begins(submitted, "auto-replied") ||
+    return tl_mail_begins(tl_mail_field(headers, "Auto-Submitted"), "auto-replied") ||
            tl_mail_begins(tl_mail_field(headers, "X-Autoreply"), "yes") ||
            tl_mail_field(headers, "X-Autorespond").len > 0 ||
            tl_mail_begins(tl_mail_field(headers, "Precedence"), "auto_reply") ||
-           tl_mail_begins(subject,
-                          "Automatic reply:|Out of Office AutoReply:|Respuesta automática:");
+           tl_mail_begins(
+               tl_subject_untagged(tl_mail_bytes(&mime->subject)),
+               "Automatic reply:|Out of Office AutoReply:|Out of Office:|Out of Office Re:|"
+               "Auto-reply:|Autoreply:|Auto reply:|Auto response:|Auto:|"
+               "Respuesta automática:|Fuera de la oficina:|Réponse automatique|"
+               "Automatische Antwort:");
 }
 
 /* Whatever RFC 3834 forbids answering.  A person still reads it. */
@@ -239,6 +245,8 @@ static bool is_by_machine(const struct tl_mime *mime)
            mime->report_kind != TL_REPORT_NONE || tl_mail_is_from_server(mime) ||
            tl_mail_begins(tl_mail_field(headers, "Precedence"), "bulk|junk|list") ||
            tl_mail_field(headers, "List-Id").len > 0 ||
+           tl_mail_begins(tl_mail_bytes(&mime->from),
+                          "noreply|no-reply|no_reply|donotreply|do-not-reply") ||
            tl_mail_begins(tl_mail_field(headers, "Return-Path"), "<>") ||
            tl_mail_has(tl_mail_field(headers, "X-Auto-Response-Suppress"), "All|AutoReply");
 }
@@ -254,68 +262,131 @@ static char *thread_of(const struct tl_mime *mime)
     return id.len > 0 && id.len <= NOTE_MAX ? tl_mem_copy((const char *)id.ptr, id.len) : NULL;
 }
 
-static bool asks_to_stop(const struct tl_mime *mime, const struct tl_reply_parts *parts)
+static bool is_our_address(const struct tl_email_settings *settings, const char *address)
 {
-    const char *subject = mime->subject.chars;
-
-    if (mime->has_files)
-        return false;
-    if (parts->typed.len > 0)
-        return tl_reply_is_stop(parts->typed.chars);
-    return tl_reply_is_stop(subject + (tl_mail_begins(tl_bytes_str(subject), "Re:") ? 3 : 0));
+    return strcasecmp(address, settings->from) == 0 ||
+           (settings->reply_to != NULL && strcasecmp(address, settings->reply_to) == 0);
 }
 
-/* Gmail and Apple Mail put a sentence of their own into an unsubscribe request. */
-static bool says_more(const struct reading *reading, const struct tl_reply_parts *parts)
+/* The last address of a header, without its name. */
+static char *address_in(const struct tl_mime *mime, const char *header)
 {
-    const struct tl_bytes typed = tl_mail_bytes(&parts->typed);
+    struct tl_bytes value =
+        tl_trimmed(tl_mail_field(tl_mail_bytes(&mime->headers), header), "", "> ");
+    size_t start = value.len;
 
-    return reading->mime.has_files ||
-           (typed.len > 0 && !tl_reply_is_stop(parts->typed.chars) && !is_automatic(reading) &&
-            !tl_mail_ends(typed, reading->id) &&
-            !(typed.len < 300 &&
-              tl_mail_has(typed, "automatically generated|sent this email to unsubscribe")));
+    while (start > 0 && !tl_is_one_of(value.ptr[start - 1u], "<, "))
+        start--;
+    value = tl_mail_after(value, start);
+    return tl_mem_copy((const char *)value.ptr, value.len);
 }
 
-/* Beside a stop word in the text, a subject that is not ours may hold a dispute. */
-static bool has_own_subject(const struct tl_mime *mime, const struct tl_reply_parts *parts)
+/* A group or a web form sends in our own name, and names the writer elsewhere.  NULL: we wrote it.
+ */
+static char *writer_of(const struct reading *reading)
 {
-    const struct tl_bytes subject = tl_trimmed(tl_mail_bytes(&mime->subject), " ", " ");
+    static const char *const headers[] = {"X-Original-Sender", "Reply-To"};
+    const struct tl_mime *mime = &reading->mime;
 
-    return parts->typed.len > 0 && subject.len > 0 && !tl_mail_begins(subject, "Re:") &&
-           !tl_mail_has(subject, "] Re:") && !tl_reply_is_stop(mime->subject.chars);
+    if (!is_our_address(reading->settings, mime->from.chars))
+        return tl_mem_copy(mime->from.chars, mime->from.len);
+    for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++) {
+        char *address = address_in(mime, headers[i]);
+
+        if (tl_email_is_address(address) && !is_our_address(reading->settings, address) &&
+            !tl_email_same_organization(address, reading->settings->from))
+            return address;
+        tl_mem_free(address);
+    }
+    return NULL;
 }
 
-static enum tl_status show_written(struct reading *reading, struct tl_why *why)
+/* What a colleague sends to this mailbox alone may be a customer's letter, passed on. */
+static bool is_between_others(const struct reading *reading, const char *writer)
+{
+    const struct tl_bytes to = tl_mail_field(tl_mail_bytes(&reading->mime.headers), "To");
+    char *last = address_in(&reading->mime, "To");
+    const bool only_us = is_our_address(reading->settings, last) &&
+                         !tl_mail_has(tl_mail_after(to, tl_mail_find(to, "@")), ",");
+
+    tl_mem_free(last);
+    return to.len > 0 && !only_us && tl_email_same_organization(writer, reading->settings->from);
+}
+
+static enum tl_mail_source source_of(const struct reading *reading, const char *writer, bool whole)
 {
     const struct tl_mime *mime = &reading->mime;
-    const bool whole = mime->readable && !reading->too_large;
-    char *thread = thread_of(mime);
-    struct tl_inbound event = {
-        .kind = TL_INBOUND_REPLY, .thread = thread, .by_machine = is_by_machine(mime)};
-    struct tl_reply_parts parts;
-    enum tl_status status = TL_OK;
-    const bool unsubscribe = is_unsubscribe(reading);
-    char *text;
+    const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
 
-    tl_reply_split(&parts, tl_mail_bytes(&mime->body));
-    event.text = text = text_of(reading, &parts);
-    event.address = tl_email_is_address(mime->from.chars) ? mime->from.chars : NULL;
-    if (unsubscribe || (whole && asks_to_stop(mime, &parts)))
-        event.kind = TL_INBOUND_OPT_OUT;
-    else if (whole && is_automatic(reading))
-        event.kind = TL_INBOUND_AUTOMATIC;
-    if (unsubscribe ? !whole || says_more(reading, &parts)
-                    : event.kind == TL_INBOUND_OPT_OUT && has_own_subject(mime, &parts)) {
-        status =
-            show(reading, (struct tl_inbound){.kind = event.kind, .address = event.address}, why);
-        event.kind = TL_INBOUND_REPLY;
-    }
-    if (status == TL_OK)
-        status = show(reading, event, why);
-    tl_mem_free(text);
+    if (whole && is_automatic(mime))
+        return TL_MAIL_AUTOMATIC;
+    if (mime->report_kind != TL_REPORT_NONE || tl_mail_is_from_server(mime))
+        return TL_MAIL_PERSON; /* a report that nobody understood needs one */
+    if (is_between_others(reading, writer))
+        return TL_MAIL_STAFF;
+    /* The mailbox may be a group, which puts its list headers on everybody's mail. */
+    if (tl_mail_has(tl_mail_field(headers, "List-Post"), reading->settings->from))
+        return TL_MAIL_PERSON;
+    if (tl_mail_field(headers, "List-Id").len > 0 ||
+        tl_mail_field(headers, "List-Unsubscribe").len > 0 ||
+        (tl_mail_begins(tl_mail_field(headers, "Precedence"), "bulk|junk|list") &&
+         tl_mail_field(headers, "In-Reply-To").len == 0))
+        return TL_MAIL_BULK;
+    return is_by_machine(mime) ? TL_MAIL_PROGRAM : TL_MAIL_PERSON;
+}
+
+static const char *damage_of(const struct reading *reading)
+{
+    if (reading->too_large)
+        return "[This email is larger than 10 MiB. Read it in the mailbox.]\n";
+    if (!reading->mime.readable)
+        return "[This email is damaged. Read it in the mailbox.]\n";
+    return reading->mime.body.len > TL_EMAIL_BODY_MAX
+               ? "[This email is too long. Read it in the mailbox.]\n"
+               : "";
+}
+
+static enum tl_status show_written(struct reading *reading, const char *writer, struct tl_why *why)
+{
+    const struct tl_mime *mime = &reading->mime;
+    const char *damage = damage_of(reading);
+    char *thread = thread_of(mime);
+    struct tl_mail_text body = {0};
+    struct tl_mail_text notes = {0};
+    enum tl_status status;
+
+    put_cut(&body, tl_mail_bytes(&mime->body), TL_EMAIL_BODY_MAX);
+    tl_mail_add(&notes, damage);
+    tl_mail_add(&notes, mime->files.chars);
+    status = show(
+        reading,
+        (struct tl_inbound){.kind = is_unsubscribe(reading) ? TL_INBOUND_OPT_OUT : TL_INBOUND_REPLY,
+                            .address = tl_email_is_address(writer) ? writer : NULL,
+                            .text = body.chars,
+                            .thread = thread,
+                            .by_machine = is_by_machine(mime),
+                            .source = source_of(reading, writer, damage[0] == '\0'),
+                            .notes = notes.chars,
+                            .incomplete = damage[0] != '\0' || mime->has_files},
+        why);
+    tl_mem_free(notes.chars);
+    tl_mem_free(body.chars);
     tl_mem_free(thread);
-    tl_reply_parts_fini(&parts);
+    return status;
+}
+
+static enum tl_status show_unless_ours(struct reading *reading, struct tl_why *why)
+{
+    char *writer = writer_of(reading);
+    enum tl_status status;
+
+    if (writer == NULL) {
+        reading->id[0] = '\0';
+        return show(reading,
+                    (struct tl_inbound){.kind = TL_INBOUND_AUTOMATIC, .only_if_ours = true}, why);
+    }
+    status = show_written(reading, writer, why);
+    tl_mem_free(writer);
     return status;
 }
 
@@ -358,6 +429,7 @@ enum tl_status tl_email_take(const struct tl_email_settings *settings, struct tl
     tl_hash_plain(&reading.hash, raw);
     tl_mime_read(&reading.mime, raw);
     find_id(&reading);
+    identify(&reading);
     count = reading.too_large ? 0 : tl_mail_report(&reading.mime, settings, findings);
     if (names_recipients(&reading, findings, count)) {
         ignore_staffs_own(&reading, findings, count);
@@ -366,7 +438,7 @@ enum tl_status tl_email_take(const struct tl_email_settings *settings, struct tl
             reading.id[0] = '\0';
         status = show_findings(&reading, findings, count, why);
     } else {
-        status = show_written(&reading, why);
+        status = show_unless_ours(&reading, why);
     }
     tl_mime_fini(&reading.mime);
     return status;

@@ -5,6 +5,7 @@
 #include "email.h"
 
 #define TL_EMAIL_BYTES_MAX (10u << 20)
+#define TL_EMAIL_BODY_MAX  (128u << 10) /* of the text of an event */
 /* Stands for the sender of a message that names none. */
 #define TL_EMAIL_NOBODY "unknown@sender.invalid"
 
