@@ -170,22 +170,29 @@ def from_maildir(build, folder):
 
 def with_records(build):
     with sender(build) as m:
-        m.load([invoice(n, n) for n in (1, 2)])
-        m.replies.add(mail("INV-1", writer="ap1@example.com", text="Got it, thank you.\n"))
+        m.load([invoice(n, n) for n in (1, 2, 3)])
+        before_the_first_message(m)
         sent = m.send()
-        same((recipients(sent), m.ask("send", "replies")), (["ap1", "ap2"], []), "old mail")
+        same((recipients(sent), len(m.ask("send", "replies"))), (["ap1", "ap2"], 1), "a customer who wrote after the set-up")
         m.reply(sent[0], "Which order is this?")
         junk = m.replies.add_folder("Junk")
-        junk.add(mail("Cheap toner", m.now.timestamp() + 600, writer="sales@example.net", text=FILLER))
-        junk.add(mail("Our order", m.now.timestamp() + 600, writer=sent[1].recipients[0], text="Call me.\n" + FILLER))
-        for path in (m.dir / "replies/.Junk/new").iterdir():
-            os.utime(path, (m.now.timestamp() + 600,) * 2)
+        junk.add(mail("Cheap toner", m.now.timestamp() + 600, writer="sales@example.net", text=FILLER[:200_000]))
+        junk.add(mail("Our order", m.now.timestamp() + 600, writer=sent[1].recipients[0], text="Call me.\n" + FILLER[:200_000]))
         m.send()
-        same(len(m.ask("send", "replies")), 2, "an answer, and a customer's message in the junk")
+        same(len(m.ask("send", "replies")), 3, "an answer, and a customer's message in the junk")
         for path in (m.dir / "replies/new").iterdir():
             path.rename(m.dir / "replies/.Junk/cur" / f"{path.name}:2,S")
         m.send()
-        same(len(m.ask("send", "replies")), 2, "mail that staff moved after we read it")
+        same(len(m.ask("send", "replies")), 3, "mail that staff moved after we read it")
+
+
+def before_the_first_message(m):
+    m.set(live=False)
+    m.replies.add(mail("INV-1", writer="ap1@example.com", text="Got it, thank you.\n"))
+    m.send()
+    for writer in ("ap3@example.com", "sales@example.net"):
+        m.replies.add(mail("Hello", m.now.timestamp() + 600, writer=writer, text="Please call me.\n" + FILLER[:200_000]))
+    m.set()
 
 
 def shared_mailbox(build, _rng):

@@ -29,7 +29,7 @@ TL_MUST_USE enum tl_status tl_mail_position_store(struct tl_workspace *ws, const
                                                   const struct tl_mail_position *position,
                                                   struct tl_why *why);
 
-/* tl_message_is_ours tells whether the event answers a message of ours or comes from a customer. */
+/* tl_message_is_ours tells whether tl_message_receive would keep the event, and stores none. */
 TL_MUST_USE enum tl_status tl_message_is_ours(struct tl_workspace *ws,
                                               const struct tl_inbound *inbound, bool *out,
                                               struct tl_why *why);

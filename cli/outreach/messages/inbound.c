@@ -12,6 +12,8 @@
 #include "debtor/secrets.h"
 #include "workspace/inside.h"
 
+#include "tl/mail_positions.h"
+
 #include <string.h>
 
 #define CUT_NOTE        "\n[cut: the rest is in the mailbox]"
@@ -465,6 +467,25 @@ enum tl_status tl_message_receive(struct tl_workspace *ws, const struct tl_inbou
                                   struct tl_why *why)
 {
     return receive(ws, inbound, false, why);
+}
+
+enum tl_status tl_message_is_ours(struct tl_workspace *ws, const struct tl_inbound *inbound,
+                                  bool *out, struct tl_why *why)
+{
+    struct receiving r = {.in = inbound, .kind = inbound->kind};
+    struct tl_sorting sorting;
+    const enum tl_status status = tl_messages_open(ws, &r.given, &r.records, why);
+
+    if (status != TL_OK)
+        return status;
+    r.address = tl_address_alias(r.records, inbound->address);
+    prepare_for_stranger(ws, &r);
+    find_message(&r);
+    sorting = (struct tl_sorting){.message = r.message, .named = r.named};
+    tl_sorting_read(&sorting, r.records, inbound);
+    *out = !sorting.dropped;
+    tl_sorting_fini(&sorting);
+    return tl_db_status(r.records->db, why);
 }
 
 enum tl_status tl_opt_out_enter(struct tl_workspace *ws, const struct tl_inbound *inbound,

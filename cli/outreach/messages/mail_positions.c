@@ -98,19 +98,3 @@ enum tl_status tl_mail_position_store(struct tl_workspace *ws, const char *place
     tl_mem_free(bytes);
     return tl_db_status(records->db, why);
 }
-
-enum tl_status tl_message_is_ours(struct tl_workspace *ws, const struct tl_inbound *inbound,
-                                  bool *out, struct tl_why *why)
-{
-    struct tl_records *records;
-    struct tl_journal_row row;
-    struct tl_alias address;
-    const enum tl_status status = open_records(ws, &records, why);
-
-    if (status != TL_OK)
-        return status;
-    address = tl_address_alias(records, inbound->address);
-    *out = inbound->id != NULL ||
-           tl_journal_find(records, TL_JOURNAL_SELECT "address = ? LIMIT 1", address.text, &row);
-    return tl_db_status(records->db, why);
-}
