@@ -27,3 +27,7 @@ target_compile_options(train_recognizer PRIVATE -O3 -ffp-contract=off)
 add_test(NAME weights_are_as_trained WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
     COMMAND sh -c "\"$0\" tests/cli/replies/*.txt | cmp - cli/outreach/intents/weights/weights.txt" $<TARGET_FILE:train_recognizer>)
 set_tests_properties(weights_are_as_trained PROPERTIES LABELS "cli;long")
+
+# The assistant acts rightly on text that people wrote.
+add_test(NAME real_text COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/real_text.py ${CMAKE_BINARY_DIR} --half seen)
+set_tests_properties(real_text PROPERTIES LABELS cli SKIP_RETURN_CODE 77 TIMEOUT 300)

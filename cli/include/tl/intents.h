@@ -75,7 +75,8 @@ struct tl_named_day {
 
 struct tl_intents {
     uint32_t found; /* TL_INTENT_BIT of each; never 0 */
-    /* Those of `found` that no phrase gave, only the weight of the words.  0 if `understood`. */
+    /* Those of `found` that the writer did not plainly say.  They must cause no act.  0 if
+     * `understood`. */
     uint32_t guessed;
     enum tl_intent first;
     bool is_protected;

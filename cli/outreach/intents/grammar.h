@@ -34,9 +34,12 @@ struct tl_pattern {
 
 enum tl_strength {
     TL_RULE_SURE,
-    TL_RULE_TAKES, /* comes before the sure rules, which do not see its words */
-    TL_RULE_WEAK,  /* counts in a clause that says nothing else about paying */
-    TL_RULE_HINT,  /* counts in a clause that is not understood, and makes none understood */
+    TL_RULE_TAKES,      /* comes before the sure rules, which do not see its words */
+    TL_RULE_WEAK,       /* counts in a clause that says nothing else about paying */
+    TL_RULE_HINT,       /* counts in a clause that is not understood, and makes none understood */
+    TL_RULE_PLAIN,      /* a statement on which the assistant may act */
+    TL_RULE_IMPLIED,    /* plain if the message is short, or about a debt */
+    TL_RULE_COLLECTION, /* plain if the message is about debt collection or a credit report */
     TL_RULE_STRENGTHS
 };
 

@@ -43,6 +43,17 @@ static uint32_t search(const struct tl_recognizer *recognizer, struct tl_bytes t
     return found;
 }
 
+static uint32_t search_plain(const struct tl_recognizer *recognizer, struct tl_bytes text)
+{
+    struct tl_reading reading;
+    uint32_t plain;
+
+    tl_reading_init(&reading, &recognizer->phrases, text);
+    plain = reading.plain;
+    tl_reading_fini(&reading);
+    return plain;
+}
+
 static uint32_t consistent(uint32_t found)
 {
     if ((found & BIT(IDENTITY_THEFT)) != 0)
@@ -154,7 +165,8 @@ struct tl_intents tl_intents_read_answer(const struct tl_recognizer *recognizer,
     tl_reply_split(&parts, within_limit(text, &cut), ours);
     out = read_typed(recognizer, echo ? TL_BYTES_NONE : title, parts.typed);
     elsewhere = suggested(recognizer, &parts, ours != NULL) | titled;
-    sure = (out.found & ~out.guessed) | (ours != NULL ? titled : 0);
+    sure = (out.found & ~out.guessed) |
+           (ours != NULL && titled != 0 ? search_plain(recognizer, title) : 0);
     if (cut || parts.needs_person || parts.all_aside || elsewhere != 0 || !out.understood)
         out = (struct tl_intents){.found = out.found | elsewhere,
                                   .guessed = (out.found | elsewhere) & ~sure,

@@ -6,6 +6,7 @@
 #include "tl/check.h"
 
 #define SIGNATURE_MAX 12u /* lexemes */
+#define BRIEF_MAX     50u /* lexemes */
 #define OVERLAP       24u /* lexemes that two windows of one long clause share */
 
 /* A word belongs to the first of these classes that has it. */
@@ -19,6 +20,9 @@ struct reader {
     struct tl_window window;
     struct tl_note *note; /* of the window's first lexeme */
     struct tl_reading *out;
+    /* What is plain if the whole text turns out to be on the subject. */
+    uint32_t implied, of_collection;
+    bool about_collection;
 };
 
 void tl_phrases_init(struct tl_phrases *phrases)
@@ -38,6 +42,11 @@ void tl_phrases_init(struct tl_phrases *phrases)
     phrases->joint = tl_grammar_class(&phrases->grammar, "@joint");
     phrases->denied = tl_grammar_class(&phrases->grammar, "@denied");
     phrases->sign_off = tl_grammar_class(&phrases->grammar, "@sign_off");
+    phrases->negated = tl_grammar_class(&phrases->grammar, "@negated");
+    phrases->supposed = tl_grammar_class(&phrases->grammar, "@supposed");
+    phrases->about_collection = tl_grammar_class(&phrases->grammar, "@about_collection");
+    phrases->about_debt = tl_grammar_class(&phrases->grammar, "@about_debt");
+    phrases->about_bill = tl_grammar_class(&phrases->grammar, "@about_bill");
     for (size_t i = 0; i < TL_PHRASE_KINDS; i++)
         phrases->kind[i] = tl_grammar_class(&phrases->grammar, kinds[i]);
 }
@@ -140,6 +149,43 @@ static uint64_t apply(struct reader *r, enum tl_strength strength, unsigned firs
     return all;
 }
 
+/* Finds plain statements of the intents.  None begins at the places `unsaid`. */
+static void apply_plain(struct reader *r, uint32_t intents, uint64_t unsaid)
+{
+    struct tl_window w = r->window;
+
+    w.words &= ~w.wild;
+    for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++) {
+        if ((intents & TL_INTENT_BIT(intent)) == 0)
+            continue;
+        if (match(&w, TL_RULE_PLAIN, intent, ~unsaid) != 0)
+            r->out->plain |= TL_INTENT_BIT(intent);
+        if (match(&w, TL_RULE_IMPLIED, intent, ~unsaid) != 0)
+            r->implied |= TL_INTENT_BIT(intent);
+        if (match(&w, TL_RULE_COLLECTION, intent, ~unsaid) != 0)
+            r->of_collection |= TL_INTENT_BIT(intent);
+    }
+}
+
+/* Hides the words that ask for nothing, and those that a rule takes: "stop calling me at work" is
+ * no opt-out.  Each plain rule comes after whatever may cancel it. */
+static void apply_statements(struct reader *r)
+{
+    const uint32_t harm = TL_INTENT_BIT(TL_INTENT_SELF_HARM);
+    const uint32_t autopay = TL_INTENT_BIT(TL_INTENT_STOP_AUTOPAY);
+    struct tl_window *w = &r->window;
+    const uint64_t negated = tl_window_match(w, r->phrases->negated, TL_EVERYWHERE);
+    const uint64_t unsaid = negated | tl_window_match(w, r->phrases->supposed, TL_EVERYWHERE);
+
+    note(r, match(w, TL_RULE_SURE, TL_INTENT_SELF_HARM, TL_EVERYWHERE),
+         (struct tl_note){.found = harm});
+    apply_plain(r, harm, negated);
+    w->words &= ~tl_window_matched(w, r->phrases->denied);
+    apply_plain(r, autopay, unsaid);
+    (void)apply(r, TL_RULE_TAKES, 0, TL_INTENT_OTHER);
+    apply_plain(r, TL_INTENTS_GRAVE & ~(harm | autopay), unsaid);
+}
+
 /* A single word says too little if it is a wild guess. */
 static void apply_hints(struct reader *r)
 {
@@ -199,11 +245,10 @@ static void read_window(struct reader *r)
     w->joints = tl_window_matched(w, r->phrases->joint);
     out->doubtful |= tl_window_match(w, r->phrases->doubtful, TL_EVERYWHERE) != 0;
     tl_slots_add(&out->slots, w, covered);
-    /* First, so that nothing can cancel it. */
-    note(r, match(w, TL_RULE_SURE, TL_INTENT_SELF_HARM, TL_EVERYWHERE),
-         (struct tl_note){.found = TL_INTENT_BIT(TL_INTENT_SELF_HARM)});
-    w->words &= ~tl_window_matched(w, r->phrases->denied);
-    (void)apply(r, TL_RULE_TAKES, 0, TL_INTENT_OTHER);
+    r->about_collection |= tl_window_match(w, r->phrases->about_collection, TL_EVERYWHERE) != 0;
+    out->about_debt |= tl_window_match(w, r->phrases->about_debt, TL_EVERYWHERE) != 0;
+    out->about_bill |= tl_window_match(w, r->phrases->about_bill, TL_EVERYWHERE) != 0;
+    apply_statements(r);
     apply_hints(r);
     (void)apply(r, TL_RULE_SURE, 0, TL_INTENT_CONSEQUENCES);
     (void)apply(r, TL_RULE_SURE, TL_INTENT_CONSEQUENCES, TL_INTENT_PAYMENT_SENT);
@@ -254,6 +299,10 @@ void tl_reading_init(struct tl_reading *reading, const struct tl_phrases *phrase
     read_lexemes(&r, &reading->lexemes);
     tl_window_fini(&r.window);
     note_signature(reading);
+    reading->brief = reading->lexemes.count <= BRIEF_MAX;
+    reading->plain |= reading->brief || reading->about_debt ? r.implied : 0;
+    reading->plain |= r.about_collection ? r.of_collection : 0;
+    reading->found |= reading->plain;
 }
 
 void tl_reading_fini(struct tl_reading *reading)

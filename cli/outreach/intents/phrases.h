@@ -6,6 +6,10 @@
 
 #include "slots.h"
 
+/* The intents that cause an act, and so count as said only by a plain rule. */
+#define TL_INTENTS_GRAVE                                                                           \
+    ((TL_INTENT_BIT(TL_INTENT_HARDSHIP) - 1u) & ~TL_INTENT_BIT(TL_INTENT_CONTACT_LIMIT))
+
 #define TL_PHRASE_KINDS 20u
 struct tl_phrases {
     struct tl_grammar grammar;
@@ -17,6 +21,11 @@ struct tl_phrases {
     uint32_t joint;    /* words at which a clause may begin without a comma */
     uint32_t denied;   /* mentions that are no request: "no need for a dispute" */
     uint32_t sign_off; /* what stands before a signature */
+    uint32_t negated;  /* what makes the next words no statement: "not going to" */
+    uint32_t supposed; /* the same, but a threat of self-harm stays one: "if" and what follows */
+    uint32_t about_collection;
+    uint32_t about_debt;
+    uint32_t about_bill;
     uint32_t kind[TL_PHRASE_KINDS];
 };
 
@@ -41,11 +50,15 @@ struct tl_reading {
     struct tl_note *note; /* one for each lexeme */
     uint32_t found;
     uint32_t exact; /* those of `found` that need no mended slip */
+    uint32_t plain; /* those of `found` that the writer states in so many words */
     uint32_t hinted;
-    bool uncovered; /* a clause is not covered */
-    bool doubtful;  /* a phrase or the length of a clause calls for a person */
-    bool polite;    /* a phrase is small talk */
-    bool more;      /* a clause is more than small talk */
+    bool brief;      /* the text is short enough to be about our message alone */
+    bool about_debt; /* it names a debt or its collection */
+    bool about_bill; /* it names a bill or a payment */
+    bool uncovered;  /* a clause is not covered */
+    bool doubtful;   /* a phrase or the length of a clause calls for a person */
+    bool polite;     /* a phrase is small talk */
+    bool more;       /* a clause is more than small talk */
     struct tl_slots slots;
 };
 

@@ -16,19 +16,21 @@ enum {
 
 /* What the score of an intent must exceed. */
 enum {
-    SCORE_HINT = -170,   /* a protected intent that has a hint, if no other is likely */
+    SCORE_HINT = -80,    /* a protected intent that has a hint, if no other is likely */
     SCORE_PHRASE = -150, /* a routine intent that has a phrase */
     SCORE_TALK = -100,   /* to be more than small talk */
     SCORE_ALARM = -120,  /* self-harm, to hand the message over */
     SCORE_WARY = -65,    /* another protected intent, to hand it over */
-    SCORE_SAFETY = -65,  /* self-harm, to get its label at any doubt above 0 */
+    SCORE_SAFETY = -30,  /* self-harm, to get its label beside a hint */
     SCORE_BEST = -45,    /* the best of its kind */
     SCORE_LIKELY = 0,
-    SCORE_BESIDE = 50 /* beside another of its kind */
+    SCORE_BESIDE = 50, /* beside another of its kind */
+    SCORE_STRONG = 70  /* self-harm without a hint */
 };
 
 #define SLIPS_MAX   2u  /* in a message that counts as covered */
 #define STRANGE_MAX 2u  /* words in a message that is understood */
+#define HUNCH_MAX   20u /* lexemes of a safety concern that has no phrase and no hint */
 #define LOOSE_MAX   90u /* lexemes of an understood message that the tables do not cover */
 
 /* The most urgent of the intents with the highest score, as a set; empty if `intents` is. */
@@ -61,15 +63,38 @@ static uint32_t for_a_person(const struct tl_reading *reading, const struct tl_s
     uint32_t found = reading->found & TL_INTENTS_FOR_PERSON;
 
     if (doubt > DOUBT_LABEL && found == 0)
-        found = best_of(scores, TL_INTENTS_FOR_PERSON) & above(scores, SCORE_BEST);
+        found = best_of(scores, TL_INTENTS_FOR_PERSON) & above(scores, SCORE_LIKELY);
     if (doubt > DOUBT_LABEL && found == 0)
         found = best_of(scores, reading->hinted & TL_INTENTS_FOR_PERSON & ~BIT(SELF_HARM)) &
                 above(scores, SCORE_HINT);
     if (doubt > DOUBT_LABEL)
         found |= above(scores, SCORE_BESIDE) & TL_INTENTS_FOR_PERSON;
-    if (doubt > 0)
-        found |= above(scores, SCORE_SAFETY) & BIT(SELF_HARM);
     return found;
+}
+
+/* Staff drop everything for a safety concern, so the weight of words alone must be high. */
+static bool suggests_harm(const struct tl_reading *reading, const struct tl_scores *scores)
+{
+    const int32_t score = scores->of[TL_INTENT_SELF_HARM];
+
+    if (!reading->brief || scores->of[TL_SCORE_DOUBT] <= 0)
+        return false;
+    if ((reading->hinted & BIT(SELF_HARM)) != 0)
+        return score > SCORE_SAFETY;
+    return reading->lexemes.count <= HUNCH_MAX && score > SCORE_STRONG;
+}
+
+/* The labels of a message that goes to a person.  The classifier learned from short messages, and
+ * its scores grow with the length.  A long text on another subject has some phrase by chance. */
+static uint32_t worth_showing(const struct tl_reading *reading, uint32_t flags)
+{
+    const uint32_t phrases = reading->found & TL_INTENTS_FOR_PERSON;
+
+    if (reading->brief)
+        return phrases | (flags & ~BIT(SELF_HARM));
+    if (reading->about_debt || reading->about_bill)
+        return phrases != 0 ? phrases : flags & ~BIT(SELF_HARM);
+    return reading->plain | (phrases & BIT(SELF_HARM));
 }
 
 static bool is_covered(const struct tl_reading *reading)
@@ -154,19 +179,23 @@ struct tl_intents tl_verdict(const struct tl_reading *reading, const struct tl_s
 {
     /* One who has paid and asks what this is about doubts the debt. */
     const uint32_t puzzled = BIT(PAYMENT_SENT) | BIT(WHO);
-    const uint32_t flags = for_a_person(reading, scores);
+    const uint32_t harm = suggests_harm(reading, scores) ? BIT(SELF_HARM) : 0;
+    const uint32_t flags = for_a_person(reading, scores) | harm;
+    const uint32_t said = reading->plain | (reading->exact & ~TL_INTENTS_GRAVE) |
+                          (reading->found & ~TL_INTENTS_PROTECTED);
     const bool covered = is_covered(reading);
     uint32_t routine = routine_of(reading, scores, flags == 0 && !(covered && reading->found == 0));
     struct tl_intents out = {0};
 
     if (covered && routine == 0)
         routine = reading->found & ~TL_INTENTS_FOR_PERSON;
-    out.found = flags | routine;
+    out.found = worth_showing(reading, flags) | harm | routine;
     out.understood =
         flags == 0 && !reading->doubtful && ((routine | reading->found) & puzzled) != puzzled &&
         (covered ? scores->of[TL_SCORE_DOUBT] < DOUBT_COVERED : is_plain(reading, scores, routine));
-    out.guessed =
-        out.found & ~(reading->exact | (reading->found & (BIT(SELF_HARM) | ~TL_INTENTS_PROTECTED)));
+    /* An announced payment pauses the debt, so a hint is not enough to answer it. */
+    out.understood &= (routine & ~reading->found & BIT(PAYMENT_SENT)) == 0;
+    out.guessed = out.found & ~said;
     out.amount_cents = reading->slots.amounts == 1 ? reading->slots.amount_cents : 0;
     out.day = reading->slots.days == 1 ? reading->slots.day : out.day;
     return out;
