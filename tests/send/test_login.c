@@ -2,10 +2,13 @@
 #include "mail/email.h"
 
 #include "oauth/query.h"
+#include "run/changes.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <cmocka.h>
 
@@ -95,11 +98,56 @@ static void a_parameter_is_read_only_if_it_is_plain(void **state)
     }
 }
 
+static void rewritten(const struct tl_round *round, enum tl_setting setting, const char *values,
+                      const char *expected)
+{
+    struct tl_why why = {0};
+    struct tl_setting_change change = {
+        .setting = setting,
+        .values = tl_json_parse(tl_bytes_str(values), why.text, sizeof why.text)};
+    struct tl_file_bytes file;
+
+    if (tl_settings_rewrite(round, &change, &why) != TL_OK)
+        fail_msg("%s", why.text);
+    assert_int_equal(tl_file_read(round->config, 4096, &file, NULL), TL_OK);
+    assert_string_equal(file.text, expected);
+    tl_file_bytes_free(&file);
+    tl_json_free(change.values);
+}
+
+static void a_login_from_the_pages_replaces_the_servers(void **state)
+{
+    static const char before[] =
+        "email:\n  from: a@example.com\n  smtp: smtps://mail.example.com\n  user: a\n"
+        "  password_file: p\n  ca_file: c\n  mailbox: imaps://mail.example.com\n  mailbox_user: "
+        "a\n  mailbox_password_file: p\n";
+    char folder[] = "/tmp/tally-login-XXXXXX";
+    char config[TL_PATH_MAX];
+    char database[TL_PATH_MAX];
+    struct tl_records records = {0};
+    const struct tl_round round = {.records = &records, .config = config};
+
+    (void)state;
+    assert_true(tl_path_join(config, sizeof config, mkdtemp(folder), "send.yaml"));
+    assert_true(tl_path_join(database, sizeof database, folder, "records.db"));
+    assert_int_equal(tl_records_connect(&records.db, database, NULL), TL_OK);
+    assert_int_equal(tl_file_write(config, tl_bytes_str(before), TL_FILE_SECRET, NULL), TL_OK);
+    rewritten(&round, TL_SETTING_LOGIN,
+              "{\"login\": \"microsoft\", \"account\": \"b@example.com\", \"client_id\": \"c\"}",
+              "email:\n  from: \"b@example.com\"\n  login: \"microsoft\"\n  client_id: \"c\"\n");
+    rewritten(&round, TL_SETTING_MAIL, "{\"smtp\": \"smtp://127.0.0.1:1\"}",
+              "email:\n  from: \"b@example.com\"\n  smtp: \"smtp://127.0.0.1:1\"\n");
+    tl_records_close(&records);
+    assert_true(unlink(config) == 0 && unlink(database) == 0 && rmdir(folder) == 0);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(a_provider_presets_servers_and_limits),
-                                       cmocka_unit_test(settings_that_do_not_fit_are_refused),
-                                       cmocka_unit_test(a_parameter_is_read_only_if_it_is_plain)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_provider_presets_servers_and_limits),
+        cmocka_unit_test(settings_that_do_not_fit_are_refused),
+        cmocka_unit_test(a_login_from_the_pages_replaces_the_servers),
+        cmocka_unit_test(a_parameter_is_read_only_if_it_is_plain)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
