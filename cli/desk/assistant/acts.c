@@ -1,28 +1,25 @@
 /* Plans and does what protects the writer of a reply.
  *
- * An intent is a guess, so each act is one that staff can take back.  In particular, news of a
- * death, a bankruptcy or a lawyer sets the neutral hold `manual`: the ledger could never forget a
- * wrong word for it. */
+ * Even plain words can be misread, so each act is one that staff can take back.  In particular,
+ * news of a death, a bankruptcy or a lawyer sets the neutral hold `manual`: the ledger could never
+ * forget a wrong word for it. */
 #include "reply_analysis.h"
 
-#include "base/moment.h"
-#include "base/today.h"
+#include "base/date_read.h"
 #include "book/says_paid.h"
 #include "work/due.h"
 #include "workspace/inside.h"
 
 #include "tl/cards.h"
 #include "tl/clock.h"
+#include "tl/offers.h"
 #include "tl/post.h"
 #include "tl/requests.h"
 
 #include <string.h>
 
-#define BIT(intent) TL_INTENT_BIT(TL_INTENT_##intent)
-#define HOLDING                                                                                    \
-    (BIT(SELF_HARM) | BIT(DEATH) | BIT(BANKRUPTCY) | BIT(ATTORNEY) | BIT(IDENTITY_THEFT) |         \
-     BIT(MILITARY) | BIT(CEASE) | BIT(REFUSE))
-#define REF_TEXT 64u
+#define BIT(intent) TL_INTENTS_OF(intent)
+#define REF_TEXT    64u
 
 void tl_act_mark(const struct tl_json *act, const char *state)
 {
@@ -75,28 +72,43 @@ struct planning {
     struct tl_reply_analysis *h;
     struct tl_casebook *book;
     struct tl_json *did;
-    struct tl_json *held; /* the cases that have such an act */
-    uint8_t debtor;       /* the writer's number on the debt at hand */
+    struct tl_json *had; /* its acts, by name_of */
+    uint8_t debtor;      /* the writer's number on the debt at hand */
 };
 
-static void add(struct planning *p, const char *act, const char *case_hex, const char *state)
+static const char *name_of(char out[REF_TEXT], const char *act, const char *case_hex)
 {
-    struct tl_json *one = tl_json_object();
+    (void)snprintf(out, REF_TEXT, "%.20s %.32s", act, case_hex != NULL ? case_hex : "");
+    return out;
+}
 
+/* Lends the new act.  NULL: the reply has had it before. */
+static struct tl_json *add(struct planning *p, const char *act, const char *case_hex,
+                           const char *state)
+{
+    char name[REF_TEXT];
+    struct tl_json *one;
+
+    if (tl_json_get(p->had, name_of(name, act, case_hex)) != NULL)
+        return NULL;
+    tl_json_set_int(p->had, name, 1);
+    one = tl_json_object();
     tl_json_set_str(one, "act", act);
     if (case_hex != NULL)
         tl_json_set_str(one, "case", case_hex);
     if (p->debtor != 0)
         tl_json_set_int(one, "debtor", p->debtor);
     tl_json_set_str(one, "state", state);
+    tl_json_set(one, TL_ACT_PLAIN, tl_json_bool(true));
     tl_json_add(p->did, one);
+    return one;
 }
 
 static void add_for_each(struct planning *p, const char *act, const struct tl_json *debts)
 {
     for (size_t i = 0; i < tl_json_count(debts); i++)
         if (tl_json_has_str(tl_json_at(debts, i), "state", "open"))
-            add(p, act, tl_json_get_str(tl_json_at(debts, i), "case"), TL_ACT_PLANNED);
+            (void)add(p, act, tl_json_get_str(tl_json_at(debts, i), "case"), TL_ACT_PLANNED);
 }
 
 static void add_hold(struct planning *p, const char *hex)
@@ -104,12 +116,11 @@ static void add_hold(struct planning *p, const char *hex)
     enum standing standing;
     struct tl_id id;
 
-    if (tl_json_get(p->held, hex) != NULL || !tl_unhex(id.b, sizeof id.b, hex))
+    if (!tl_unhex(id.b, sizeof id.b, hex))
         return;
-    tl_json_set_int(p->held, hex, 1);
     standing = standing_of(p->book, &id);
     if (standing != GONE)
-        add(p, TL_DID_HOLD, hex, standing == HELD ? TL_ACT_FOUND : TL_ACT_PLANNED);
+        (void)add(p, TL_DID_HOLD, hex, standing == HELD ? TL_ACT_FOUND : TL_ACT_PLANNED);
 }
 
 static bool take_case(void *host, const struct tl_db_row *row)
@@ -144,18 +155,19 @@ static void add_stop(struct planning *p, const char *act)
     const struct tl_journal_row *origin = &p->h->origin;
 
     if (origin->address.text[0] != '\0' && origin->way != TL_WAY_LETTERS)
-        add(p, act, NULL,
-            tl_address_stopped(p->h->records, &origin->address, origin->way) == TL_STOP_OPTED_OUT
-                ? TL_ACT_FOUND
-                : TL_ACT_PLANNED);
+        (void)add(p, act, NULL,
+                  tl_address_stopped(p->h->records, &origin->address, origin->way) ==
+                          TL_STOP_OPTED_OUT
+                      ? TL_ACT_FOUND
+                      : TL_ACT_PLANNED);
 }
 
 /* Another pause would also put off the call that is due if the first payment never comes. */
 static bool awaits_payment(const struct planning *p)
 {
-    for (size_t i = 0; i < tl_json_count(p->h->about); i++) {
+    for (size_t i = 0; i < tl_json_count(p->h->meant); i++) {
         const struct tl_cell debt =
-            tl_cell_text(tl_json_get_str(tl_json_at(p->h->about, i), "case"));
+            tl_cell_text(tl_json_get_str(tl_json_at(p->h->meant, i), "case"));
 
         if (tl_db_number(
                 p->book->db,
@@ -166,52 +178,108 @@ static bool awaits_payment(const struct planning *p)
     return false;
 }
 
-static void add_requests(struct planning *p)
+/* A request for proof can be only for the name of the original creditor. */
+static bool asks_for_creditor(const struct tl_reply_analysis *h, uint32_t intents)
 {
-    const struct tl_reply_analysis *h = p->h;
-    const struct tl_intents *intents = &h->reply.intents;
-    const bool creditor = TL_HAS(intents, PROOF) && (tl_heard_words(h, "original creditor") ||
-                                                     tl_heard_words(h, "acreedor original"));
-    const bool proof = TL_HAS(intents, PROOF) &&
-                       (!creditor || tl_heard_words(h, "valida") || tl_heard_words(h, "verif") ||
-                        tl_heard_words(h, "proof") || tl_heard_words(h, "prueba"));
-
-    if (TL_HAS(intents, WRONG_PERSON) || TL_HAS(intents, STOP))
-        add_stop(p, TL_HAS(intents, WRONG_PERSON) ? TL_DID_CLOSE : TL_DID_OPT_OUT);
-    if (TL_HAS(intents, STOP_AUTOPAY))
-        add_for_each(p, TL_DID_AUTOPAY, h->debts);
-    if (TL_HAS(intents, DISPUTE) || proof)
-        add_for_each(p, TL_DID_DISPUTE, h->about);
-    if (creditor)
-        add_for_each(p, TL_DID_CREDITOR, h->about);
-    if (TL_HAS(intents, PAYMENT_SENT) && tl_answer_is_routine(h) && !awaits_payment(p))
-        add_for_each(p, TL_DID_SAYS_PAID, h->about);
+    return (intents & BIT(PROOF)) != 0 &&
+           (tl_heard_words(h, "original creditor") || tl_heard_words(h, "acreedor original"));
 }
 
-/* A form has done what it is for, so only a danger in its words is left to act on. */
-enum tl_status tl_acts_plan(struct tl_reply_analysis *h, struct tl_why *why)
+static bool disputes(const struct tl_reply_analysis *h, uint32_t intents)
 {
+    return (intents & BIT(DISPUTE)) != 0 ||
+           ((intents & BIT(PROOF)) != 0 &&
+            (!asks_for_creditor(h, intents) || tl_heard_words(h, "valida") ||
+             tl_heard_words(h, "verif") || tl_heard_words(h, "proof") ||
+             tl_heard_words(h, "prueba")));
+}
+
+bool tl_act_follows(const struct tl_reply_analysis *h, const struct tl_json *act, uint32_t intents)
+{
+    const char *hex = tl_json_get_str(act, "case");
+    /* The rule no longer sees a debt that was paid since. */
+    const bool meant = tl_debts_have(h->disputed, hex) || !tl_debts_have(h->open, hex);
+
+    if (tl_json_has_str(act, "act", TL_DID_HOLD))
+        return (intents & TL_INTENTS_HOLDING) != 0;
+    if (tl_json_has_str(act, "act", TL_DID_DISPUTE))
+        return disputes(h, intents) && meant;
+    if (tl_json_has_str(act, "act", TL_DID_CREDITOR))
+        return asks_for_creditor(h, intents) && meant;
+    if (tl_json_has_str(act, "act", TL_DID_AUTOPAY))
+        return (intents & BIT(STOP_AUTOPAY)) != 0;
+    return hex[0] == '\0' && (intents & (BIT(WRONG_PERSON) | BIT(STOP))) != 0;
+}
+
+static void add_promises(struct planning *p)
+{
+    const struct tl_reply_analysis *h = p->h;
+    const int64_t cents = tl_json_count(h->meant) == 1 ? tl_promised_cents(h) : 0;
+    char day[TL_DATE_TEXT];
+
+    tl_date_text(day, tl_promised_on(h));
+    for (size_t i = 0; i < tl_json_count(h->meant); i++) {
+        const struct tl_json *debt = tl_json_at(h->meant, i);
+        struct tl_json *act = add(p, TL_DID_PROMISE, tl_json_get_str(debt, "case"), TL_ACT_PLANNED);
+
+        if (act == NULL)
+            continue;
+        tl_json_set_str(act, "day", day);
+        tl_json_set_int(act, "amount_minor",
+                        cents > 0 ? cents : tl_json_get_int(debt, "owed_minor"));
+    }
+}
+
+static void add_requests(struct planning *p, uint32_t intents)
+{
+    const struct tl_reply_analysis *h = p->h;
     const bool form = tl_json_get(h->reply.ask.notes, "topic") != NULL;
+
+    if ((intents & (BIT(WRONG_PERSON) | BIT(STOP))) != 0)
+        add_stop(p, (intents & BIT(WRONG_PERSON)) != 0 ? TL_DID_CLOSE : TL_DID_OPT_OUT);
+    if ((intents & BIT(STOP_AUTOPAY)) != 0)
+        add_for_each(p, TL_DID_AUTOPAY, h->debts);
+    if (disputes(h, intents))
+        add_for_each(p, TL_DID_DISPUTE, h->disputed);
+    if (asks_for_creditor(h, intents))
+        add_for_each(p, TL_DID_CREDITOR, h->disputed);
+    if ((intents & BIT(PAYMENT_SENT)) != 0 && !form && tl_answer_is_routine(h) &&
+        !awaits_payment(p))
+        add_for_each(p, TL_DID_SAYS_PAID, h->meant);
+    if ((intents & BIT(PROMISE)) != 0 && tl_promise_is_plain(h))
+        add_promises(p);
+}
+
+enum tl_status tl_acts_plan(struct tl_reply_analysis *h, uint32_t intents, struct tl_why *why)
+{
+    const struct tl_json *earlier = tl_json_get(h->reply.ask.notes, "did");
     struct planning p = {.h = h, .debtor = h->reply.ask.debtor};
     enum tl_status status = tl_workspace_book(h->ws, &p.book, why);
+    char name[REF_TEXT];
 
     if (status != TL_OK)
         return status;
     p.did = tl_json_array();
-    p.held = tl_json_object();
-    if (!form)
-        add_requests(&p);
-    if ((h->reply.intents.found & (form ? BIT(SELF_HARM) : HOLDING)) != 0)
+    p.had = tl_json_object();
+    for (size_t i = 0; i < tl_json_count(earlier); i++) {
+        const struct tl_json *act = tl_json_at(earlier, i);
+
+        tl_json_add(p.did, tl_json_keep(act));
+        tl_json_set_int(
+            p.had, name_of(name, tl_json_get_str(act, "act"), tl_json_get_str(act, "case")), 1);
+    }
+    add_requests(&p, intents);
+    if ((intents & TL_INTENTS_HOLDING) != 0)
         add_holds(&p);
     status = tl_db_status(p.book->db, why);
     if (status == TL_OK)
         status = tl_db_status(h->records->db, why);
-    if (status == TL_OK) {
+    if (status == TL_OK && (earlier == NULL || tl_json_count(p.did) > tl_json_count(earlier))) {
         tl_json_set(h->reply.ask.notes, "did", tl_json_keep(p.did));
         tl_json_set_int(h->reply.ask.notes, TL_ACTS_PLANNED_MS, (int64_t)tl_clock_wall_ms());
     }
     tl_json_free(p.did);
-    tl_json_free(p.held);
+    tl_json_free(p.had);
     return status;
 }
 
@@ -230,8 +298,9 @@ static enum tl_status request(struct doing *d, enum tl_request_kind kind,
                               struct tl_request_outcome *out, struct tl_why *why)
 {
     const struct tl_stored_reply *reply = &d->h->reply;
-    const char *text = tl_json_get_str(reply->words, "text");
-    const bool with_words = kind == TL_REQUEST_DISPUTE && strlen(text) <= TL_REQUEST_WORDS_MAX &&
+    const char *text = d->h->own;
+    const bool with_words = kind == TL_REQUEST_DISPUTE && text[0] != '\0' &&
+                            strlen(text) <= TL_REQUEST_WORDS_MAX &&
                             (reply->intents.found & (BIT(SELF_HARM) | BIT(HARDSHIP))) == 0;
     const bool own = memcmp(&d->case_id, &reply->ask.case_id, sizeof d->case_id) == 0;
     const enum tl_status status = tl_request_make(
@@ -287,7 +356,7 @@ static enum tl_status give_receipt(const struct doing *d, uint64_t leaf, struct 
 {
     const struct tl_stored_reply *reply = &d->h->reply;
     struct tl_json *result = tl_json_object();
-    const bool disputes = tl_json_has_str(d->act, "act", TL_DID_DISPUTE);
+    const bool disputed = tl_json_has_str(d->act, "act", TL_DID_DISPUTE);
     char ref[REF_TEXT + 2u * TL_ID_BYTES + 1u];
     char id[TL_DEED_ID_TEXT];
     enum tl_status status;
@@ -296,7 +365,7 @@ static enum tl_status give_receipt(const struct doing *d, uint64_t leaf, struct 
     tl_json_set_int(result, "leaf", (int64_t)leaf);
     status =
         tl_debtor_did(d->h->ws,
-                      &(struct tl_deed){.kind = disputes ? "dispute_message" : "creditor_message",
+                      &(struct tl_deed){.kind = disputed ? "dispute_message" : "creditor_message",
                                         .ref = ref,
                                         .case_id = d->case_id,
                                         .debtor = reply->ask.debtor,
@@ -373,24 +442,42 @@ static enum tl_status stop_autopay(struct doing *d, struct tl_why *why)
 
 static enum tl_status says_paid(const struct doing *d, struct tl_why *why)
 {
-    const int64_t time_s = d->h->reply.time_s;
     struct tl_sink *unseen = tl_sink_tree();
     char ref[TL_EXT_REF_MAX + 1u];
     enum tl_status status;
 
     (void)snprintf(ref, sizeof ref, "in-%.24s-paid", d->h->reply.id);
-    status =
-        tl_post(d->h->ws,
-                &(struct tl_post_request){
-                    .type = "RECORD",
-                    .case_name.name = tl_json_get_str(d->act, "case"),
-                    .when.date = {.given = true,
-                                  .days = tl_moment_of(time_s, tl_local_offset_min(time_s)).date},
-                    .ref = ref,
-                    .not_personal = true,
-                    .fields = &(struct tl_named_value){"act", TL_SAYS_PAID_ACT},
-                    .field_count = 1},
-                unseen, why);
+    status = tl_post(
+        d->h->ws,
+        &(struct tl_post_request){.type = "RECORD",
+                                  .case_name.name = tl_json_get_str(d->act, "case"),
+                                  .when.date = {.given = true, .days = tl_received_on(d->h)},
+                                  .ref = ref,
+                                  .not_personal = true,
+                                  .fields = &(struct tl_named_value){"act", TL_SAYS_PAID_ACT},
+                                  .field_count = 1},
+        unseen, why);
+    tl_sink_free(unseen);
+    return status;
+}
+
+static enum tl_status promise(const struct doing *d, struct tl_why *why)
+{
+    char ref[TL_EXT_REF_MAX + 1u];
+    struct tl_promise_to_pay_request request = {
+        .target = {.name = tl_json_get_str(d->act, "case"),
+                   .kind = TL_TARGET_INVOICE,
+                   .on = {.given = true, .days = tl_received_on(d->h)},
+                   .ref = ref,
+                   .not_personal = true},
+        .amount.minor = tl_json_get_int(d->act, "amount_minor")};
+    struct tl_sink *unseen = tl_sink_tree();
+    enum tl_status status;
+
+    (void)snprintf(ref, sizeof ref, "in-%.24s-promise", d->h->reply.id);
+    request.pay_by.given =
+        tl_date_parse(tl_bytes_str(tl_json_get_str(d->act, "day")), &request.pay_by.days);
+    status = tl_offer_promise(d->h->ws, &request, unseen, why);
     tl_sink_free(unseen);
     return status;
 }
@@ -410,6 +497,8 @@ static enum tl_status do_one(struct doing *d, struct tl_why *why)
         return opt_out(d, why);
     if (strcmp(act, TL_DID_CLOSE) == 0)
         return close_address(d, why);
+    if (strcmp(act, TL_DID_PROMISE) == 0)
+        return promise(d, why);
     return strcmp(act, TL_DID_AUTOPAY) == 0 ? stop_autopay(d, why) : says_paid(d, why);
 }
 

@@ -3,14 +3,10 @@
 
 #include "base/date_read.h"
 #include "base/mem.h"
-#include "base/moment.h"
-#include "base/today.h"
 
 #include "tl/offers.h"
-#include "tl/reg_f.h"
 #include "tl/requests.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -22,14 +18,12 @@
 /* An email or text to these would be what they refuse, or would tell a stranger of a debt. */
 #define UNANSWERED (BIT(CEASE) | BIT(REFUSE) | BIT(WRONG_PERSON))
 #define DEBTS_MAX  10u /* in one answer */
-#define YEAR_DAYS  366
-#define DOLLARS    840
 
 bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters)
 {
     const size_t len = strlen(letters);
 
-    for (const char *at = tl_json_get_str(h->reply.words, "text"); *at != '\0'; at++)
+    for (const char *at = h->own; *at != '\0'; at++)
         if (strncasecmp(at, letters, len) == 0)
             return true;
     return false;
@@ -127,86 +121,17 @@ static void add_links(const struct tl_reply_analysis *h, struct tl_json *answer,
 
 /* ---- routine answers ---- */
 
-static int32_t received_on(const struct tl_reply_analysis *h)
-{
-    return tl_moment_of(h->reply.time_s, tl_local_offset_min(h->reply.time_s)).date;
-}
-
-static bool is_named_day(const struct tl_named_day *named, int32_t day, int32_t from)
-{
-    char text[TL_DATE_TEXT];
-
-    tl_date_text(text, day);
-    switch (named->kind) {
-    case TL_NAMED_IN_DAYS:
-        return day - from == named->number;
-    case TL_NAMED_WEEKDAY:
-        return day > from && tl_weekday(day) + 1 == named->number;
-    case TL_NAMED_DAY_OF_MONTH:
-        return strtol(text + 8, NULL, 10) == named->number &&
-               (named->month == 0 || strtol(text + 5, NULL, 10) == named->month);
-    case TL_NAMED_NONE:
-        break;
-    }
-    return false;
-}
-
-static int32_t promised_on(const struct tl_reply_analysis *h)
-{
-    const int32_t from = received_on(h);
-
-    for (int32_t day = from; day <= from + YEAR_DAYS; day++)
-        if (is_named_day(&h->reply.intents.day, day, from))
-            return day;
-    return TL_DATE_NONE;
-}
-
-/* The recognizer reads hundredths, and cannot tell which of two currencies is meant. */
-static int64_t promised_cents(const struct tl_reply_analysis *h)
-{
-    for (size_t i = 0; i < tl_json_count(h->about); i++)
-        if (tl_json_get_int(tl_json_at(h->about, i), "currency") != DOLLARS)
-            return 0;
-    return h->reply.intents.amount_cents;
-}
-
-static bool takes_promise(const struct tl_arranged *debt, int32_t day)
-{
-    return debt->kind == TL_ARRANGED_NONE && debt->promise_until_on != TL_DATE_NONE &&
-           (day == TL_DATE_NONE || (day >= debt->today && day <= debt->promise_until_on));
-}
-
-/* A promise that the portal would not take would reach nobody.  Under a plan or settlement, the
- * debtor would also think that the day is accepted. */
-static bool may_confirm(const struct tl_reply_analysis *h)
-{
-    const int32_t day = promised_on(h);
-    struct tl_arranged *debt = tl_mem_new(1, sizeof *debt);
-    int64_t left = promised_cents(h);
-    bool takes = true;
-
-    for (size_t i = 0; takes && i < tl_json_count(h->about); i++) {
-        const struct tl_id id = tl_heard_case(tl_json_at(h->about, i));
-
-        takes = tl_arranged_of(h->ws, &id, debt, &(struct tl_why){0}) == TL_OK &&
-                takes_promise(debt, day);
-        left -= takes && left > 0 ? debt->owed_minor : 0;
-    }
-    tl_mem_free(debt);
-    return takes && left <= 0;
-}
-
 static void read_back(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
     struct tl_json *both[] = {add_link(h, answer, "promise"), answer};
-    const int64_t cents = promised_cents(h);
+    const int64_t cents = tl_promised_cents(h);
 
     for (size_t i = 0; i < 2; i++) {
         if (cents > 0) {
             tl_json_set_int(both[i], "amount_minor", cents);
-            tl_json_set_int(both[i], "currency", DOLLARS);
+            tl_json_set_int(both[i], "currency", TL_DOLLARS);
         }
-        set_day(both[i], "day", promised_on(h));
+        set_day(both[i], "day", tl_promised_on(h));
     }
 }
 
@@ -284,9 +209,13 @@ static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *an
     const struct tl_intents *intents = &h->reply.intents;
     bool arranged;
 
+    if (tl_acts_hold(h->reply.ask.notes, TL_DID_PROMISE)) {
+        set_day(answer, "promised_on", tl_promised_on(h));
+        return true;
+    }
     if (!tl_answer_is_routine(h) ||
         (TL_HAS(intents, PAYMENT_SENT) && !tl_acts_hold(h->reply.ask.notes, TL_DID_SAYS_PAID)) ||
-        (TL_HAS(intents, PROMISE) && !may_confirm(h)) || !set_debts(h, answer))
+        (TL_HAS(intents, PROMISE) && !tl_promise_is_taken(h)) || !set_debts(h, answer))
         return false;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
         set_flag(answer, parts[i].part, (intents->found & parts[i].intents) != 0);
@@ -298,7 +227,8 @@ static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *an
     if (arranged)
         (void)add_link(h, answer, "arranged");
     add_links(h, answer, intents->found);
-    set_flag(answer, "closes", true);
+    /* The writer of an email or text may never open the portal to confirm the promise. */
+    set_flag(answer, "closes", h->page || !TL_HAS(intents, PROMISE));
     return true;
 }
 
@@ -324,8 +254,7 @@ static void offer_pause(const struct tl_reply_analysis *h, struct tl_json *answe
     struct tl_request_standing standing;
     struct tl_why ignored = {0};
 
-    if (!TL_HAS(&h->reply.intents, HARDSHIP) || tl_json_count(h->about) == 0 ||
-        tl_json_get_bool(answer, "held") ||
+    if (!TL_SAID(h, HARDSHIP) || tl_json_count(h->about) == 0 || tl_json_get_bool(answer, "held") ||
         tl_request_standing(h->ws, &h->who, &h->reply.ask.case_id, &standing, &ignored) != TL_OK ||
         standing.pause_days == 0 || standing.paused)
         return;
@@ -344,11 +273,11 @@ static void hand_over(const struct tl_reply_analysis *h, struct tl_json *answer)
     set_flag(answer, "creditor_asked", tl_acts_hold(notes, TL_DID_CREDITOR));
     set_flag(answer, "held", tl_acts_hold(notes, TL_DID_HOLD));
     set_flag(answer, "stopped", opted_out || tl_acts_hold(notes, TL_DID_CLOSE));
-    set_flag(answer, "contact_limit", TL_HAS(intents, CONTACT_LIMIT));
+    set_flag(answer, "contact_limit", TL_SAID(h, CONTACT_LIMIT));
     tell_autopay(h, answer);
     offer_pause(h, answer);
     add_links(h, answer,
-              intents->found & (TL_INTENTS_PROTECTED | BIT(UPDATE_CONTACT) | BIT(RESUME)));
+              h->ruling.said & (TL_INTENTS_PROTECTED | BIT(UPDATE_CONTACT) | BIT(RESUME)));
     if (opted_out && intents->understood && intents->found == BIT(STOP))
         set_flag(answer, "closes", true);
     else
@@ -374,15 +303,16 @@ static enum tl_answer_rank rank_of(const struct tl_reply_analysis *h)
 {
     const struct tl_intents *intents = &h->reply.intents;
 
-    if (TL_HAS(intents, SELF_HARM) || (h->page && h->in_danger))
+    if (TL_SAID(h, SELF_HARM) || (h->page && h->in_danger))
         return TL_RANK_SAFETY;
     if (h->page)
         return TL_RANK_ROUTINE;
-    if (TL_HAS(intents, STOP) && !TL_HAS(intents, WRONG_PERSON))
+    /* Even a guess is reason enough for silence. */
+    if (TL_HAS(intents, STOP) && !TL_SAID(h, WRONG_PERSON))
         return tl_acts_hold(h->reply.ask.notes, TL_DID_OPT_OUT) ? TL_RANK_STOP : TL_RANK_NONE;
     if ((intents->found & UNANSWERED) != 0 || h->in_danger || any_debt(h->debts, "time_barred"))
         return TL_RANK_NONE;
-    if (intents->is_protected)
+    if ((h->ruling.said & TL_INTENTS_PROTECTED) != 0)
         return TL_RANK_PROTECTED;
     return h->again ? TL_RANK_NONE : TL_RANK_ROUTINE;
 }
@@ -408,7 +338,7 @@ struct tl_json *tl_answer_choose(struct tl_reply_analysis *h)
     set_flag(answer, "consumer", first == NULL || tl_json_get_bool(first, "consumer"));
     set_flag(answer, "collector", any_debt(h->debts, "collector"));
     set_flag(answer, "third_party", any_debt(h->debts, "collector"));
-    set_day(answer, "received_on", received_on(h));
+    set_day(answer, "received_on", tl_received_on(h));
     tl_json_set(answer, "links", tl_json_array());
     if (rank != TL_RANK_SAFETY && !answer_routine(h, answer))
         hand_over(h, answer);

@@ -61,12 +61,66 @@ enum tl_status tl_assistant_ask(struct tl_workspace *ws, const struct tl_questio
     return status;
 }
 
+/* ---- the debtor's yes or no ---- */
+
+static bool is_askers(const struct tl_stored_reply *reply, const struct tl_debtor_visitor *who)
+{
+    for (uint32_t i = 0; i < who->debts; i++)
+        if (memcmp(&who->debt[i], &reply->ask.case_id, sizeof who->debt[i]) == 0)
+            return reply->way == TL_WAY_PORTAL && reply->ask.debtor == who->debtor;
+    return false;
+}
+
+/* A reply that is unread again gets its acts from the sender if the node is down now. */
+static void note_verdict(struct tl_stored_reply *reply, uint32_t intent, bool yes)
+{
+    const char *key = yes ? TL_NOTE_CONFIRMED : TL_NOTE_DECLINED;
+
+    if (intent == TL_INTENTS_OF(IDENTITY_THEFT))
+        intent |= TL_INTENTS_OF(DISPUTE);
+    tl_note_intents(reply->ask.notes, key, tl_noted_intents(reply->ask.notes, key) | intent);
+    reply->ask.unread |= yes;
+}
+
+enum tl_status tl_assistant_confirm(struct tl_workspace *ws, const struct tl_question *question,
+                                    const struct tl_confirmation *verdict, struct tl_why *why)
+{
+    struct tl_reply_reader reader = {.records = NULL};
+    struct tl_stored_reply reply;
+    struct tl_given given;
+    enum tl_status status = tl_messages_open(ws, &given, &reader.records, why);
+    enum tl_intent asked;
+    bool open;
+
+    if (status != TL_OK)
+        return status;
+    tl_given_begin(&given);
+    open = tl_stored_reply_find(&reply, &reader, verdict->id) && is_askers(&reply, question->who) &&
+           reply.done_s == 0;
+    asked = tl_intent_to_ask(reply.ask.notes);
+    open = open && asked != TL_INTENT_COUNT &&
+           strcmp(verdict->intent, tl_intent_names[asked].word) == 0;
+    if (open) {
+        note_verdict(&reply, TL_INTENT_BIT(asked), verdict->yes);
+        tl_ask_row_keep(reader.records, &reply.ask);
+    }
+    status = tl_given_end(&given, why);
+    if (status == TL_OK && !open)
+        status = tl_why_set(why, TL_ERR_NOT_FOUND, "that question is no longer open");
+    if (status == TL_OK && verdict->yes)
+        status = tl_hear(ws, &reader, reply.id, question, why);
+    tl_stored_reply_fini(&reply);
+    tl_recognizer_free(reader.recognizer);
+    return status;
+}
+
 /* ---- the conversation ---- */
 
 struct request {
     char id[33];
     int64_t time_ms;
     struct tl_json *turn;
+    enum tl_intent asks;
 };
 
 struct gathering {
@@ -97,6 +151,7 @@ static bool take_request(void *host, const struct tl_db_row *row)
     tl_date_text(day, ask.due_on);
     if (row->cell[2].kind != TL_CELL_INT)
         tl_json_set_str(one.turn, "answer_by", day);
+    one.asks = row->cell[2].kind != TL_CELL_INT ? tl_intent_to_ask(ask.notes) : TL_INTENT_COUNT;
     g->item = tl_mem_grow(g->item, &g->cap, g->count + 1u, sizeof *g->item);
     g->item[g->count++] = one;
     tl_json_free(ask.notes);
@@ -131,6 +186,10 @@ static void add_turns(struct tl_json *turns, struct tl_records *records, const s
         tl_json_set(turn, "links", tl_json_keep(tl_json_get(answer, "links")));
         if (tl_json_get_int(answer, "rank") == TL_RANK_SAFETY)
             tl_json_set(turn, "safety", tl_json_bool(true));
+        else if (i + 1u == tl_json_count(answers) && r->asks != TL_INTENT_COUNT) {
+            tl_json_set_str(turn, "id", r->id);
+            tl_json_set_str(turn, "asks", tl_intent_names[r->asks].word);
+        }
         tl_json_add(turns, turn);
     }
     tl_json_free(answers);

@@ -8,61 +8,12 @@
 #include "wording/answer.h"
 #include "workspace/inside.h"
 
-#include "tl/file.h"
-
 #include <string.h>
 
 #define DAY_S         86400
 #define WITH_PERSON_S (7 * DAY_S) /* staff may still be writing back and forth */
 #define REPEAT_S      1800        /* on the page */
 #define EARLIER_MAX   "60"
-
-/* ---- who, and about what ---- */
-
-static bool was_named(const struct tl_reply_analysis *h, const struct tl_json *debt)
-{
-    const struct tl_cell cells[] = {tl_cell_text(tl_json_get_str(debt, "case")),
-                                    tl_cell_text(h->origin.id)};
-
-    return h->page || tl_db_number(h->records->db,
-                                   "SELECT 1 FROM message_case WHERE case_id = ? AND message = ?",
-                                   cells, 2, 0) != 0;
-}
-
-/* Naming one debt may be an aside, so the words never narrow what is protected. */
-static void find_about(struct tl_reply_analysis *h)
-{
-    for (size_t i = 0; i < tl_json_count(h->debts); i++) {
-        const struct tl_json *debt = tl_json_at(h->debts, i);
-
-        if (tl_json_has_str(debt, "state", "open") && was_named(h, debt))
-            tl_json_add(h->about, tl_json_keep(debt));
-    }
-}
-
-static enum tl_status find_debts(struct tl_reply_analysis *h, struct tl_why *why)
-{
-    enum tl_status status = tl_workspace_reach(h->ws, why);
-
-    h->who.case_id = h->reply.ask.case_id;
-    h->who.debtor = h->reply.ask.debtor;
-    /* No customer number leads to a joint debtor's other debts. */
-    if (h->who.debtor != 0)
-        (void)memcpy(h->who.message, h->origin.id, sizeof h->who.message);
-    if (h->question != NULL)
-        h->who = *h->question->who;
-    else if (status == TL_OK)
-        status = tl_debtor_find(h->ws, &h->who, why);
-    if (status == TL_OK)
-        status = tl_debtor_debts(h->ws, &h->who, &h->debts, why);
-    find_about(h);
-    if (status != TL_ERR_NOT_FOUND)
-        return status;
-    /* The debt has left the member, or was erased. */
-    *why = (struct tl_why){0};
-    h->known = false;
-    return TL_OK;
-}
 
 /* ---- what came before ---- */
 
@@ -86,6 +37,14 @@ static void recall_answers(struct tl_reply_analysis *h, const struct tl_stored_r
     tl_json_free(answers);
 }
 
+static bool is_in_danger(const struct tl_stored_reply *reply)
+{
+    const uint32_t sure = (reply->intents.found & ~reply->intents.guessed) |
+                          tl_noted_intents(reply->ask.notes, TL_NOTE_ACCEPTED);
+
+    return (sure & TL_INTENTS_OF(SELF_HARM)) != 0;
+}
+
 /* The newest come first. */
 static bool recall(void *host, const struct tl_db_row *row)
 {
@@ -94,7 +53,7 @@ static bool recall(void *host, const struct tl_db_row *row)
     struct tl_stored_reply earlier;
 
     tl_stored_reply_read(&earlier, r->reader, row);
-    h->in_danger |= earlier.done_s == 0 && TL_HAS(&earlier.intents, SELF_HARM);
+    h->in_danger |= earlier.done_s == 0 && is_in_danger(&earlier);
     if (!h->page && earlier.way != TL_WAY_PORTAL) {
         recall_answers(h, &earlier);
     } else if (!h->page) {
@@ -137,7 +96,7 @@ static void set_deadline(struct tl_reply_analysis *h)
 
 static void raise_alarm(struct tl_reply_analysis *h)
 {
-    if (!TL_HAS(&h->reply.intents, SELF_HARM) || tl_json_get_bool(h->reply.ask.notes, "alarm"))
+    if (!TL_SAID(h, SELF_HARM) || tl_json_get_bool(h->reply.ask.notes, "alarm"))
         return;
     tl_json_set(h->reply.ask.notes, "alarm", tl_json_bool(true));
     tl_sender_set(h->records, TL_SAFETY_ALARMS, tl_sender_number(h->records, TL_SAFETY_ALARMS) + 1,
@@ -145,10 +104,13 @@ static void raise_alarm(struct tl_reply_analysis *h)
 }
 
 /* Nothing comes back that an erasure has removed meanwhile. */
-static enum tl_status keep(struct tl_reply_analysis *h, const struct tl_json *answer,
-                           struct tl_why *why)
+enum tl_status tl_analysis_keep(struct tl_reply_analysis *h, const struct tl_json *answer,
+                                struct tl_why *why)
 {
-    const struct tl_alias id = tl_alias_of(h->records, "answer", h->reply.id);
+    char words[TL_INTENTS_WORDS];
+    const struct tl_alias id = h->occasion == 0 ? tl_alias_of(h->records, "answer", h->reply.id)
+                                                : tl_alias_of(h->records, h->reply.id,
+                                                              tl_intents_words(words, h->occasion));
     const struct tl_cell reply = tl_cell_text(h->reply.id);
     struct tl_db *db = h->records->db;
 
@@ -163,17 +125,22 @@ static enum tl_status keep(struct tl_reply_analysis *h, const struct tl_json *an
     return tl_records_commit(db, why);
 }
 
-static enum tl_status protect(struct tl_reply_analysis *h, struct tl_why *why)
+/* The words of a stranger or a machine only make suggestions. */
+static enum tl_status protect(struct tl_reply_analysis *h, const struct tl_reply_reader *reader,
+                              struct tl_why *why)
 {
-    enum tl_status status = h->known ? find_debts(h, why) : TL_OK;
+    const bool matters =
+        h->known || (h->reply.ask.has_case && (h->reply.intents.found & TL_INTENTS_ACTING) != 0);
+    enum tl_status status = matters ? tl_analysis_debts(h, reader, why) : TL_OK;
 
-    if (status != TL_OK || !h->known || h->off)
+    if (status != TL_OK)
         return status;
-    if (tl_json_get(h->reply.ask.notes, "did") == NULL) {
-        status = tl_acts_plan(h, why);
-        if (status == TL_OK)
-            status = keep(h, NULL, why);
-    }
+    tl_suggestions_note(h);
+    if (!h->known || h->off)
+        return TL_OK;
+    status = tl_acts_plan(h, h->ruling.acts | (h->ruling.said & ~TL_INTENTS_PROTECTED), why);
+    if (status == TL_OK)
+        status = tl_analysis_keep(h, NULL, why);
     return status == TL_OK ? tl_acts_do(h, why) : status;
 }
 
@@ -223,7 +190,7 @@ static enum tl_status answer_now(struct tl_reply_analysis *h, struct tl_why *why
         answer = NULL;
     }
     tl_db_reset(h->records->db);
-    status = keep(h, answer, why);
+    status = tl_analysis_keep(h, answer, why);
     tl_json_free(answer);
     return status;
 }
@@ -236,23 +203,18 @@ static enum tl_status hear(struct tl_reply_analysis *h, struct tl_reply_reader *
     enum tl_status protected;
     enum tl_status status;
 
-    h->page = h->reply.way == TL_WAY_PORTAL;
-    h->known = ask->has_case && (h->page || tl_json_get_bool(h->reply.words, "answerable"));
+    tl_analysis_begin(h);
     h->off = tl_sender_number(h->records, TL_ASSISTANT_OFF) != 0;
-    (void)memcpy(ask->id, h->reply.id, sizeof ask->id);
+    h->occasion = tl_noted_intents(ask->notes, TL_NOTE_CONFIRMED);
     ask->unread = true;
-    if (ask->notes == NULL)
-        ask->notes = tl_json_object();
-    tl_heard_origin(h->records, &h->reply, &h->origin);
     set_deadline(h);
     if (h->known)
         recall_earlier(h, reader);
-    protected = protect(h, &cause);
+    protected = protect(h, reader, &cause);
     ask->unread = protected != TL_OK;
     /* An email can wait for the node, so that its answer tells what was done. */
-    status = protected == TL_OK || h->question != NULL || TL_HAS(&h->reply.intents, SELF_HARM)
-                 ? answer_now(h, why)
-                 : TL_OK;
+    status = protected == TL_OK || h->question != NULL || TL_SAID(h, SELF_HARM) ? answer_now(h, why)
+                                                                                : TL_OK;
     if (status != TL_OK || protected == TL_OK || h->question != NULL)
         return status;
     *why = cause;
@@ -262,17 +224,13 @@ static enum tl_status hear(struct tl_reply_analysis *h, struct tl_reply_reader *
 enum tl_status tl_hear(struct tl_workspace *ws, struct tl_reply_reader *reader, const char *id,
                        const struct tl_question *question, struct tl_why *why)
 {
-    struct tl_reply_analysis h = {
-        .ws = ws, .records = reader->records, .question = question, .about = tl_json_array()};
+    struct tl_reply_analysis h = {.ws = ws, .records = reader->records, .question = question};
     const bool found = tl_stored_reply_find(&h.reply, reader, id);
     enum tl_status status = tl_db_status(h.records->db, why);
 
     if (status == TL_OK && found && h.reply.words != NULL && h.reply.done_s == 0 &&
         (h.reply.ask.id[0] == '\0' || h.reply.ask.unread))
         status = hear(&h, reader, why);
-    tl_stored_reply_fini(&h.reply);
-    tl_json_free(h.debts);
-    tl_json_free(h.about);
-    tl_wipe(&h.who, sizeof h.who);
+    tl_analysis_fini(&h);
     return status;
 }

@@ -1,12 +1,13 @@
 /* reply_analysis.h -- one reply while the assistant reads it (tl/assistant.h).  The parts, in
  * order:
  *
- *   hearing.c   who wrote, about which debts, and what came before
+ *   debts.c     who wrote, about which debts, and what the rule (intents/ruling.h) makes of it
  *   acts.c      what protects the writer
  *   choice.c    what the answer says, and whether a person is needed
  *   deliver.c   the answer by email or text
  *
- * page.c and sender.c bring the replies, and undo.c takes the acts back.
+ * page.c and sender.c bring the replies.  For staff, accept.c acts on a suggestion, undo.c takes
+ * acts back, and review.c finds those that earlier releases took on a guess.
  *
  * The acts are on disk before the first is done, and a repeat of each has no effect.  A reply gets
  * one answer, which claims only acts that are done.  The reply waits, and pauses reminders, until a
@@ -14,13 +15,18 @@
 #ifndef TL_ASSISTANT_REPLY_ANALYSIS_H
 #define TL_ASSISTANT_REPLY_ANALYSIS_H
 
+#include "intents/ruling.h"
 #include "messages/pass.h"
 #include "messages/reply_acts.h"
 #include "messages/reply_intents.h"
+#include "messages/suggestions.h"
 
 #include "tl/assistant.h"
 
 #define TL_HAS(intents, intent) (((intents)->found & TL_INTENT_BIT(TL_INTENT_##intent)) != 0)
+/* Not as a guess.  Only this may show in an answer. */
+#define TL_SAID(h, intent) (((h)->ruling.said & TL_INTENTS_OF(intent)) != 0)
+#define TL_DOLLARS         840
 
 /* In the sender's table: whether its settings turn the assistant off. */
 #define TL_ASSISTANT_OFF "assistant_off"
@@ -48,24 +54,46 @@ struct tl_reply_analysis {
     const struct tl_question *question; /* while the debtor waits on the page */
     struct tl_debtor_visitor who;
     bool page;
-    bool off;              /* it only hands over, and gives the crisis line */
-    bool known;            /* the debtor wrote it, and not a stranger or a machine */
-    struct tl_json *debts; /* as from tl_debtor_debts */
-    struct tl_json *about; /* the open ones among them that it may mean */
+    bool off;                 /* it only hands over, and gives the crisis line */
+    bool known;               /* the debtor wrote it, and not a stranger or a machine */
+    struct tl_json *debts;    /* as from tl_debtor_debts */
+    struct tl_json *open;     /* the open ones among them */
+    struct tl_json *about;    /* of those, the ones that our message named */
+    struct tl_json *disputed; /* and the ones that the ruling has as such */
+    struct tl_json *meant;
+    struct tl_ruling ruling; /* until the debts are found, it has only `said` */
+    char *own;               /* the writer's own text */
+    uint32_t occasion;       /* the intents whose confirmation gets a further answer, or 0 */
     /* What came before from this customer. */
     enum tl_answer_rank answered; /* the highest of the last day, by email or text */
     bool again;                   /* the last answer did not help, or a person is on it */
     bool in_danger;               /* a safety concern still waits */
 };
 
-/* hearing.c.  tl_hear reads a stored reply to its end.  `question` is NULL in the sender.  A
+/* debts.c.  Call tl_analysis_begin once `reply` is read; tl_analysis_fini does not need it.  After
+ * tl_analysis_debts, `debts` is NULL if the member no longer has them. */
+void tl_analysis_begin(struct tl_reply_analysis *h);
+void tl_analysis_fini(struct tl_reply_analysis *h);
+TL_MUST_USE enum tl_status tl_analysis_debts(struct tl_reply_analysis *h,
+                                             const struct tl_reply_reader *reader,
+                                             struct tl_why *why);
+bool tl_debts_have(const struct tl_json *debts, const char *case_hex);
+
+/* reply_analysis.c.  Stores the notes, and the answer unless it is NULL. */
+TL_MUST_USE enum tl_status tl_analysis_keep(struct tl_reply_analysis *h,
+                                            const struct tl_json *answer, struct tl_why *why);
+/* tl_hear reads a stored reply to its end.  `question` is NULL in the sender.  A
  * failure of the node leaves the reply unread, and is no error if there is a question. */
 TL_MUST_USE enum tl_status tl_hear(struct tl_workspace *ws, struct tl_reply_reader *reader,
                                    const char *id, const struct tl_question *question,
                                    struct tl_why *why);
 
-/* acts.c; messages/reply_acts.h has the form of their notes. */
-TL_MUST_USE enum tl_status tl_acts_plan(struct tl_reply_analysis *h, struct tl_why *why);
+/* acts.c; messages/reply_acts.h has the form of their notes.  tl_acts_plan adds the acts of these
+ * intents that the notes do not have yet. */
+TL_MUST_USE enum tl_status tl_acts_plan(struct tl_reply_analysis *h, uint32_t intents,
+                                        struct tl_why *why);
+/* Whether these intents would cause that act. */
+bool tl_act_follows(const struct tl_reply_analysis *h, const struct tl_json *act, uint32_t intents);
 /* A refusal fails that act alone.  After any other failure, the rest stays planned. */
 TL_MUST_USE enum tl_status tl_acts_do(struct tl_reply_analysis *h, struct tl_why *why);
 void tl_act_mark(const struct tl_json *act, const char *state);
@@ -81,8 +109,26 @@ void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *r
 struct tl_json *tl_answer_choose(struct tl_reply_analysis *h);
 /* Whether a routine answer would do, as far as the message and the debts tell. */
 bool tl_answer_is_routine(const struct tl_reply_analysis *h);
-/* Whether the reply's text has these letters, in any case of ASCII. */
+/* Whether the writer's own text has these letters, in any case of ASCII. */
 bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters);
+
+/* promise.c.  The day is TL_DATE_NONE and the amount 0 if they are not clear. */
+int32_t tl_received_on(const struct tl_reply_analysis *h);
+int32_t tl_promised_on(const struct tl_reply_analysis *h);
+int64_t tl_promised_cents(const struct tl_reply_analysis *h);
+/* Whether the policy takes it for each debt that is meant; and whether it is also to be recorded.
+ */
+bool tl_promise_is_taken(const struct tl_reply_analysis *h);
+bool tl_promise_is_plain(const struct tl_reply_analysis *h);
+
+/* accept.c */
+void tl_suggestions_note(struct tl_reply_analysis *h);
+/* undo.c: as tl_assistant_undo.  With `guesses`, the other acts stay. */
+TL_MUST_USE enum tl_status tl_acts_undo(struct tl_workspace *ws, const char *id, bool guesses,
+                                        struct tl_why *why);
+/* review.c: counts the replies to review if that was never done, or `again` while there are any. */
+TL_MUST_USE enum tl_status tl_guesses_count(struct tl_workspace *ws, struct tl_records *records,
+                                            bool again, struct tl_why *why);
 
 /* deliver.c: sends the answers that may go now, drops those that never will, and records them. */
 TL_MUST_USE enum tl_status tl_answers_send(struct tl_pass *p, struct tl_why *why);

@@ -14,6 +14,7 @@ struct undoing {
     struct tl_stored_reply reply;
     struct tl_json *relied; /* by need_of: what a later request needs too */
     struct tl_sink *unseen;
+    bool guesses; /* only those are undone */
     size_t undone;
 };
 
@@ -189,6 +190,8 @@ static enum tl_status undo_one(struct undoing *u, const struct tl_json *act, con
         *stays = "automatic payments stay stopped: only the debtor can authorize them again";
     else if (tl_json_has_str(act, "act", TL_DID_SAYS_PAID))
         *stays = "the pause for a payment that is on its way ends by itself";
+    else if (tl_json_has_str(act, "act", TL_DID_PROMISE))
+        *stays = "the promise stays until its day";
     else if (needed(u, act) != NULL)
         *stays = needed(u, act);
     else if (tl_json_has_str(act, "act", TL_DID_HOLD))
@@ -234,7 +237,8 @@ static enum tl_status undo_all(struct undoing *u, struct tl_why *why)
         const bool found = tl_json_has_str(act, "state", TL_ACT_FOUND);
         const char *stays = NULL;
 
-        if (!found && !tl_json_has_str(act, "state", TL_ACT_DONE))
+        if ((!found && !tl_json_has_str(act, "state", TL_ACT_DONE)) ||
+            (u->guesses && !tl_act_is_guess(act)))
             continue;
         tl_sink_free(u->unseen);
         u->unseen = tl_sink_tree();
@@ -254,9 +258,10 @@ static enum tl_status undo_all(struct undoing *u, struct tl_why *why)
     return status;
 }
 
-enum tl_status tl_assistant_undo(struct tl_workspace *ws, const char *id, struct tl_why *why)
+enum tl_status tl_acts_undo(struct tl_workspace *ws, const char *id, bool guesses,
+                            struct tl_why *why)
 {
-    struct undoing u = {.ws = ws};
+    struct undoing u = {.ws = ws, .guesses = guesses};
     struct tl_reply_reader reader = {.records = NULL};
     struct tl_given given;
     bool is_reply = false;
@@ -274,9 +279,16 @@ enum tl_status tl_assistant_undo(struct tl_workspace *ws, const char *id, struct
     status = tl_db_status(u.records->db, why);
     if (status == TL_OK)
         status = undo_all(&u, why);
+    if (status == TL_OK && !guesses && tl_sender_number(u.records, TL_GUESSED_ACTS) > 0)
+        status = tl_guesses_count(ws, u.records, true, why);
     tl_recognizer_free(reader.recognizer);
     tl_stored_reply_fini(&u.reply);
     tl_sink_free(u.unseen);
     tl_json_free(u.relied);
     return status;
+}
+
+enum tl_status tl_assistant_undo(struct tl_workspace *ws, const char *id, struct tl_why *why)
+{
+    return tl_acts_undo(ws, id, false, why);
 }

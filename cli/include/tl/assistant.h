@@ -1,7 +1,8 @@
 /* tl/assistant.h -- the assistant: it reads what a debtor writes, protects at once, and answers.
  *
- * docs/guides/assistant.md has the rules, and ADR 71 the reasons.  tl_messages_send does the same
- * for emails and texts.  tl/workspace.h has the rules for errors, ownership and threads. */
+ * docs/guides/assistant.md has the rules, and ADRs 71 and 83 the reasons.  tl_messages_send does
+ * the same for emails and texts.  tl/workspace.h has the rules for errors, ownership and threads.
+ */
 #ifndef TL_ASSISTANT_H
 #define TL_ASSISTANT_H
 
@@ -30,6 +31,19 @@ struct tl_question {
 TL_MUST_USE enum tl_status tl_assistant_ask(struct tl_workspace *ws,
                                             const struct tl_question *question, struct tl_why *why);
 
+/* The debtor's yes or no to what the conversation `asks`.  A yes acts as plain words would, and
+ * gets an answer; the question's `key` and `text` are not used.  The reply waits for a person
+ * either way.  TL_ERR_NOT_FOUND: this debtor has no such open question. */
+struct tl_confirmation {
+    const char *id;
+    const char *intent;
+    bool yes;
+};
+TL_MUST_USE enum tl_status tl_assistant_confirm(struct tl_workspace *ws,
+                                                const struct tl_question *question,
+                                                const struct tl_confirmation *verdict,
+                                                struct tl_why *why);
+
 /* tl_conversation gives the caller an array of what was said on the portal, oldest first, from the
  * debtor's last `most` requests.  It needs no node.  A key without a value is absent.
  *
@@ -38,6 +52,7 @@ TL_MUST_USE enum tl_status tl_assistant_ask(struct tl_workspace *ws,
  *   language    of the assistant's text
  *   safety      that text gives the crisis line
  *   links       what the assistant offers next: each has `to` and, if one debt is meant, `case`
+ *   asks, id    the intent that the assistant guessed, for tl_assistant_confirm
  *   answer_by   of a debtor's request that still waits for a person
  *
  * `to` is one of pay, plan, arranged, promise (with amount_minor, currency and day, if they were
@@ -52,5 +67,39 @@ TL_MUST_USE enum tl_status tl_conversation(struct tl_workspace *ws,
  * tl_reply_done.  It warns of what stays.  TL_ERR_NOT_FOUND: there is nothing to undo. */
 TL_MUST_USE enum tl_status tl_assistant_undo(struct tl_workspace *ws, const char *id,
                                              struct tl_why *why);
+
+/* tl_assistant_accept does what the assistant suggests for a reply, as if the writer had said it
+ * plainly.  A repeat has no effect, and tl_assistant_undo takes it back.  TL_ERR_NOT_FOUND: nothing
+ * is suggested.  TL_ERR_USAGE: it is unclear which invoices are disputed.  TL_ERR_REFUSED: the
+ * reply matches no debt, or the act was undone before. */
+struct tl_acceptance {
+    const char *id;                 /* as in tl_reply_done */
+    const char *intent;             /* any that causes an act; NULL: all that are suggested */
+    const struct tl_json *invoices; /* of a dispute: an array of numbers or case ids; optional */
+};
+extern const struct tl_shape tl_assistant_accept_shape;
+TL_MUST_USE enum tl_status tl_assistant_accept(struct tl_workspace *ws,
+                                               const struct tl_acceptance *request,
+                                               struct tl_sink *sink, struct tl_why *why);
+
+/* A row for each reply on which an earlier release acted where today's rule would not, while those
+ * acts are in effect and nobody has chosen to keep them.  The newest come first. */
+extern const struct tl_shape tl_guessed_acts_shape;
+TL_MUST_USE enum tl_status tl_guessed_acts(struct tl_workspace *ws, struct tl_sink *sink,
+                                           struct tl_why *why);
+/* How many rows that had when it or the sender last looked; 0 after a failure.  It needs no node.
+ */
+int64_t tl_guessed_acts_count(struct tl_workspace *ws);
+/* Undoes or keeps those acts.  A reply's other acts stay.  It warns of what cannot be undone.
+ * TL_ERR_NOT_FOUND: a reply is not on the list, and nothing was changed. */
+struct tl_guess_review {
+    bool keep;
+    bool all;
+    const struct tl_json *replies; /* otherwise: an array of ids, as in tl_reply_done */
+};
+extern const struct tl_shape tl_guess_review_shape;
+TL_MUST_USE enum tl_status tl_guessed_acts_review(struct tl_workspace *ws,
+                                                  const struct tl_guess_review *request,
+                                                  struct tl_sink *sink, struct tl_why *why);
 
 #endif

@@ -374,7 +374,8 @@ TL_MUST_USE enum tl_status tl_replies_ranked(struct tl_workspace *ws, struct tl_
  * overdue, `done_at`, `stopped` (its address has opted out), `answers`, which is our message, a
  * form's `note`, and `answered`: our answers, each with by (staff or assistant), at, text and
  * delivery.  `did` has a sentence for each kind of the assistant's acts, and `can_undo` is for
- * tl_assistant_undo. */
+ * tl_assistant_undo.  Each of `suggestions` has intent, about, act, `declined` (by the debtor) and,
+ * for a dispute, `invoices` with case, number and likely. */
 TL_MUST_USE enum tl_status tl_reply_read(struct tl_workspace *ws, const char *id,
                                          struct tl_json **out, struct tl_why *why);
 /* A person has dealt with it, so reminders go on. */

@@ -13,6 +13,8 @@
  * told. */
 #define TL_SAFETY_ALARMS "safety_alarms"
 #define TL_SAFETY_TOLD   "safety_told"
+/* There too: how many replies have acts that an earlier release took on a guess. */
+#define TL_GUESSED_ACTS "guessed_acts"
 
 struct tl_ask_row {
     char id[33]; /* the reply's */

@@ -2,6 +2,7 @@
 #include "pass.h"
 #include "reply_acts.h"
 #include "reply_intents.h"
+#include "suggestions.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -53,6 +54,7 @@ static const struct tl_column reply_columns[] = {
     TL_COLUMN("due_on", "answer by", DATE, .rank = 4),
     TL_COLUMN("overdue", "overdue", FLAG, .in = TL_IN_DATA),
     TL_COLUMN("assistant", "the assistant", TEXT, .rank = 3, .sparse = true, .personal = true),
+    TL_COLUMN("suggested", "suggests", TEXT, .rank = 3, .sparse = true, .personal = true),
     TL_COLUMN_END};
 const struct tl_shape tl_replies_shape = {
     "send.replies",
@@ -263,6 +265,7 @@ static bool take_reply(void *host, const struct tl_db_row *found)
     struct tl_stored_reply reply;
     struct tl_json *row;
     const char *from;
+    char words[TL_INTENTS_WORDS];
 
     tl_stored_reply_read(&reply, &r->reader, found);
     row = row_of(reply.id, TL_WAY_EMAIL,
@@ -275,6 +278,8 @@ static bool take_reply(void *host, const struct tl_db_row *found)
     tl_json_set(row, "begins", excerpt_of(reply.words));
     tl_stored_reply_describe(&reply, row);
     tl_json_set(row, "assistant", tl_acts_in_brief(reply.ask.notes));
+    if (tl_intents_words(words, tl_suggested_intents(reply.ask.notes))[0] != '\0')
+        tl_json_set_str(row, "suggested", words);
     if (r->rows[reply.intents.urgency] == NULL)
         r->rows[reply.intents.urgency] = tl_json_array();
     tl_json_add(r->rows[reply.intents.urgency], row);

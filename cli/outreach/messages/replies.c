@@ -1,6 +1,7 @@
 /* Gives staff the replies that wait, and one reply with the message that it answers. */
 #include "reply_acts.h"
 #include "reply_intents.h"
+#include "suggestions.h"
 
 #include "base/moment.h"
 #include "base/today.h"
@@ -89,6 +90,7 @@ static struct tl_json *reply_of(struct tl_records *records, const char *id)
     tl_json_set(row, "note", tl_reply_note(&reply.ask));
     tl_json_set(row, "answered", tl_reply_answers(records, id));
     tl_json_set(row, "did", tl_acts_told(reply.ask.notes));
+    tl_json_set(row, "suggestions", tl_suggestions(reply.ask.notes));
     tl_json_set(row, "can_undo", tl_json_bool(tl_acts_can_undo(reply.ask.notes)));
     tl_json_set(row, "stopped",
                 tl_json_bool(tl_address_stopped(records, &reply.address, (uint32_t)reply.way) ==

@@ -1,6 +1,8 @@
 /* Puts the assistant's acts and answers into words for staff. */
 #include "reply_acts.h"
 
+#include "suggestions.h"
+
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
@@ -35,6 +37,22 @@ bool tl_acts_hold(const struct tl_json *notes, const char *act)
     return any;
 }
 
+bool tl_act_is_guess(const struct tl_json *act)
+{
+    return tl_json_get(act, TL_ACT_PLAIN) != NULL && !tl_json_get_bool(act, TL_ACT_PLAIN) &&
+           !tl_json_has_str(act, "state", TL_ACT_UNDONE);
+}
+
+bool tl_acts_have_guess(const struct tl_json *notes)
+{
+    const struct tl_json *did = tl_json_get(notes, "did");
+
+    for (size_t i = 0; i < tl_json_count(did); i++)
+        if (tl_act_is_guess(tl_json_at(did, i)))
+            return true;
+    return false;
+}
+
 /* ---- for staff ---- */
 
 static const struct kind {
@@ -53,7 +71,8 @@ static const struct kind {
     {TL_DID_AUTOPAY, "autopay stopped", "stopped the automatic payments of",
      "stop the automatic payments of", false},
     {TL_DID_SAYS_PAID, "says paid", "paused for 7 days the reminders about",
-     "pause the reminders about", false}};
+     "pause the reminders about", false},
+    {TL_DID_PROMISE, "promise", "recorded a promise to pay", "record a promise to pay", false}};
 #define KINDS (sizeof kinds / sizeof kinds[0])
 
 static size_t count_of(const struct tl_json *notes, const struct kind *kind, const char *state)
@@ -65,6 +84,17 @@ static size_t count_of(const struct tl_json *notes, const struct kind *kind, con
         count += tl_json_has_str(tl_json_at(did, i), "act", kind->act) &&
                  tl_json_has_str(tl_json_at(did, i), "state", state);
     return count;
+}
+
+/* Of a promise, or "". */
+static const char *day_of(const struct tl_json *notes, const struct kind *kind)
+{
+    const struct tl_json *did = tl_json_get(notes, "did");
+
+    for (size_t i = 0; i < tl_json_count(did); i++)
+        if (tl_json_has_str(tl_json_at(did, i), "act", kind->act))
+            return tl_json_get_str(tl_json_at(did, i), "day");
+    return "";
 }
 
 static void add_sentences(struct tl_json *list, const struct tl_json *notes,
@@ -81,13 +111,15 @@ static void add_sentences(struct tl_json *list, const struct tl_json *notes,
                   {TL_ACT_FOUND, "had no need to ", "", false},
                   {TL_ACT_UNDONE, "had ", ", and your staff undid that", true}};
     const bool address = kind == &kinds[3] || kind == &kinds[4];
+    const char *day = day_of(notes, kind);
 
     for (size_t i = 0; i < sizeof states / sizeof states[0]; i++) {
         const size_t count = count_of(notes, kind, states[i].state);
-        char what[40];
+        char what[60];
         char text[200];
 
-        (void)snprintf(what, sizeof what, "%zu debt%s", count, count == 1 ? "" : "s");
+        (void)snprintf(what, sizeof what, "%zu debt%s%s%.10s", count, count == 1 ? "" : "s",
+                       day[0] != '\0' ? " by " : "", day);
         (void)snprintf(text, sizeof text, "The assistant %s%s %s%s.", states[i].before,
                        states[i].past ? kind->did : kind->to_do, address ? "the address" : what,
                        states[i].after);
@@ -96,10 +128,26 @@ static void add_sentences(struct tl_json *list, const struct tl_json *notes,
     }
 }
 
+static void add_cause(struct tl_json *list, const struct tl_json *notes, const char *key,
+                      const char *cause)
+{
+    const uint32_t intents = tl_noted_intents(notes, key);
+    char text[120];
+
+    for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++) {
+        if ((intents & TL_INTENT_BIT(intent)) == 0)
+            continue;
+        (void)snprintf(text, sizeof text, "%s: %s.", cause, tl_intent_names[intent].title);
+        tl_json_add(list, tl_json_str(text));
+    }
+}
+
 struct tl_json *tl_acts_told(const struct tl_json *notes)
 {
     struct tl_json *list = tl_json_array();
 
+    add_cause(list, notes, TL_NOTE_CONFIRMED, "The debtor confirmed on the portal");
+    add_cause(list, notes, TL_NOTE_ACCEPTED, "Your staff confirmed");
     for (size_t i = 0; i < KINDS; i++)
         add_sentences(list, notes, &kinds[i]);
     return list;
@@ -119,6 +167,23 @@ static void add_after(struct tl_draft *draft, const char *gap, const char *text)
         return;
     tl_draft_add(draft, draft->len > 0 ? gap : "");
     tl_draft_add(draft, text);
+}
+
+static void add_acts(struct tl_draft *draft, const struct tl_json *notes, const char *gap)
+{
+    struct tl_json *acts = tl_acts_told(notes);
+
+    for (size_t i = 0; i < tl_json_count(acts); i++)
+        add_after(draft, gap, tl_json_chars(tl_json_at(acts, i)));
+    tl_json_free(acts);
+}
+
+struct tl_json *tl_acts_in_prose(const struct tl_json *notes)
+{
+    struct tl_draft draft = {0};
+
+    add_acts(&draft, notes, " ");
+    return take_text(&draft);
 }
 
 struct tl_json *tl_acts_in_brief(const struct tl_json *notes)
@@ -189,18 +254,36 @@ struct tl_json *tl_reply_note(const struct tl_ask_row *ask)
     return take_text(&draft);
 }
 
+static void add_suggestions(struct tl_draft *draft, const struct tl_json *notes)
+{
+    struct tl_json *list = tl_suggestions(notes);
+
+    for (size_t i = 0; i < tl_json_count(list); i++) {
+        const struct tl_json *one = tl_json_at(list, i);
+        const struct tl_json *invoices = tl_json_get(one, "invoices");
+
+        add_after(draft, "\n", "Suggested for");
+        add_after(draft, " ", tl_json_get_str(one, "intent"));
+        add_after(draft, ": ", tl_json_get_str(one, "act"));
+        for (size_t k = 0; k < tl_json_count(invoices); k++)
+            if (tl_json_get_bool(tl_json_at(invoices, k), "likely"))
+                add_after(draft, ", ", tl_json_get_str(tl_json_at(invoices, k), "number"));
+        tl_draft_add(draft,
+                     tl_json_get_bool(one, "declined") ? ". The debtor said no to this." : ".");
+    }
+    tl_json_free(list);
+}
+
 struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id)
 {
     struct tl_json *answers = tl_reply_answers(records, id);
     struct tl_draft draft = {0};
     struct tl_ask_row ask;
-    struct tl_json *acts;
 
     (void)tl_ask_row_read(records, id, &ask);
-    acts = tl_acts_told(ask.notes);
     add_note(&draft, &ask);
-    for (size_t i = 0; i < tl_json_count(acts); i++)
-        add_after(&draft, "\n", tl_json_chars(tl_json_at(acts, i)));
+    add_acts(&draft, ask.notes, "\n");
+    add_suggestions(&draft, ask.notes);
     for (size_t i = 0; i < tl_json_count(answers); i++) {
         const struct tl_json *answer = tl_json_at(answers, i);
 
@@ -210,7 +293,6 @@ struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id)
         add_after(&draft, " ", tl_json_get_str(answer, "delivery"));
         add_after(&draft, "\n", tl_json_get_str(answer, "text"));
     }
-    tl_json_free(acts);
     tl_json_free(answers);
     tl_json_free(ask.notes);
     return take_text(&draft);

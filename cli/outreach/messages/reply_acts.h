@@ -8,7 +8,7 @@
 struct tl_id tl_heard_case(const struct tl_json *object);
 
 /* The notes of a reply have `did`, a list of {act, case, state}; a dispute also has its
- * `name`. */
+ * `name`, and a promise its `day` and `amount_minor`. */
 #define TL_DID_HOLD      "hold"
 #define TL_DID_DISPUTE   "dispute"
 #define TL_DID_CREDITOR  "creditor_request"
@@ -16,22 +16,32 @@ struct tl_id tl_heard_case(const struct tl_json *object);
 #define TL_DID_CLOSE     "wrong_person"
 #define TL_DID_AUTOPAY   "autopay_stop"
 #define TL_DID_SAYS_PAID "says_paid"
+#define TL_DID_PROMISE   "promise"
 #define TL_ACT_PLANNED   "planned"
 #define TL_ACT_DONE      "done"
 #define TL_ACT_FOUND     "found" /* it was so already */
 #define TL_ACT_FAILED    "failed"
 #define TL_ACT_UNDONE    "undone"
+/* A flag of an act: plain words or a person caused it.  An earlier release's act has none until the
+ * review has judged it. */
+#define TL_ACT_PLAIN "plain"
+/* It was judged a guess, and is not undone. */
+bool tl_act_is_guess(const struct tl_json *act);
+bool tl_acts_have_guess(const struct tl_json *notes);
 /* Whether there are such acts, and all of them are in effect. */
 bool tl_acts_hold(const struct tl_json *notes, const char *act);
 
 /* `notes` are those of a reply's row, or NULL.  An array with a sentence for each kind of act. */
 struct tl_json *tl_acts_told(const struct tl_json *notes);
+/* The same as one text; NULL: there are none. */
+struct tl_json *tl_acts_in_prose(const struct tl_json *notes);
 /* The acts that are in effect, in a few words; NULL: there are none. */
 struct tl_json *tl_acts_in_brief(const struct tl_json *notes);
 bool tl_acts_can_undo(const struct tl_json *notes);
 /* The caller's array of our answers to a reply, as tl_reply_read has them. */
 struct tl_json *tl_reply_answers(struct tl_records *records, const char *id);
-/* One text with a form's note, the acts and the answers; NULL: the id has none of them. */
+/* One text with a form's note, the acts, the suggestions and the answers; NULL: the id has none of
+ * them. */
 struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id);
 /* What staff must know beside the words, as a new text; or NULL. */
 struct tl_json *tl_reply_note(const struct tl_ask_row *ask);

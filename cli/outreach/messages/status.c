@@ -206,6 +206,16 @@ static void add_deadlines(struct telling *t, struct tl_reply_counts counts)
             counts.due_today == 1 ? "reply needs" : "replies need");
 }
 
+static void add_guesses(struct telling *t)
+{
+    const int64_t count = tl_sender_number(t->records, TL_GUESSED_ACTS);
+
+    if (count > 0)
+        add(t, "guesses", count,
+            "An earlier release acted on a guess for %" PRId64 " %s. Undo or keep those acts.",
+            count, count == 1 ? "reply" : "replies");
+}
+
 static void add_needs(struct telling *t)
 {
     static const struct counted needs[] = {
@@ -229,6 +239,7 @@ static void add_needs(struct telling *t)
     for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++)
         add_count(t, &needs[i], tl_today() - RECENT_DAYS);
     add_deadlines(t, replies);
+    add_guesses(t);
     tl_db_each(t->records->db, BATCHES, NULL, 0, &(struct tl_db_visitor){add_batch, t});
     add_waits(t);
     t->needs_person = false;

@@ -21,15 +21,23 @@ static const struct tl_column status_columns[] = {
 static const struct tl_shape status_shape = {
     "send.status", "Sending", {{.list = true, .columns = status_columns}}};
 
-static const struct tl_hint commands[] = {
-    {"stopped", "tally send start"},        {"held", "tally send --dry-run"},
-    {"replies", "tally send replies"},      {"unclear", "tally send log --state unclear"},
-    {"flagged", "tally report violations"}, {"outdated", "tally send pull"},
-    {"letters", "tally send mailed"},       {"skipped", "tally send waiting"},
-    {"not_live", "tally send --dry-run"},   {"safety", "tally send replies"},
-    {"protected", "tally send replies"},    {"overdue", "tally send replies"},
-    {"due_today", "tally send replies"},    {"fault", "tally send start"},
-    {"refused", "tally send check"},        {NULL, NULL}};
+static const struct tl_hint commands[] = {{"stopped", "tally send start"},
+                                          {"held", "tally send --dry-run"},
+                                          {"replies", "tally send replies"},
+                                          {"unclear", "tally send log --state unclear"},
+                                          {"flagged", "tally report violations"},
+                                          {"outdated", "tally send pull"},
+                                          {"letters", "tally send mailed"},
+                                          {"skipped", "tally send waiting"},
+                                          {"not_live", "tally send --dry-run"},
+                                          {"safety", "tally send replies"},
+                                          {"protected", "tally send replies"},
+                                          {"overdue", "tally send replies"},
+                                          {"due_today", "tally send replies"},
+                                          {"guesses", "tally send guesses"},
+                                          {"fault", "tally send start"},
+                                          {"refused", "tally send check"},
+                                          {NULL, NULL}};
 
 static struct tl_json *with_command(const struct tl_json *found)
 {

@@ -89,6 +89,13 @@ static const struct tl_route routes[] = {
     ROUTE(POST, "/v1/work/exports", work, tl_op_export, 0),
     ROUTE(POST, "/v1/work/results", work, tl_op_result, 0),
 
+    ROUTE(GET, "/v1/replies", replies, tl_op_replies, PAGED),
+    ROUTE(POST, "/v1/replies/{reply}/accept", replies, tl_op_suggestion_accept, 0),
+    ROUTE(POST, "/v1/replies/{reply}/undo", replies, tl_op_reply_undo, 0),
+    ROUTE(GET, "/v1/guessed-acts", replies, tl_op_guessed_acts, PAGED),
+    ROUTE(POST, "/v1/guessed-acts/undo", replies, tl_op_guessed_acts_undo, 0),
+    ROUTE(POST, "/v1/guessed-acts/keep", replies, tl_op_guessed_acts_keep, 0),
+
     ROUTE(GET, "/v1/records/{record}/receipt", proofs, tl_op_record_receipt, 0),
     ROUTE(GET, "/v1/cases/{case}/receipt", proofs, tl_op_case_receipt, 0),
     ROUTE(GET, "/v1/cases/{case}/dossier", proofs, tl_op_dossier, 0),

@@ -109,6 +109,60 @@ static struct tl_json *buttons_of(struct tl_page *page, const struct tl_json *li
     return buttons;
 }
 
+/* ---- what the assistant only guessed ---- */
+
+static const struct {
+    const char *intent;
+    const char *words[TL_PORTAL_LANGUAGES];
+} questions[] = {
+    {"death",
+     {"Are you telling us that the person on this account has died?",
+      "¿Nos informa que la persona de esta cuenta falleció?"}},
+    {"bankruptcy",
+     {"Have you filed for bankruptcy, or are you filing?",
+      "¿Se declaró en bancarrota o está en ese trámite?"}},
+    {"attorney",
+     {"Does a lawyer represent you for this debt?", "¿Tiene un abogado para esta deuda?"}},
+    {"identity_theft",
+     {"Did someone else open or use this account in your name?",
+      "¿Otra persona abrió o usó esta cuenta a su nombre?"}},
+    {"military",
+     {"Are you or your spouse on active military duty?",
+      "¿Usted o su cónyuge está en servicio militar activo?"}},
+    {"cease",
+     {"Do you want us to stop all contact?", "¿Quiere que dejemos de comunicarnos con usted?"}},
+    {"refuse",
+     {"Are you telling us that you refuse to pay?", "¿Nos informa que se niega a pagar?"}},
+    {"dispute", {"Did you want to dispute this?", "¿Quería disputar esta deuda?"}},
+    {"proof",
+     {"Did you want to dispute this and ask for proof?",
+      "¿Quería disputar esta deuda y pedir pruebas?"}},
+    {"wrong_person",
+     {"Did our message reach the wrong person?",
+      "¿Nuestro mensaje llegó a la persona equivocada?"}},
+    {"stop_autopay",
+     {"Do you want us to stop your automatic payments?",
+      "¿Quiere que detengamos sus pagos automáticos?"}},
+    {"stop",
+     {"Do you want us to stop messages to the address or number where you got this link?",
+      "¿Quiere que dejemos de escribir a la dirección o al número donde recibió este enlace?"}}};
+
+static struct tl_json *question_of(struct tl_page *page, const struct tl_json *turn)
+{
+    for (size_t i = 0; i < sizeof questions / sizeof questions[0]; i++) {
+        struct tl_json *question;
+
+        if (!tl_json_has_str(turn, "asks", questions[i].intent))
+            continue;
+        question = tl_json_object();
+        tl_json_set_str(question, "id", tl_json_get_str(turn, "id"));
+        tl_json_set_str(question, "intent", questions[i].intent);
+        tl_json_set_str(question, "words", questions[i].words[tl_portal_is_spanish(page)]);
+        return question;
+    }
+    return NULL;
+}
+
 /* ---- the conversation ---- */
 
 static struct tl_json *turn_of(struct tl_page *page, const struct tl_json *from)
@@ -124,6 +178,7 @@ static struct tl_json *turn_of(struct tl_page *page, const struct tl_json *from)
     tl_json_set(turn, "language", tl_json_keep(tl_json_get(from, "language")));
     tl_json_set(turn, "safety", tl_json_bool(tl_json_get_bool(from, "safety")));
     tl_json_set(turn, "answer_by", tl_portal_date(page, tl_json_get(from, "answer_by")));
+    tl_json_set(turn, "question", question_of(page, from));
     return turn;
 }
 
@@ -184,37 +239,63 @@ static void explain(struct tl_page *page, enum tl_status status, const struct tl
         tl_page_error(page, "message", "%s",
                       TL_IN(page, "Write your message, in at most 2,000 characters.",
                             "Escriba su mensaje, con un máximo de 2,000 caracteres."));
+    else if (status == TL_ERR_NOT_FOUND && tl_page_exact(page, "intent")[0] != '\0')
+        tl_page_error(page, NULL, "%s",
+                      TL_IN(page, "That question is no longer open. You can write to us below.",
+                            "Esa pregunta ya no está abierta. Puede escribirnos abajo."));
     else
         tl_page_error_of(page, status, why);
 }
 
-/* A message may be urgent, so it is taken and answered while the node is down too. */
-static void ask(struct tl_page *page)
+static struct tl_question asked_on(struct tl_page *page)
 {
     const struct tl_portal_settings *settings = tl_portal_settings(page);
     const size_t language = tl_portal_is_spanish(page);
-    struct tl_why why = {0};
-    const enum tl_status status =
-        tl_assistant_ask(page->ws,
-                         &(struct tl_question){.who = tl_portal_visitor(page),
-                                               .key = tl_page_ref(page),
-                                               .text = tl_page_value(page, "message"),
-                                               .language = tl_portal_languages[language],
-                                               .name = settings->name,
-                                               .phone = settings->phone,
-                                               .hours = settings->hours[language]},
-                         &why);
 
+    return (struct tl_question){.who = tl_portal_visitor(page),
+                                .key = tl_page_ref(page),
+                                .text = tl_page_value(page, "message"),
+                                .language = tl_portal_languages[language],
+                                .name = settings->name,
+                                .phone = settings->phone,
+                                .hours = settings->hours[language]};
+}
+
+static void show_outcome(struct tl_page *page, enum tl_status status, struct tl_why *why)
+{
     if (status != TL_OK)
-        explain(page, status, &why);
-    if (status == TL_OK && tl_workspace_reach(page->ws, &why) == TL_OK)
+        explain(page, status, why);
+    if (status == TL_OK && tl_workspace_reach(page->ws, why) == TL_OK)
         tl_page_go(page, "/ask#latest");
     else
         show_talk(page);
 }
 
-const struct tl_page_route tl_ask_routes[] = {
-    {"GET", "/ask", show_talk, 0, 0}, {"POST", "/ask", ask, 0, TL_PAGE_NO_BOOK}, {.method = NULL}};
+/* A message may be urgent, so it is taken and answered while the node is down too. */
+static void ask(struct tl_page *page)
+{
+    const struct tl_question question = asked_on(page);
+    struct tl_why why = {0};
+
+    show_outcome(page, tl_assistant_ask(page->ws, &question, &why), &why);
+}
+
+static void confirm(struct tl_page *page)
+{
+    const struct tl_question question = asked_on(page);
+    const struct tl_confirmation verdict = {.id = tl_page_exact(page, "reply"),
+                                            .intent = tl_page_exact(page, "intent"),
+                                            .yes =
+                                                strcmp(tl_page_exact(page, "answer"), "yes") == 0};
+    struct tl_why why = {0};
+
+    show_outcome(page, tl_assistant_confirm(page->ws, &question, &verdict, &why), &why);
+}
+
+const struct tl_page_route tl_ask_routes[] = {{"GET", "/ask", show_talk, 0, 0},
+                                              {"POST", "/ask", ask, 0, TL_PAGE_NO_BOOK},
+                                              {"POST", "/ask/confirm", confirm, 0, TL_PAGE_NO_BOOK},
+                                              {.method = NULL}};
 
 const struct tl_deed_kind tl_ask_deeds[] = {
     {"dispute_message", {"Your dispute, by message", "Su disputa, por mensaje"}, NULL},

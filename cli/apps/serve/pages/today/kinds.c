@@ -140,6 +140,8 @@ void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct t
                         : "It matches no customer, so reminders may go on.");
     if (personal && tl_json_get(row, "assistant") != NULL)
         tl_json_set(to, "note", tl_say("By the assistant: %s.", tl_json_get_str(row, "assistant")));
+    else if (personal && tl_json_get(row, "suggested") != NULL)
+        tl_json_set_str(to, "note", "Nothing is recorded yet. The assistant has a suggestion.");
     tl_json_set(to, "since", tl_say("%s · %s", tl_json_chars(channel), tl_json_chars(at)));
     tl_json_free(channel);
     tl_json_free(at);

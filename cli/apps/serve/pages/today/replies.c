@@ -24,6 +24,7 @@ void tl_desk_replies(struct tl_page *page)
                   &(struct tl_desk_list){.path = "/replies", .total = (int64_t)tl_json_count(all)});
     tl_json_free(rows);
     tl_json_free(all);
+    tl_desk_add_guesses(page);
     tl_desk_show(page, "replies", "replies", "Replies");
 }
 
@@ -55,6 +56,25 @@ static struct tl_json *answers_of(const struct tl_json *answered)
     return list;
 }
 
+static struct tl_json *suggestions_of(const struct tl_json *suggested)
+{
+    struct tl_json *list = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(suggested); i++) {
+        const struct tl_json *row = tl_json_at(suggested, i);
+        struct tl_json *to = tl_json_object();
+
+        tl_desk_copy(to, row, "intent");
+        tl_desk_copy(to, row, "act");
+        tl_desk_copy(to, row, "declined");
+        tl_desk_copy(to, row, "invoices");
+        tl_json_set(to, "guess", tl_say_label(tl_json_get_str(row, "about")));
+        tl_json_set(to, "chooses", tl_json_bool(tl_json_count(tl_json_get(row, "invoices")) > 0));
+        tl_json_add(list, to);
+    }
+    return list;
+}
+
 static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     const struct tl_desk_about about = tl_desk_about(row);
@@ -71,6 +91,8 @@ static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl
     tl_desk_copy(to, row, "did");
     tl_desk_copy(to, row, "can_undo");
     tl_json_set(to, "acted", tl_json_bool(tl_json_count(tl_json_get(row, "did")) > 0));
+    tl_json_set(to, "suggestions", suggestions_of(tl_json_get(row, "suggestions")));
+    tl_json_set(to, "suggests", tl_json_bool(tl_json_count(tl_json_get(row, "suggestions")) > 0));
     tl_json_set(to, "answered", answers_of(tl_json_get(row, "answered")));
     if (tl_json_get(row, "answers") != NULL) {
         struct tl_json *ours = tl_json_object();
@@ -130,20 +152,45 @@ void tl_desk_reply_answer(struct tl_page *page)
     }
 }
 
+static void show_outcome(struct tl_page *page, enum tl_status status, const struct tl_why *why,
+                         const char *notice)
+{
+    struct tl_json *reply = status == TL_OK ? reply_asked(page) : NULL;
+
+    if (reply != NULL) {
+        tl_page_notice(page, "%s", notice);
+        tl_page_go(page, "/replies/%s", tl_json_get_str(reply, "id"));
+    } else if (status != TL_OK) {
+        tl_page_error_of(page, status, why);
+        tl_desk_reply(page);
+    }
+    tl_json_free(reply);
+}
+
+void tl_desk_reply_accept(struct tl_page *page)
+{
+    const struct tl_acceptance request = {.id = tl_page_exact(page, "id"),
+                                          .intent = tl_page_exact(page, "intent"),
+                                          .invoices = tl_page_values(page, "invoice")};
+    struct tl_sink *unseen = tl_sink_tree();
+    struct tl_why why = {0};
+    /* With no box checked, the library would take the likely invoices. */
+    const enum tl_status status =
+        tl_page_exact(page, "chooses")[0] != '\0' && tl_json_count(request.invoices) == 0
+            ? tl_why_set(&why, TL_ERR_USAGE, "choose the invoices that are disputed")
+            : tl_assistant_accept(page->ws, &request, unseen, &why);
+
+    tl_sink_free(unseen);
+    show_outcome(page, status, &why,
+                 "you accepted the suggestion; see below what the assistant did");
+}
+
 void tl_desk_reply_undo(struct tl_page *page)
 {
     struct tl_why why = {0};
     const enum tl_status status = tl_assistant_undo(page->ws, tl_page_exact(page, "id"), &why);
-    struct tl_json *reply = status == TL_OK ? reply_asked(page) : NULL;
 
-    if (reply != NULL) {
-        tl_page_notice(page, "the assistant's acts are undone");
-        tl_page_go(page, "/replies/%s", tl_json_get_str(reply, "id"));
-    } else if (status != TL_OK) {
-        tl_page_error_of(page, status, &why);
-        tl_desk_reply(page);
-    }
-    tl_json_free(reply);
+    show_outcome(page, status, &why, "the assistant's acts are undone");
 }
 
 void tl_desk_reply_stop(struct tl_page *page)

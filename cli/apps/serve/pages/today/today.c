@@ -120,6 +120,7 @@ void tl_desk_today(struct tl_page *page)
     survey = tl_desk_survey(page);
     if (!add_needs(page, survey) || !tl_desk_add_sender(page) || !tl_desk_add_claim(page))
         return;
+    tl_desk_add_guesses(page);
     approvals = tl_desk_add_approvals(
         page, &(struct tl_today_part){.survey = survey, .count = APPROVALS_SHOWN});
     if (approvals < 0)

@@ -74,6 +74,8 @@ bool tl_desk_add_sender(struct tl_page *page);
 void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey, size_t causes_max);
 /* Sets `approvals`, and returns how many there are in all; -1 after a refusal. */
 int64_t tl_desk_add_approvals(struct tl_page *page, const struct tl_today_part *part);
+/* Sets `guesses` for parts/guesses. */
+void tl_desk_add_guesses(struct tl_page *page);
 /* Sets `exports`. */
 void tl_desk_add_exports(struct tl_page *page, const struct tl_json *survey);
 /* Sets `claim` if the person has an account. */
@@ -93,8 +95,11 @@ void tl_desk_replies(struct tl_page *page);
 void tl_desk_reply(struct tl_page *page);
 void tl_desk_reply_done(struct tl_page *page);
 void tl_desk_reply_answer(struct tl_page *page);
+void tl_desk_reply_accept(struct tl_page *page);
 void tl_desk_reply_undo(struct tl_page *page);
 void tl_desk_reply_stop(struct tl_page *page);
+void tl_desk_guesses(struct tl_page *page);
+void tl_desk_guesses_decide(struct tl_page *page);
 void tl_desk_approvals(struct tl_page *page);
 void tl_desk_approval(struct tl_page *page);
 void tl_desk_approval_answer(struct tl_page *page);

@@ -1,0 +1,94 @@
+/* Reads the day and amount of a promise, and says whether the ledger or the portal would take it.
+ */
+#include "reply_analysis.h"
+
+#include "base/mem.h"
+#include "base/moment.h"
+#include "base/today.h"
+
+#include "tl/offers.h"
+
+int32_t tl_received_on(const struct tl_reply_analysis *h)
+{
+    return tl_moment_of(h->reply.time_s, tl_local_offset_min(h->reply.time_s)).date;
+}
+
+int32_t tl_promised_on(const struct tl_reply_analysis *h)
+{
+    const int32_t day = tl_intents_date(&h->reply.intents, tl_received_on(h));
+
+    return day != TL_DATE_NONE && day >= tl_received_on(h) ? day : TL_DATE_NONE;
+}
+
+/* The recognizer reads hundredths, and cannot tell which of two currencies is meant. */
+int64_t tl_promised_cents(const struct tl_reply_analysis *h)
+{
+    for (size_t i = 0; i < tl_json_count(h->meant); i++)
+        if (tl_json_get_int(tl_json_at(h->meant, i), "currency") != TL_DOLLARS)
+            return 0;
+    return h->reply.intents.amount_cents;
+}
+
+static bool takes_promise(const struct tl_arranged *debt, int32_t day)
+{
+    return debt->kind == TL_ARRANGED_NONE && debt->promise_until_on != TL_DATE_NONE &&
+           (day == TL_DATE_NONE || (day >= debt->today && day <= debt->promise_until_on));
+}
+
+static int64_t owed_minor(const struct tl_json *debts)
+{
+    int64_t sum = 0;
+
+    for (size_t i = 0; i < tl_json_count(debts); i++)
+        sum += tl_json_get_int(tl_json_at(debts, i), "owed_minor");
+    return sum;
+}
+
+/* Under a plan or settlement, the debtor would think that the day is accepted. */
+bool tl_promise_is_taken(const struct tl_reply_analysis *h)
+{
+    const int32_t day = tl_promised_on(h);
+    struct tl_arranged *debt = tl_mem_new(1, sizeof *debt);
+    bool takes = tl_json_count(h->meant) > 0;
+
+    for (size_t i = 0; takes && i < tl_json_count(h->meant); i++) {
+        const struct tl_id id = tl_heard_case(tl_json_at(h->meant, i));
+
+        takes = tl_arranged_of(h->ws, &id, debt, &(struct tl_why){0}) == TL_OK &&
+                takes_promise(debt, day);
+    }
+    tl_mem_free(debt);
+    return takes && (tl_promised_cents(h) == 0 || tl_promised_cents(h) <= owed_minor(h->meant));
+}
+
+static bool has_any(const struct tl_reply_analysis *h, const char *const *words)
+{
+    while (*words != NULL && !tl_heard_words(h, *words))
+        words++;
+    return *words != NULL;
+}
+
+/* A promise of more than the writer meant would later count as broken. */
+static bool has_clear_amount(const struct tl_reply_analysis *h)
+{
+    static const char *const parts[] = {
+        "$",      "%",    "dollar", "buck",    "hundred",   "half",    "part",    "some",
+        "little", "bit",  "rest",   "can",     "a payment", "portion", "install", "mitad",
+        "algo",   "poco", "abon",   "un pago", "pueda",     "lares",   NULL};
+    const int64_t cents = tl_promised_cents(h);
+
+    if (h->reply.intents.amount_cents == 0)
+        return !has_any(h, parts);
+    return cents > 0 && (tl_json_count(h->meant) == 1 || cents == owed_minor(h->meant));
+}
+
+bool tl_promise_is_plain(const struct tl_reply_analysis *h)
+{
+    static const char *const hedges[] = {"try",     "hope",    "hoping", "maybe",  "might",
+                                         "probabl", "should",  "?",      "intent", "espero",
+                                         "quiz",    "tal vez", "trat",   NULL};
+
+    return !h->page && (h->reply.intents.found & ~TL_INTENTS_OF(PAY)) == TL_INTENTS_OF(PROMISE) &&
+           tl_answer_is_routine(h) && tl_promised_on(h) != TL_DATE_NONE && !has_any(h, hedges) &&
+           has_clear_amount(h) && tl_promise_is_taken(h);
+}

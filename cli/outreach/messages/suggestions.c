@@ -1,0 +1,74 @@
+/* Reads and writes the assistant's suggestions, and puts them into words for staff. */
+#include "suggestions.h"
+
+#include "intents/ruling.h"
+
+uint32_t tl_noted_intents(const struct tl_json *notes, const char *key)
+{
+    return tl_intents_of_words(tl_json_get_str(notes, key));
+}
+
+void tl_note_intents(struct tl_json *notes, const char *key, uint32_t intents)
+{
+    char words[TL_INTENTS_WORDS];
+
+    if (intents != 0 || tl_json_get(notes, key) != NULL)
+        tl_json_set_str(notes, key, tl_intents_words(words, intents));
+}
+
+uint32_t tl_suggested_intents(const struct tl_json *notes)
+{
+    const uint32_t disputing = TL_INTENTS_OF(DISPUTE) | TL_INTENTS_OF(PROOF);
+    const uint32_t settled =
+        tl_noted_intents(notes, TL_NOTE_ACCEPTED) | tl_noted_intents(notes, TL_NOTE_CONFIRMED);
+
+    return tl_noted_intents(notes, TL_NOTE_SUGGESTED) & ~settled &
+           ~((settled & disputing) != 0 ? disputing : 0);
+}
+
+enum tl_intent tl_intent_to_ask(const struct tl_json *notes)
+{
+    const uint32_t open = tl_noted_intents(notes, TL_NOTE_TO_ASK) & tl_suggested_intents(notes) &
+                          ~tl_noted_intents(notes, TL_NOTE_DECLINED);
+    unsigned intent = 0;
+
+    while (intent < TL_INTENT_COUNT && (open & TL_INTENT_BIT(intent)) == 0)
+        intent++;
+    return (enum tl_intent)intent;
+}
+
+static const char *act_of(unsigned intent)
+{
+    static const char *const acts[TL_INTENT_COUNT] = {
+        [TL_INTENT_SELF_HARM] = "Hold all debts, and send the crisis line",
+        [TL_INTENT_DISPUTE] = "Open a written dispute",
+        [TL_INTENT_PROOF] = "Record a written request for proof",
+        [TL_INTENT_WRONG_PERSON] = "Stop messages to the address that you wrote to",
+        [TL_INTENT_STOP_AUTOPAY] = "Stop automatic payments",
+        [TL_INTENT_STOP] = "Record an opt-out of the address that you wrote to"};
+
+    return acts[intent] != NULL ? acts[intent] : "Hold all debts";
+}
+
+struct tl_json *tl_suggestions(const struct tl_json *notes)
+{
+    const uint32_t suggested = tl_suggested_intents(notes);
+    const uint32_t declined = tl_noted_intents(notes, TL_NOTE_DECLINED);
+    struct tl_json *list = tl_json_array();
+
+    for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++) {
+        struct tl_json *one;
+
+        if ((suggested & TL_INTENT_BIT(intent)) == 0)
+            continue;
+        one = tl_json_object();
+        tl_json_set_str(one, "intent", tl_intent_names[intent].word);
+        tl_json_set_str(one, "about", tl_intent_names[intent].title);
+        tl_json_set_str(one, "act", act_of(intent));
+        tl_json_set(one, "declined", tl_json_bool((declined & TL_INTENT_BIT(intent)) != 0));
+        if (intent == TL_INTENT_DISPUTE || intent == TL_INTENT_PROOF)
+            tl_json_set(one, "invoices", tl_json_keep(tl_json_get(notes, TL_NOTE_INVOICES)));
+        tl_json_add(list, one);
+    }
+    return list;
+}

@@ -1,0 +1,27 @@
+/* suggestions.h -- what the assistant would do if a person agrees, as a reply's notes have it.
+ * `notes` may be NULL where they are only read.  Trees are the caller's to free. */
+#ifndef TL_MESSAGES_SUGGESTIONS_H
+#define TL_MESSAGES_SUGGESTIONS_H
+
+#include "tl/intents.h"
+#include "tl/json.h"
+
+/* Each is a set of intents. */
+#define TL_NOTE_SUGGESTED "suggested"
+#define TL_NOTE_ACCEPTED  "accepted"  /* by staff */
+#define TL_NOTE_TO_ASK    "to_ask"    /* the debtor, on the portal */
+#define TL_NOTE_CONFIRMED "confirmed" /* by the debtor */
+#define TL_NOTE_DECLINED  "declined"
+uint32_t tl_noted_intents(const struct tl_json *notes, const char *key);
+void tl_note_intents(struct tl_json *notes, const char *key, uint32_t intents);
+/* The open debts that a suggested dispute can be about: a list of {case, number, likely}. */
+#define TL_NOTE_INVOICES "invoices"
+
+/* Those that nobody has accepted or confirmed. */
+uint32_t tl_suggested_intents(const struct tl_json *notes);
+/* The intent that the portal asks about next, or TL_INTENT_COUNT. */
+enum tl_intent tl_intent_to_ask(const struct tl_json *notes);
+/* An array of the suggestions, as tl_reply_read has them. */
+struct tl_json *tl_suggestions(const struct tl_json *notes);
+
+#endif
