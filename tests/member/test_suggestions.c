@@ -1,0 +1,192 @@
+/* The assistant acts on a business customer's plain words, suggests the rest, and lets staff review
+ * what earlier releases did on a guess. */
+#include "sending.h"
+
+#include "messages/journal.h"
+#include "records/asks.h"
+
+static const struct tl_json *first;
+
+/* Customer 1 has the invoices 5017 to 5019, and customer n above that has invoice n. */
+static void start(int customers)
+{
+    sending_start(NULL);
+    settings("portal: https://pay.example.com", NULL);
+    for (int n = 5017; n <= 5019; n++)
+        invoice(n, .customer = 1);
+    for (int n = 2; n <= customers; n++)
+        invoice(n);
+    load();
+    first = pass(0, "");
+}
+
+static void writes(int customer, const char *words, const char *from)
+{
+    reply(only(where(first, "to", format("ap%d", customer))), words, from);
+}
+
+static const struct tl_json *waiting(int customer)
+{
+    return only(where(tally("send replies"), "customer", format("K%d", customer)));
+}
+
+static size_t entries(int n, const char *type)
+{
+    return count(where(tally("case history INV-%d", n), "type", type));
+}
+
+static bool is_held(int n)
+{
+    return number(tally("case show INV-%d", n), "holds") != 0;
+}
+
+static const char *emails_on(int day)
+{
+    const char *all = "";
+
+    morning(day, 10);
+    EACH (email, pass(0, ""))
+        append(all, "%s\n", text(email, "text"));
+    return all;
+}
+
+static void plain_words_act_on_the_invoice_that_was_meant(void **state)
+{
+    const char *words;
+
+    (void)state;
+    start(3);
+    writes(1, "We dispute invoice 5019. The other two are fine.", NULL);
+    writes(2, "Could you send me a copy of the invoice?", NULL);
+    writes(3, "We will pay on June 20.", NULL);
+    assert_null(strstr(text(only(where(pass(0, ""), "to", "ap2")), "text"), "dispute"));
+    same(format("%zu %zu %zu", entries(5017, "DISPUTE_OPENED"), entries(5019, "DISPUTE_OPENED"),
+                entries(2, "DISPUTE_OPENED")),
+         "0 1 0");
+    same(fields(waiting(2), "assistant suggested"), "- -");
+    same(fields(waiting(3), "assistant"), "promise");
+    assert_non_null(strstr(text(last_of(where(all_emails(), "to", "ap3")), "text"), "will pay by June 20"));
+    EACH (row, tally("send replies"))
+        tally("send done %s", text(row, "id"));
+    words = emails_on(16);
+    assert_true(strstr(words, "INV-5017") != NULL && strstr(words, "INV-2") != NULL);
+    assert_null(strstr(words, "INV-3"));
+}
+
+static void an_unclear_promise_stays_with_staff(void **state)
+{
+    (void)state;
+    start(3);
+    writes(2, "I will pay half on Friday", NULL);
+    writes(3, "We will pay on December 20.", NULL);
+    (void)pass(0, "");
+    assert_int_equal(count(tally("send replies")), 2);
+    assert_int_equal(entries(2, "PROMISE_TO_PAY") + entries(3, "PROMISE_TO_PAY"), 0);
+}
+
+static void a_suggestion_acts_only_when_staff_accept_it(void **state)
+{
+    const char *id;
+
+    (void)state;
+    start(3);
+    writes(1, "We dispute this.", NULL);
+    writes(2, "We filed for bankruptcy.", "neighbor@example.net");
+    writes(3, "Talk to my lawyer.", NULL);
+    EACH (email, pass(0, ""))
+        assert_true(strstr(text(email, "text"), "dispute") == NULL && strstr(text(email, "text"), "paused") == NULL);
+    same(format("%s %s %s", text(waiting(1), "suggested"), text(waiting(2), "suggested"),
+                text(waiting(3), "suggested")),
+         "dispute bankruptcy attorney");
+    assert_false(is_held(2) || is_held(3) || entries(5018, "DISPUTE_OPENED") > 0);
+
+    morning(2, 10);
+    id = text(waiting(1), "id");
+    tally_exits(2, "send accept %s", id);
+    tally_exits(3, "send accept %s INV-2", id);
+    for (int repeat = 0; repeat < 2; repeat++)
+        tally("send accept %s INV-5018 --intent dispute", id);
+    same(text(only(where(tally("case history INV-5018"), "type", "DISPUTE_OPENED")), "date"), FIRST_DAY);
+    same(fields(waiting(1), "assistant suggested"), "dispute -");
+    assert_int_equal(entries(5017, "DISPUTE_OPENED"), 0);
+
+    id = text(waiting(2), "id");
+    (void)perform(&tl_op_suggestion_accept, "{'reply': '%s', 'purpose': 'replies'}", id);
+    assert_true(is_held(2));
+    (void)perform(&tl_op_reply_undo, "{'reply': '%s', 'purpose': 'replies'}", id);
+    tally_exits(ANY_EXIT, "send accept %s --intent bankruptcy", id);
+    assert_non_null(strstr(output(), "undid"));
+    assert_false(is_held(2));
+}
+
+/* Does the acts, and leaves the notes that 0.3.0 stored for them. */
+static void acted_earlier(int customer, const char *how)
+{
+    const char *id = text(waiting(customer), "id");
+    const char *did = "";
+    struct tl_records *records;
+    struct tl_given given;
+    struct tl_ask_row ask;
+
+    tally("send accept %s %s", id, how);
+    assert_int_equal(tl_messages_open(member_workspace(), &given, &records, NULL), TL_OK);
+    assert_true(tl_ask_row_read(records, id, &ask));
+    EACH (act, at(kept(ask.notes), "did"))
+        append(did, "%s{\"act\": \"%s\", \"case\": \"%s\", \"state\": \"%s\"%s}", did[0] != '\0' ? "," : "",
+               text(act, "act"), text(act, "case"), text(act, "state"),
+               tl_json_get(act, "name") != NULL ? format(", \"name\": \"%s\"", text(act, "name")) : "");
+    ask.notes = kept(tl_json_keep(parse(format("{\"urgency\": \"today\", \"did\": [%s], \"did_ms\": %s}", did,
+                                               text(ask.notes, "did_ms")))));
+    tl_ask_row_keep(records, &ask);
+    tl_sender_set(records, "acts_judged", 0, "");
+    tally("send done %s", id);
+}
+
+static void earlier_acts_on_a_guess_are_undone_together(void **state)
+{
+    const struct tl_json *rows;
+
+    (void)state;
+    start(5);
+    writes(1, "We dispute invoice 5019. The other two are fine.", NULL);
+    writes(2, "Could you send me a copy of the invoice?", NULL);
+    writes(3, "Zebulon quux", NULL);
+    writes(4, "We filed for bankruptcy.", NULL);
+    writes(5, "Zebulon quux", NULL);
+    (void)pass(0, "");
+    acted_earlier(1, "INV-5017 INV-5018 --intent dispute");
+    acted_earlier(2, "--intent dispute");
+    for (int customer = 3; customer <= 5; customer++)
+        acted_earlier(customer, "--intent bankruptcy");
+    /* A second guess that found the hold in place must not keep it there. */
+    morning(0, 11);
+    writes(3, "Quux zebulon", NULL);
+    (void)pass(0, "");
+    acted_earlier(3, "--intent death");
+    (void)pass(0, "");
+    same(text(only(where(tally_exits(ANY_EXIT, "send status"), "topic", "guesses")), "count"), "5");
+
+    rows = tally("send guesses");
+    same(fields(only(where(rows, "customer", "K1")), "text acts"),
+         "We dispute invoice 5019. The other two are fine. The assistant opened a written dispute on 2 debts.");
+    tally_exits(2, "send guesses --undo");
+    same(fields(tally("send guesses --keep %s", text(only(where(rows, "customer", "K5")), "id")), "kept left"), "1 4");
+    same(fields(perform(&tl_op_guessed_acts_undo, "{'all': true, 'purpose': 'review'}"), "undone left"), "4 0");
+    same(format("%d %d %d", is_held(3), is_held(4), is_held(5)), "0 1 1");
+    same(format("%zu %zu %zu", entries(5017, "DISPUTE_RESOLVED"), entries(5019, "DISPUTE_RESOLVED"),
+                entries(2, "DISPUTE_RESOLVED")),
+         "1 0 1");
+    assert_int_equal(count(where(tally_exits(ANY_EXIT, "send status"), "topic", "guesses")), 0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        MEMBER_TEST(plain_words_act_on_the_invoice_that_was_meant),
+        MEMBER_TEST(an_unclear_promise_stays_with_staff),
+        MEMBER_TEST(a_suggestion_acts_only_when_staff_accept_it),
+        MEMBER_TEST(earlier_acts_on_a_guess_are_undone_together),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
