@@ -111,9 +111,9 @@ static void a_contacts_news_is_not_the_companys(void **state)
 /* Whatever the words, an invoice that neither side named is never disputed. */
 static void random_words_dispute_no_stray_invoice(void **state)
 {
-    static const char *const words[] = {"we ", "dispute ", "5017 ", "#5018", ", ",    ". ", "\n",
-                                        "all ", "but ",    "not ",  "fine ", "and ",  "$",  "340.50 ",
-                                        "\xc3", "\xe2\x80", "inv",  "-",     "rest ", ":"};
+    static const char *const words[] = {
+        "we ",   "dispute ", "5017 ", "#5018",   ", ",   ". ",       "\n",  "all ", "but ",  "not ",
+        "fine ", "and ",     "$",     "340.50 ", "\xc3", "\xe2\x80", "inv", "-",    "rest ", ":"};
     uint32_t seed = 59;
 
     (void)state;
@@ -123,20 +123,23 @@ static void random_words_dispute_no_stray_invoice(void **state)
 
         for (size_t len = 0, i = 0; i < (size_t)round % 20u; i++) {
             seed = seed * 1664525u + 1013904223u;
-            len += (size_t)snprintf(text + len, sizeof text - len, "%s", words[(seed >> 16) % COUNT(words)]);
+            len += (size_t)snprintf(text + len, sizeof text - len, "%s",
+                                    words[(seed >> 16) % COUNT(words)]);
         }
         ruling = rule(text, round % 2 == 0, BIT(DISPUTE), 0);
         assert_false(ruling.disputed[3]);
-        assert_true(ruling.acts == 0 || ruling.disputed[0] || ruling.disputed[1] || ruling.disputed[2]);
+        assert_true(ruling.acts == 0 || ruling.disputed[0] || ruling.disputed[1] ||
+                    ruling.disputed[2]);
     }
 }
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(a_dispute_covers_the_invoices_that_were_meant),
-                                       cmocka_unit_test(a_guess_never_acts_and_is_never_spoken_of),
-                                       cmocka_unit_test(a_contacts_news_is_not_the_companys),
-                                       cmocka_unit_test(random_words_dispute_no_stray_invoice)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(a_dispute_covers_the_invoices_that_were_meant),
+        cmocka_unit_test(a_guess_never_acts_and_is_never_spoken_of),
+        cmocka_unit_test(a_contacts_news_is_not_the_companys),
+        cmocka_unit_test(random_words_dispute_no_stray_invoice)};
     int failed;
 
     recognizer = tl_recognizer_new();

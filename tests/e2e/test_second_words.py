@@ -50,7 +50,8 @@ def promises_that_the_portal_would_not_take(m, portal):
     for number, text in PROMISES.items():
         m.write(number, text)
     m.send()
-    same([number for number in PROMISES if number in m.queue()], [7, 8, 9], "the promises that need a person")
+    same([number for number in PROMISES if number in m.queue()], [7, 8, 9, 10], "the promises that staff see")
+    same([number for number in PROMISES if m.entries(number, "PROMISE_TO_PAY")], [10], "the promises on the ledger")
 
 
 def references(m, portal):

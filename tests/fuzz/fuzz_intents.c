@@ -2,12 +2,30 @@
  * clause is never routine. */
 #include "fuzz.h"
 
+#include "intents/ruling.h"
+
 #include "tl/check.h"
 #include "tl/intents.h"
 
 #include <string.h>
 
 #define TEXT_MAX 2000u
+
+static void check_ruling(const struct tl_recognizer *recognizer, const struct tl_intents *read,
+                         const char *text, bool business)
+{
+    static const struct tl_open_debt debts[] = {{"INV-0142", 125050, true}, {"15", 0, true}};
+    const struct tl_ruling ruling =
+        tl_ruling_of(&(struct tl_ruling_request){.recognizer = recognizer,
+                                                 .intents = read,
+                                                 .text = text,
+                                                 .business = business,
+                                                 .debts = {debts, 2}});
+
+    TL_CHECK((ruling.acts & (read->guessed | ruling.suggested | ~read->found)) == 0);
+    TL_CHECK((ruling.acts & TL_INTENTS_OF(DISPUTE)) == 0 || ruling.disputed[0] ||
+             ruling.disputed[1]);
+}
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
@@ -29,6 +47,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     TL_CHECK(read.amount_cents >= 0 && read.day.number <= 31 && read.day.month <= 12);
     read = tl_intents_read(recognizer, NULL, text);
     TL_CHECK(!read.understood && (read.found & TL_INTENT_BIT(TL_INTENT_DISPUTE)) != 0);
+    check_ruling(recognizer, &read, text, size % 2 == 0);
     return 0;
 }
 

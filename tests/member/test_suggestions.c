@@ -65,7 +65,8 @@ static void plain_words_act_on_the_invoice_that_was_meant(void **state)
          "0 1 0");
     same(fields(waiting(2), "assistant suggested"), "- -");
     same(fields(waiting(3), "assistant"), "promise");
-    assert_non_null(strstr(text(last_of(where(all_emails(), "to", "ap3")), "text"), "will pay by June 20"));
+    assert_non_null(
+        strstr(text(last_of(where(all_emails(), "to", "ap3")), "text"), "will pay by June 20"));
     EACH (row, tally("send replies"))
         tally("send done %s", text(row, "id"));
     words = emails_on(16);
@@ -94,7 +95,8 @@ static void a_suggestion_acts_only_when_staff_accept_it(void **state)
     writes(2, "We filed for bankruptcy.", "neighbor@example.net");
     writes(3, "Talk to my lawyer.", NULL);
     EACH (email, pass(0, ""))
-        assert_true(strstr(text(email, "text"), "dispute") == NULL && strstr(text(email, "text"), "paused") == NULL);
+        assert_true(strstr(text(email, "text"), "dispute") == NULL &&
+                    strstr(text(email, "text"), "paused") == NULL);
     same(format("%s %s %s", text(waiting(1), "suggested"), text(waiting(2), "suggested"),
                 text(waiting(3), "suggested")),
          "dispute bankruptcy attorney");
@@ -106,7 +108,8 @@ static void a_suggestion_acts_only_when_staff_accept_it(void **state)
     tally_exits(3, "send accept %s INV-2", id);
     for (int repeat = 0; repeat < 2; repeat++)
         tally("send accept %s INV-5018 --intent dispute", id);
-    same(text(only(where(tally("case history INV-5018"), "type", "DISPUTE_OPENED")), "date"), FIRST_DAY);
+    same(text(only(where(tally("case history INV-5018"), "type", "DISPUTE_OPENED")), "date"),
+         FIRST_DAY);
     same(fields(waiting(1), "assistant suggested"), "dispute -");
     assert_int_equal(entries(5017, "DISPUTE_OPENED"), 0);
 
@@ -132,11 +135,13 @@ static void acted_earlier(int customer, const char *how)
     assert_int_equal(tl_messages_open(member_workspace(), &given, &records, NULL), TL_OK);
     assert_true(tl_ask_row_read(records, id, &ask));
     EACH (act, at(kept(ask.notes), "did"))
-        append(did, "%s{\"act\": \"%s\", \"case\": \"%s\", \"state\": \"%s\"%s}", did[0] != '\0' ? "," : "",
-               text(act, "act"), text(act, "case"), text(act, "state"),
-               tl_json_get(act, "name") != NULL ? format(", \"name\": \"%s\"", text(act, "name")) : "");
-    ask.notes = kept(tl_json_keep(parse(format("{\"urgency\": \"today\", \"did\": [%s], \"did_ms\": %s}", did,
-                                               text(ask.notes, "did_ms")))));
+        append(did, "%s{\"act\": \"%s\", \"case\": \"%s\", \"state\": \"%s\"%s}",
+               did[0] != '\0' ? "," : "", text(act, "act"), text(act, "case"), text(act, "state"),
+               tl_json_get(act, "name") != NULL ? format(", \"name\": \"%s\"", text(act, "name"))
+                                                : "");
+    ask.notes =
+        kept(tl_json_keep(parse(format("{\"urgency\": \"today\", \"did\": [%s], \"did_ms\": %s}",
+                                       did, text(ask.notes, "did_ms")))));
     tl_ask_row_keep(records, &ask);
     tl_sender_set(records, "acts_judged", 0, "");
     tally("send done %s", id);
@@ -168,10 +173,15 @@ static void earlier_acts_on_a_guess_are_undone_together(void **state)
 
     rows = tally("send guesses");
     same(fields(only(where(rows, "customer", "K1")), "text acts"),
-         "We dispute invoice 5019. The other two are fine. The assistant opened a written dispute on 2 debts.");
+         "We dispute invoice 5019. The other two are fine. The assistant opened a written dispute "
+         "on 2 debts.");
     tally_exits(2, "send guesses --undo");
-    same(fields(tally("send guesses --keep %s", text(only(where(rows, "customer", "K5")), "id")), "kept left"), "1 4");
-    same(fields(perform(&tl_op_guessed_acts_undo, "{'all': true, 'purpose': 'review'}"), "undone left"), "4 0");
+    same(fields(tally("send guesses --keep %s", text(only(where(rows, "customer", "K5")), "id")),
+                "kept left"),
+         "1 4");
+    same(fields(perform(&tl_op_guessed_acts_undo, "{'all': true, 'purpose': 'review'}"),
+                "undone left"),
+         "4 0");
     same(format("%d %d %d", is_held(3), is_held(4), is_held(5)), "0 1 1");
     same(format("%zu %zu %zu", entries(5017, "DISPUTE_RESOLVED"), entries(5019, "DISPUTE_RESOLVED"),
                 entries(2, "DISPUTE_RESOLVED")),
