@@ -45,6 +45,7 @@ static const char *emails_on(int day)
     const char *all = "";
 
     morning(day, 10);
+    load();
     EACH (email, pass(0, ""))
         append(all, "%s\n", text(email, "text"));
     return all;
@@ -58,7 +59,7 @@ static void plain_words_act_on_the_invoice_that_was_meant(void **state)
     start(3);
     writes(1, "We dispute invoice 5019. The other two are fine.", NULL);
     writes(2, "Could you send me a copy of the invoice?", NULL);
-    writes(3, "We will pay on June 20.", NULL);
+    writes(3, "We will pay on June 16.", NULL);
     assert_null(strstr(text(only(where(pass(0, ""), "to", "ap2")), "text"), "dispute"));
     same(format("%zu %zu %zu", entries(5017, "DISPUTE_OPENED"), entries(5019, "DISPUTE_OPENED"),
                 entries(2, "DISPUTE_OPENED")),
@@ -66,10 +67,10 @@ static void plain_words_act_on_the_invoice_that_was_meant(void **state)
     same(fields(waiting(2), "assistant suggested"), "- -");
     same(fields(waiting(3), "assistant"), "promise");
     assert_non_null(
-        strstr(text(last_of(where(all_emails(), "to", "ap3")), "text"), "will pay by June 20"));
+        strstr(text(last_of(where(all_emails(), "to", "ap3")), "text"), "will pay by June 16"));
     EACH (row, tally("send replies"))
         tally("send done %s", text(row, "id"));
-    words = emails_on(16);
+    words = emails_on(11);
     assert_true(strstr(words, "INV-5017") != NULL && strstr(words, "INV-2") != NULL);
     assert_null(strstr(words, "INV-3"));
 }
