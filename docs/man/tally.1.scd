@@ -851,11 +851,24 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	The debtor reads the answer after signing in, and the sender says by email that it waits. The reply is then
 	done, so first record what it says.
 
+*tally send accept* ID [INVOICE...] [--intent WORD]
+	Do what the assistant suggests for a reply.
+
+	The acts are those that plain words would have caused, dated on the day of receipt. Name the invoices of a
+	dispute if the reply leaves them unclear. 'tally send undo' takes the acts back. The reply waits until you
+	mark it done.
+
 *tally send undo* ID
 	Take back what the assistant did for a reply.
 
 	It releases the assistant's holds, withdraws its disputes, and lifts its stop of an address. Only the debtor
 	can start automatic payments again.
+
+*tally send guesses* [--undo|--keep ID...|--all]
+	Review the acts that earlier releases took on a guess.
+
+	Lists the replies with a hold, dispute or stop that is still in effect, and that the assistant would now only
+	suggest. Read them first: some guesses were right.
 
 *tally send opt-out* ADDRESS [--undo]
 	Stop all messages to an email address or phone number.

@@ -1,44 +1,10 @@
-/* Notes what the assistant suggests, and acts when staff accept it. */
+/* Acts on a suggestion that staff accept. */
 #include "reply_analysis.h"
 
 #include "base/today.h"
 #include "result/emit.h"
 
 #include <string.h>
-
-#define DISPUTING (TL_INTENTS_OF(DISPUTE) | TL_INTENTS_OF(PROOF))
-
-static struct tl_json *choices_of(const struct tl_reply_analysis *h)
-{
-    struct tl_json *list = tl_json_array();
-
-    for (size_t i = 0; i < tl_json_count(h->open); i++) {
-        const struct tl_json *debt = tl_json_at(h->open, i);
-        struct tl_json *choice = tl_json_object();
-
-        tl_json_set_str(choice, "case", tl_json_get_str(debt, "case"));
-        tl_json_set_str(choice, "number", tl_json_get_str(debt, "number"));
-        tl_json_set(choice, "likely", tl_json_bool(h->ruling.disputed[i]));
-        tl_json_add(list, choice);
-    }
-    return list;
-}
-
-void tl_suggestions_note(struct tl_reply_analysis *h)
-{
-    struct tl_json *notes = h->reply.ask.notes;
-    const bool trusted = h->known && !h->off;
-    uint32_t suggested = h->ruling.suggested | (trusted ? 0 : h->ruling.acts);
-
-    if (tl_json_count(h->open) == 0)
-        suggested &= ~DISPUTING;
-    tl_note_intents(notes, TL_NOTE_SUGGESTED, suggested);
-    tl_note_intents(notes, TL_NOTE_TO_ASK, h->page && trusted ? h->ruling.to_ask & suggested : 0);
-    if ((suggested & (DISPUTING | TL_INTENTS_OF(IDENTITY_THEFT))) != 0)
-        tl_json_set(notes, TL_NOTE_INVOICES, choices_of(h));
-}
-
-/* ---- accepting ---- */
 
 static const struct tl_json *debt_named(const struct tl_json *debts, const char *name)
 {
@@ -52,9 +18,9 @@ static const struct tl_json *debt_named(const struct tl_json *debts, const char 
 static enum tl_status choose_debts(struct tl_reply_analysis *h, const struct tl_json *names,
                                    uint32_t intents, struct tl_why *why)
 {
-    if ((intents & DISPUTING) == 0 && tl_json_count(names) > 0)
+    if ((intents & TL_INTENTS_DISPUTING) == 0 && tl_json_count(names) > 0)
         return tl_why_field(why, TL_ERR_USAGE, "invoices", "only a dispute takes invoices");
-    if ((intents & DISPUTING) != 0 && tl_json_count(names) == 0 && !h->ruling.clear)
+    if ((intents & TL_INTENTS_DISPUTING) != 0 && tl_json_count(names) == 0 && !h->ruling.clear)
         return tl_why_field(why, TL_ERR_USAGE, "invoices",
                             "the reply does not make clear which invoices it disputes; name them");
     if (tl_json_count(names) == 0)

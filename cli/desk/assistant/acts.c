@@ -37,15 +37,6 @@ static void note(const struct tl_json *act, const char *key, struct tl_json *tak
     tl_json_free(shared);
 }
 
-void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *reply,
-                     struct tl_journal_row *out)
-{
-    (void)tl_journal_find(records, TL_JOURNAL_SELECT "id = ?",
-                          reply->way == TL_WAY_PORTAL ? tl_json_get_str(reply->ask.notes, "message")
-                                                      : reply->message,
-                          out);
-}
-
 const char *tl_acts_opt_out_key(char out[TL_OPT_OUT_KEY], const char *reply)
 {
     (void)snprintf(out, TL_OPT_OUT_KEY, "assistant %.32s", reply);
@@ -246,7 +237,7 @@ static void add_requests(struct planning *p, uint32_t intents)
     if ((intents & BIT(PAYMENT_SENT)) != 0 && !form && tl_answer_is_routine(h) &&
         !awaits_payment(p))
         add_for_each(p, TL_DID_SAYS_PAID, h->meant);
-    if ((intents & BIT(PROMISE)) != 0 && tl_promise_is_plain(h))
+    if ((intents & BIT(PROMISE)) != 0 && tl_answer_is_routine(h) && tl_promise_is_plain(h))
         add_promises(p);
 }
 

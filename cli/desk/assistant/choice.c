@@ -8,7 +8,6 @@
 #include "tl/requests.h"
 
 #include <string.h>
-#include <strings.h>
 
 #define BIT(intent) TL_INTENT_BIT(TL_INTENT_##intent)
 #define PROMPTING   (BIT(PAY) | BIT(PLAN) | BIT(SETTLE) | BIT(PROMISE))
@@ -18,16 +17,6 @@
 /* An email or text to these would be what they refuse, or would tell a stranger of a debt. */
 #define UNANSWERED (BIT(CEASE) | BIT(REFUSE) | BIT(WRONG_PERSON))
 #define DEBTS_MAX  10u /* in one answer */
-
-bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters)
-{
-    const size_t len = strlen(letters);
-
-    for (const char *at = h->own; *at != '\0'; at++)
-        if (strncasecmp(at, letters, len) == 0)
-            return true;
-    return false;
-}
 
 static void set_flag(struct tl_json *object, const char *key, bool value)
 {

@@ -7,8 +7,28 @@
 #include "tl/file.h"
 
 #include <string.h>
+#include <strings.h>
 
 _Static_assert(TL_DEBTOR_DEBTS_MAX <= TL_MENTIONS_DEBTS_MAX, "the rule takes all of them");
+
+void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *reply,
+                     struct tl_journal_row *out)
+{
+    (void)tl_journal_find(records, TL_JOURNAL_SELECT "id = ?",
+                          reply->way == TL_WAY_PORTAL ? tl_json_get_str(reply->ask.notes, "message")
+                                                      : reply->message,
+                          out);
+}
+
+bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters)
+{
+    const size_t len = strlen(letters);
+
+    for (const char *at = h->own; *at != '\0'; at++)
+        if (strncasecmp(at, letters, len) == 0)
+            return true;
+    return false;
+}
 
 void tl_analysis_begin(struct tl_reply_analysis *h)
 {

@@ -89,6 +89,6 @@ bool tl_promise_is_plain(const struct tl_reply_analysis *h)
                                          "quiz",    "tal vez", "trat",   NULL};
 
     return !h->page && (h->reply.intents.found & ~TL_INTENTS_OF(PAY)) == TL_INTENTS_OF(PROMISE) &&
-           tl_answer_is_routine(h) && tl_promised_on(h) != TL_DATE_NONE && !has_any(h, hedges) &&
-           has_clear_amount(h) && tl_promise_is_taken(h);
+           tl_promised_on(h) != TL_DATE_NONE && !has_any(h, hedges) && has_clear_amount(h) &&
+           tl_promise_is_taken(h);
 }

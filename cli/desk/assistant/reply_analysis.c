@@ -125,6 +125,36 @@ enum tl_status tl_analysis_keep(struct tl_reply_analysis *h, const struct tl_jso
     return tl_records_commit(db, why);
 }
 
+static struct tl_json *choices_of(const struct tl_reply_analysis *h)
+{
+    struct tl_json *list = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(h->open); i++) {
+        const struct tl_json *debt = tl_json_at(h->open, i);
+        struct tl_json *choice = tl_json_object();
+
+        tl_json_set_str(choice, "case", tl_json_get_str(debt, "case"));
+        tl_json_set_str(choice, "number", tl_json_get_str(debt, "number"));
+        tl_json_set(choice, "likely", tl_json_bool(h->ruling.disputed[i]));
+        tl_json_add(list, choice);
+    }
+    return list;
+}
+
+static void note_suggestions(struct tl_reply_analysis *h)
+{
+    struct tl_json *notes = h->reply.ask.notes;
+    const bool trusted = h->known && !h->off;
+    uint32_t suggested = h->ruling.suggested | (trusted ? 0 : h->ruling.acts);
+
+    if (tl_json_count(h->open) == 0)
+        suggested &= ~TL_INTENTS_DISPUTING;
+    tl_note_intents(notes, TL_NOTE_SUGGESTED, suggested);
+    tl_note_intents(notes, TL_NOTE_TO_ASK, h->page && trusted ? h->ruling.to_ask & suggested : 0);
+    if ((suggested & (TL_INTENTS_DISPUTING | TL_INTENTS_OF(IDENTITY_THEFT))) != 0)
+        tl_json_set(notes, TL_NOTE_INVOICES, choices_of(h));
+}
+
 /* The words of a stranger or a machine only make suggestions. */
 static enum tl_status protect(struct tl_reply_analysis *h, const struct tl_reply_reader *reader,
                               struct tl_why *why)
@@ -135,7 +165,7 @@ static enum tl_status protect(struct tl_reply_analysis *h, const struct tl_reply
 
     if (status != TL_OK)
         return status;
-    tl_suggestions_note(h);
+    note_suggestions(h);
     if (!h->known || h->off)
         return TL_OK;
     status = tl_acts_plan(h, h->ruling.acts | (h->ruling.said & ~TL_INTENTS_PROTECTED), why);

@@ -25,8 +25,9 @@
 
 #define TL_HAS(intents, intent) (((intents)->found & TL_INTENT_BIT(TL_INTENT_##intent)) != 0)
 /* Not as a guess.  Only this may show in an answer. */
-#define TL_SAID(h, intent) (((h)->ruling.said & TL_INTENTS_OF(intent)) != 0)
-#define TL_DOLLARS         840
+#define TL_SAID(h, intent)   (((h)->ruling.said & TL_INTENTS_OF(intent)) != 0)
+#define TL_INTENTS_DISPUTING (TL_INTENTS_OF(DISPUTE) | TL_INTENTS_OF(PROOF))
+#define TL_DOLLARS           840
 
 /* In the sender's table: whether its settings turn the assistant off. */
 #define TL_ASSISTANT_OFF "assistant_off"
@@ -78,6 +79,11 @@ TL_MUST_USE enum tl_status tl_analysis_debts(struct tl_reply_analysis *h,
                                              const struct tl_reply_reader *reader,
                                              struct tl_why *why);
 bool tl_debts_have(const struct tl_json *debts, const char *case_hex);
+/* Our message that a reply answers, or that led to the portal. */
+void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *reply,
+                     struct tl_journal_row *out);
+/* Whether the writer's own text has these letters, in any case of ASCII. */
+bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters);
 
 /* reply_analysis.c.  Stores the notes, and the answer unless it is NULL. */
 TL_MUST_USE enum tl_status tl_analysis_keep(struct tl_reply_analysis *h,
@@ -100,17 +106,12 @@ void tl_act_mark(const struct tl_json *act, const char *state);
 /* The key of the opt-out that a reply caused. */
 #define TL_OPT_OUT_KEY 48u
 const char *tl_acts_opt_out_key(char out[TL_OPT_OUT_KEY], const char *reply);
-/* Our message that a reply answers, or that led to the portal. */
-void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *reply,
-                     struct tl_journal_row *out);
 
 /* choice.c.  tl_answer_choose gives the caller the facts of the answer (wording/answer.h) with
  * `rank`, `links`, and `closes` if no person is needed; or NULL for silence. */
 struct tl_json *tl_answer_choose(struct tl_reply_analysis *h);
 /* Whether a routine answer would do, as far as the message and the debts tell. */
 bool tl_answer_is_routine(const struct tl_reply_analysis *h);
-/* Whether the writer's own text has these letters, in any case of ASCII. */
-bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters);
 
 /* promise.c.  The day is TL_DATE_NONE and the amount 0 if they are not clear. */
 int32_t tl_received_on(const struct tl_reply_analysis *h);
@@ -121,8 +122,6 @@ int64_t tl_promised_cents(const struct tl_reply_analysis *h);
 bool tl_promise_is_taken(const struct tl_reply_analysis *h);
 bool tl_promise_is_plain(const struct tl_reply_analysis *h);
 
-/* accept.c */
-void tl_suggestions_note(struct tl_reply_analysis *h);
 /* undo.c: as tl_assistant_undo.  With `guesses`, the other acts stay. */
 TL_MUST_USE enum tl_status tl_acts_undo(struct tl_workspace *ws, const char *id, bool guesses,
                                         struct tl_why *why);

@@ -341,3 +341,16 @@ int64_t tl_guessed_acts_count(struct tl_workspace *ws)
                ? tl_sender_number(records, TL_GUESSED_ACTS)
                : 0;
 }
+
+enum tl_status tl_assistant_undo(struct tl_workspace *ws, const char *id, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_given given;
+    enum tl_status status = tl_acts_undo(ws, id, false, why);
+
+    /* The reply may have been one of those to review. */
+    if (status != TL_OK || tl_guessed_acts_count(ws) == 0)
+        return status;
+    status = tl_messages_open(ws, &given, &records, why);
+    return status == TL_OK ? tl_guesses_count(ws, records, true, why) : status;
+}

@@ -279,16 +279,9 @@ enum tl_status tl_acts_undo(struct tl_workspace *ws, const char *id, bool guesse
     status = tl_db_status(u.records->db, why);
     if (status == TL_OK)
         status = undo_all(&u, why);
-    if (status == TL_OK && !guesses && tl_sender_number(u.records, TL_GUESSED_ACTS) > 0)
-        status = tl_guesses_count(ws, u.records, true, why);
     tl_recognizer_free(reader.recognizer);
     tl_stored_reply_fini(&u.reply);
     tl_sink_free(u.unseen);
     tl_json_free(u.relied);
     return status;
-}
-
-enum tl_status tl_assistant_undo(struct tl_workspace *ws, const char *id, struct tl_why *why)
-{
-    return tl_acts_undo(ws, id, false, why);
 }

@@ -40,7 +40,7 @@ enum tl_intent tl_intent_to_ask(const struct tl_json *notes)
 static const char *act_of(unsigned intent)
 {
     static const char *const acts[TL_INTENT_COUNT] = {
-        [TL_INTENT_SELF_HARM] = "Hold all debts, and send the crisis line",
+        [TL_INTENT_SELF_HARM] = "Hold all debts as a safety concern",
         [TL_INTENT_DISPUTE] = "Open a written dispute",
         [TL_INTENT_PROOF] = "Record a written request for proof",
         [TL_INTENT_WRONG_PERSON] = "Stop messages to the address that you wrote to",
