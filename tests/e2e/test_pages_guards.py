@@ -21,10 +21,11 @@ STAFF = "clerk collector compliance manager admin"
 MAY_POST = (
     (r"/(sign-in|sign-out|welcome|account)", f"viewer {STAFF}"),
     (r"/settings/(staff|tokens|sending/mail)", "admin"),
+    (r"/replies/.*/accept", STAFF),
     (r"/settings|/setup|/approvals|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
     (r"/money|/forms/invoice|.*/(credit|reversal|apply|refund|due-date|void)$", "clerk manager admin"),
     (r"/sending/resume|/compliance|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end)$", "compliance manager admin"),
-    (r"/replies/.*/undo", "compliance manager admin"),
+    (r"/replies/.*/undo|/guesses", "compliance manager admin"),
     (r"/sending/pause|/replies/.*/stop|.*/(dispute|creditor-request|hold|complaint|report|note|document)$", STAFF),
     (r"/next|/lists|/sending|/replies|.*/(call|payment|promise|plan|settlement|address|code)$", "clerk collector manager admin"))
 
