@@ -289,6 +289,13 @@ enum fix {
     FIX_ONE_PERSON,    /* what is reported of a person counts for the person's other debts */
     FIX_SAME_FACTS,    /* a late entry has a case worked out again; a sold case never owes */
     FIX_UNSCHEDULED,   /* a charge besides the installments makes none of them late */
+    FIX_AUTHORITY,     /* only the parties to a debt change it, each as the table allows */
+    FIX_KNOWN_SINCE,  /* another party's backdated fact makes no violation before it was recorded */
+    FIX_OWNER_UNDOES, /* the owner can take back what another party recorded, also a discharge */
+    FIX_REPORT_SOURCE, /* a rival's report about a person stops contact, and lifts nothing */
+    FIX_PUBLISHER,     /* policies and scorecards belong to their publisher */
+    FIX_DAY_IS_OVER,   /* among several members, a day closes only when it is over */
+    FIX_WORK_BOUND,    /* a case whose timers do not end is set aside */
     FIXES
 };
 

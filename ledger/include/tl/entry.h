@@ -36,8 +36,8 @@
  * the one its genesis file names and goes on by what governance agreed on.  Above the
  * released one is a preview: what it decides may still change. */
 #define TL_RULES_OLDEST   12u
-#define TL_RULES_RELEASED 15u
-#define TL_RULES_NEWEST   15u
+#define TL_RULES_RELEASED 16u
+#define TL_RULES_NEWEST   16u
 
 #include "tl/entry_words.h"
 
