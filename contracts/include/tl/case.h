@@ -477,7 +477,9 @@ enum tl_state_prefix {
     TL_STATE_LICENCE = 'j',      /* member u8 -> tl_licences */
     TL_STATE_CLOCK = 'k',        /* -> tl_clock */
     TL_STATE_LEDGER = 'l',       /* currency, account, member -> tl_account */
-    TL_STATE_NAME = 'n',         /* policy name -> hash of the version in force */
+    TL_STATE_NAME = 'n',         /* policy name -> hash of the version that members share */
+    TL_STATE_CHOICE = 'N',       /* tl/policy_choice.h */
+    TL_STATE_PUBLISHER = 'H',    /* policy hash, member u8 -> leaf u64be */
     TL_STATE_ADOPTED = 'o',      /* policy name -> leaf u64be of its last adoption */
     TL_STATE_COMING = 'w',       /* -> tl_coming */
     TL_STATE_TABLE = 't',        /* -> tl_law_book; hash -> bytes of a table of law */

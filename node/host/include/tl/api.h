@@ -36,7 +36,8 @@
  * BLOCK       AUDIT      tl_block_query         tl_block_page
  * HEADER      any        tl_block_query         tl_block_page (no bodies)
  * TOTALS      READ       none                   tl_pair_list (account totals)
- * POLICIES    READ       none                   tl_pair_list (policy records)
+ * POLICIES    READ       none, or tl_blob       tl_pair_list (policy records); a last pair with the
+ *                                               key 0xff gives the tl_blob that asks for the rest
  * PERMIT      READ       tl_permit_query        tl_permit_reply
  * STOP        OPERATE    none                   none
  * EPOCHS      any        none                   tl_blob (tl_epoch_chain, epoch.h)
