@@ -20,10 +20,10 @@ static const uint16_t of_all[] = {
     TL_ENTRY_KEY_GRANT,       TL_ENTRY_KEY_REVOKE,         TL_ENTRY_LAW_PUBLISH,
     TL_ENTRY_LAW_PROPOSE,     TL_ENTRY_LAW_APPROVE,        TL_DECISION_LAW_ADOPTED};
 
-static const uint16_t of_parties[] = {TL_ENTRY_INVENTORY_RECON,    TL_DECISION_INVENTORY_COMPARED,
-                                      TL_ENTRY_REMITTANCE,         TL_DECISION_REMITTANCE_SETTLED,
-                                      TL_ENTRY_INVOICE_PAID,       TL_DECISION_INVOICE_REDUCED,
-                                      TL_ENTRY_REMITTANCE_RECEIVED};
+static const uint16_t of_parties[] = {TL_ENTRY_INVENTORY_RECON,     TL_DECISION_INVENTORY_COMPARED,
+                                      TL_ENTRY_REMITTANCE,          TL_DECISION_REMITTANCE_SETTLED,
+                                      TL_ENTRY_INVOICE_PAID,        TL_DECISION_INVOICE_REDUCED,
+                                      TL_ENTRY_REMITTANCE_RECEIVED, TL_ENTRY_ENGAGEMENT};
 
 static const uint16_t of_author[] = {TL_ENTRY_SCORECARD_PUBLISH};
 static const uint16_t of_owners[] = {TL_ENTRY_PLACEMENT_STANDING};
@@ -275,6 +275,8 @@ static struct tl_bytes named_in(const struct seen *seen)
         return seen->body.remittance.creditor;
     if (seen->type == TL_ENTRY_REMITTANCE_RECEIVED)
         return seen->body.remitted.agency;
+    if (seen->type == TL_ENTRY_ENGAGEMENT)
+        return seen->body.engagement.member;
     if (seen->type == TL_ENTRY_INVOICE_PAID)
         return seen->body.invoice.creditor;
     return seen->type == TL_ENTRY_INVENTORY_RECON ? seen->body.inventory.counterpart

@@ -377,7 +377,11 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, I64, deal_total_minor, 0, NULL, 15, 0)                                                \
     FIELD(T, U8, deal_spare, UINT8_MAX, NULL, 15, 0)                                               \
     FIELD(T, U8, deal_moves, UINT8_MAX, NULL, 15, 0) /* moves and changes so far */                \
-    FIELD(T, LIST, deal_shifts, TL_DEAL_SHIFTS_MAX, &tl_deal_shift_record, 15)
+    FIELD(T, LIST, deal_shifts, TL_DEAL_SHIFTS_MAX, &tl_deal_shift_record, 15)                     \
+    /* bit per member: it has had custody (tl/authority.h); it reported the block that stands */   \
+    FIELD(T, U32, holders, UINT32_MAX, NULL, 16, 0)                                                \
+    FIELD(T, U32, idtheft_by, UINT32_MAX, NULL, 16, 0)                                             \
+    FIELD(T, U32, trafficking_by, UINT32_MAX, NULL, 16, 0)
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */
@@ -458,9 +462,10 @@ TL_MUST_USE bool tl_case_feature(const struct tl_case *c, enum tl_feature featur
 
 /* Authenticated keys begin with a letter, derivable ones at 0x80. */
 enum tl_state_prefix {
-    TL_STATE_DOCUMENTS = 'D', /* case id -> tl_documents, once it has one */
-    TL_STATE_LINE = 'R',      /* a statement's key, number u32be -> tl_statement_line */
-    TL_STATE_PERSON = 'P',    /* tl/person.h */
+    TL_STATE_DOCUMENTS = 'D',  /* case id -> tl_documents, once it has one */
+    TL_STATE_ENGAGEMENT = 'E', /* tl/engagement.h */
+    TL_STATE_LINE = 'R',       /* a statement's key, number u32be -> tl_statement_line */
+    TL_STATE_PERSON = 'P',     /* tl/person.h */
     TL_STATE_PERSON_DEBT = 'Q',
     TL_STATE_TIMELINE = 'L',     /* case id, 0 or 1 -> the base and the rows of its timeline */
     TL_STATE_TRANSIT = 'T',      /* case id -> tl_transit, while credit waits for it */

@@ -205,6 +205,11 @@ TL_DECLARE_RECORD(tl_entry, TL_ENTRY_FIELDS)
     FIELD(T, BOOL, accepts, 0, NULL) /* false withdraws */                                         \
     FIELD(T, I32, from_on, 0, NULL)                                                                \
     FIELD(T, STR, terms, 64, NULL)
+/* The author lets a processor, gateway or administrator record on the debts that the author owns or
+ * holds (tl/engagement.h). */
+#define TL_BODY_ENGAGEMENT_FIELDS(FIELD, T)                                                        \
+    FIELD(T, STR, member, TL_MEMBER_ID_MAX, NULL)                                                  \
+    FIELD(T, BOOL, active, 0, NULL) /* false ends it */
 #define TL_BODY_FURNISHED_FIELDS(FIELD, T)                                                         \
     FIELD(T, U32, cycle, 219912, NULL)     /* yyyymm */                                            \
     FIELD(T, U8, account_status, 99, NULL) /* Metro 2 field 17A */                                 \
@@ -422,6 +427,7 @@ TL_DECLARE_RECORD(tl_body_offer, TL_BODY_OFFER_FIELDS)
 TL_DECLARE_RECORD(tl_body_answer, TL_BODY_ANSWER_FIELDS)
 TL_DECLARE_RECORD(tl_body_return, TL_BODY_RETURN_FIELDS)
 TL_DECLARE_RECORD(tl_body_standing, TL_BODY_STANDING_FIELDS)
+TL_DECLARE_RECORD(tl_body_engagement, TL_BODY_ENGAGEMENT_FIELDS)
 TL_DECLARE_RECORD(tl_body_furnished, TL_BODY_FURNISHED_FIELDS)
 TL_DECLARE_RECORD(tl_body_charge_off, TL_BODY_CHARGE_OFF_FIELDS)
 TL_DECLARE_RECORD(tl_body_cancel, TL_BODY_CANCEL_FIELDS)
@@ -726,6 +732,7 @@ enum tl_type {
     TL_ENTRY_PLACEMENT_ACCEPT = 8011,
     TL_ENTRY_PLACEMENT_REJECT = 8012,
     TL_ENTRY_PLACEMENT_STANDING = 8013,
+    TL_ENTRY_ENGAGEMENT = 8016,
     TL_ENTRY_PLACEMENT_RECALL = 8020,
     TL_ENTRY_RECALL_NOTICE = 8022,
     TL_ENTRY_RECALL_OBJECTION = 8023,
@@ -842,7 +849,7 @@ enum tl_type {
 };
 
 /* Beyond the role: what the author's member must be to this very case for the
- * entry to take effect. */
+ * entry to take effect under rules 15 and older.  Later rules have tl/authority.h. */
 enum tl_relation { TL_OF_ANY, TL_OF_OWNER, TL_OF_AGENCY, TL_OF_OWNER_OR_HOLDER };
 
 struct tl_type_info {
@@ -895,6 +902,7 @@ union tl_body {
     struct tl_body_answer answer;
     struct tl_body_return returned;
     struct tl_body_standing standing;
+    struct tl_body_engagement engagement;
     struct tl_body_furnished furnished;
     struct tl_body_charge_off charge_off;
     struct tl_body_cancel cancel;
