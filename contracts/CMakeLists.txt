@@ -17,7 +17,7 @@ tl_room(tl_contracts PURE
             law/menu.c law/outlook.c
             law/contact_caps.c law/house_rules.c law/procedure.c
             # one block at work: leaves, postings, the case at hand
-            run/decide.c run/double_entry.c run/kpi.c run/law_here.c run/notes.c run/run.c run/versions.c run/work.c
+            run/days.c run/decide.c run/double_entry.c run/kpi.c run/law_here.c run/notes.c run/run.c run/versions.c run/work.c
             # one person across debts and members
             person/reports.c
             # what is owed
@@ -51,7 +51,7 @@ tl_room(tl_contracts PURE
             include/tl/listing.h include/tl/timeline.h include/tl/interest.h include/tl/allocation.h include/tl/arrangement.h
             include/tl/commission.h include/tl/reg_f.h include/tl/return_codes.h include/tl/fcra.h
             include/tl/scorecard.h include/tl/inclusion.h include/tl/case_receipt.h include/tl/facets.h include/tl/law.h include/tl/law_table.h include/tl/law_rules.def
-            include/tl/case_features.h include/tl/menu.h include/tl/outlook.h include/tl/product.h include/tl/tradeline.h
+            include/tl/case_features.h include/tl/days.h include/tl/menu.h include/tl/outlook.h include/tl/product.h include/tl/tradeline.h
             include/tl/next_step.h include/tl/person.h include/tl/zones.def include/tl/zones.h
             include/tl/metro2.h include/tl/metro2_fields.def include/tl/metro2_rules.def
             include/tl/documents.h include/tl/statement_line.h

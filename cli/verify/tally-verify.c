@@ -382,12 +382,12 @@ static void expect(struct reader *r, const struct b32 *bytes)
  * h s    32 bytes, 64 bytes                  struct b32, const uint8_t *
  * x      32 bytes that must be these         const struct b32
  * 1 2 -  that number, any value              no place
- * A last + stands for a field of later rules: true when it is there, yet to be read. */
-static bool read_fields(struct reader *r, const char *kinds, ...)
+ * Each + at the end stands for a field of later rules: returns how many are there, yet unread. */
+static uint64_t read_fields(struct reader *r, const char *kinds, ...)
 {
     va_list places;
     uint64_t fields = strcspn(kinds, "+"), count = read_count(r, 32);
-    canonical(r, count == fields || count == strlen(kinds));
+    canonical(r, count >= fields && count <= strlen(kinds));
     va_start(places, kinds);
     for (; *kinds != '\0' && *kinds != '+'; kinds++) {
         if (*kinds == '-')
@@ -402,7 +402,7 @@ static bool read_fields(struct reader *r, const char *kinds, ...)
             read_field(r, *kinds, va_arg(places, void *));
     }
     va_end(places);
-    return count > fields;
+    return count - fields;
 }
 
 /* One record and nothing else: its bytes, its name for a sentence, fields. */
@@ -485,8 +485,8 @@ static void read_genesis(struct genesis *g, struct view file, uint64_t silent)
     const uint8_t *members;
     memset(g, 0, sizeof *g);
     g->silent = silent;
-    bool more =
-        read_fields(&r, "utuubvvu----ua+", &format, &g->name, &g->created_ms, &g->quorum, &weak,
+    uint64_t more =
+        read_fields(&r, "utuubvvu----ua++", &format, &g->name, &g->created_ms, &g->quorum, &weak,
                     &g->time_source, &g->first_date, &g->state_bits, &g->rules, &count);
     hold(format == 1 && g->rules != 0, "the genesis file has an unknown format");
     hold(count > 0 && count <= MEMBERS_MAX, "the genesis file has no members, or too many");
@@ -494,7 +494,7 @@ static void read_genesis(struct genesis *g, struct view file, uint64_t silent)
     for (members = r.at; g->count < count;)
         read_member(&r, g);
     struct view listed = {members, (size_t)(r.at - members)};
-    if (more) /* what a member may add in a day */
+    for (; more != 0; more--) /* what a member may add in a day; when a day ends */
         (void)read_value(&r);
     read_end(&r);
     g->voters = count - (uint64_t)__builtin_popcountll(silent);

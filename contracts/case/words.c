@@ -15,6 +15,7 @@ WORDS(tl_placement, "none", "offered", "placed")
 WORDS(tl_deal, "none", "settlement_offered", "plan_offered", "settlement", "plan")
 WORDS(tl_deal_step, "week", "fortnight", "month", "listed")
 WORDS(tl_legal, "none", "released", "filed", "judged", "satisfied", "dismissed")
+WORDS(tl_aside, "none", "policy", "all")
 WORDS(tl_reporting, "none", "eligible", "furnished")
 WORDS(tl_class, "contact", "escalate", "place", "sell", "sue", "furnish", "interest", "charge_off",
       "fee", "none", "erase")
@@ -27,7 +28,7 @@ WORDS(tl_next, "none", "task", "placement", "recall_notice", "recall", "charge_o
 WORDS(tl_next_owner, "member", "person", "contract")
 WORDS(tl_wait_reason, "none", "ended", "dispute", "hold", "promise", "plan", "settlement", "task",
       "deadline", "agency_answer", "with_agency", "suit", "blocked", "below_minimum", "no_due_date",
-      "installment", "no_rule")
+      "installment", "no_rule", "set_aside")
 WORDS(tl_fee, "flat", "percent", "tariff")
 WORDS(tl_commission_kind, "flat", "tiers", "brackets")
 WORDS(tl_account, NULL, "receivable", "cash", "unapplied", "principal", "interest", "fee", "cost",

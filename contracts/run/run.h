@@ -131,6 +131,7 @@ struct tl_contract {
     const struct tl_genesis *genesis;
     const struct tl_contract_watch *watch; /* or NULL */
     uint32_t slice_steps;
+    uint32_t case_rounds;
     /* the epoch of the block at hand: governance.c; kept until another is met */
     struct tl_hash epoch_hash; /* zero: epoch 0 */
     struct tl_epoch epoch;
@@ -208,6 +209,12 @@ _Static_assert(ENVELOPE_LEAVES_MAX + ENTRY_LEAVES_MAX + 2u * TL_ENVELOPE_ENTRIES
                    TL_BLOCK_LEAVES_MAX,
                "an envelope, its last full entry and the deferred rest fit into a block");
 
+/* What timers have cost since the case at hand was loaded: engine/work_bound.c. */
+struct effort {
+    uint32_t rounds;
+    uint32_t decisions;
+};
+
 struct run {
     /* Which rules are in force for this block.  What older ones did stays, for as long as
      * it can be replayed: tl_run_has asks, and only versions.c compares. */
@@ -234,10 +241,14 @@ struct run {
     struct tl_author author;
     const char *author_fault; /* why nothing of the envelope takes effect; NULL: it does */
     struct tl_hash envelope;
-    uint32_t budget;        /* due cases this envelope may still run in slices */
-    bool day_paid;          /* this envelope has closed a day */
-    uint64_t envelope_leaf; /* the next leaf when the envelope began */
-    uint32_t reviews;       /* of timers, caused by this envelope */
+    uint32_t budget;           /* due cases this envelope may still run in slices */
+    bool day_paid;             /* this envelope has closed a day */
+    uint64_t envelope_leaf;    /* the next leaf when the envelope began */
+    uint32_t reviews;          /* of timers, caused by this envelope */
+    struct effort of_policy;   /* its rules */
+    struct effort of_calendar; /* installments, deals, legal deadlines, reports about a person */
+    struct tl_trace traced[TL_TRACES_MAX]; /* the newest of the case at hand, not stored yet */
+    uint32_t traced_count;
     uint64_t entry_leaf;
     struct tl_hash entry_hash; /* of that leaf, as in the log's tree */
     bool aside;                /* its author neither owns nor holds the case, since rules 16 */

@@ -106,6 +106,8 @@ static const char *numbers_fault(const struct tl_genesis *g)
         return "rules must not be 0: the version the contract begins by";
     if (g->first_date < TL_DATE_MIN || g->first_date > TL_DATE_MAX)
         return "first_date must lie between 1900-01-01 and 2199-12-31";
+    if (g->utc_offset_min < TL_UTC_OFFSET_MIN || g->utc_offset_min > TL_UTC_OFFSET_MAX)
+        return "utc_offset must lie between -12:00 and +14:00";
     return NULL;
 }
 

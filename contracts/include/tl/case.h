@@ -25,6 +25,8 @@
 #define TL_RULES_MAX         64u
 /* A timer is looked at so often since its anchor date was last moved. */
 #define TL_RULE_REVIEWS_MAX 1000u
+/* Timers that a case may run at one go: twice what the most rules use with all their reviews. */
+#define TL_CASE_ROUNDS_MAX (1u << 17)
 
 enum tl_placement {
     TL_PLACEMENT_NONE = 0,
@@ -49,6 +51,13 @@ enum tl_deal {
     TL_DEAL_SETTLEMENT = 3, /* accepted: less, by a day, is enough */
     TL_DEAL_PLAN = 4        /* accepted: in parts */
 };
+/* What rests in a case that is set aside, until a POLICY_MOVE brings it back. */
+enum tl_aside {
+    TL_ASIDE_NONE = 0,
+    TL_ASIDE_POLICY = 1, /* the policy's rules; installments, deals and legal deadlines go on */
+    TL_ASIDE_ALL = 2     /* every timer */
+};
+extern const struct tl_names tl_aside_names;
 /* How far a deal's parts are apart, or that each has its own day (tl_deal_parts). */
 #define TL_STEP_LISTED (TL_STEP_MONTH + 1)
 extern const struct tl_names tl_deal_step_names;
@@ -381,7 +390,11 @@ extern const struct tl_names tl_open_regime_names;
     /* bit per member: it has had custody (tl/authority.h); it reported the block that stands */   \
     FIELD(T, U32, holders, UINT32_MAX, NULL, 16, 0)                                                \
     FIELD(T, U32, idtheft_by, UINT32_MAX, NULL, 16, 0)                                             \
-    FIELD(T, U32, trafficking_by, UINT32_MAX, NULL, 16, 0)
+    FIELD(T, U32, trafficking_by, UINT32_MAX, NULL, 16, 0)                                         \
+    /* Its timers passed the bound on their work: since when, and the rule reviewed last */        \
+    FIELD(T, ENUM, aside, TL_ASIDE_ALL, &tl_aside_names, 16, 0)                                    \
+    FIELD(T, I32, aside_on, 0, NULL, 16, 0)                                                        \
+    FIELD(T, U8, aside_rule, UINT8_MAX, NULL, 16, 0) /* from 1; 0: none */
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */

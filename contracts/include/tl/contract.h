@@ -19,11 +19,12 @@
  * that an envelope's leaves are bounded and do not depend on its block.)  A
  * case's own due timers always run before an entry touches it.  Closing the same
  * day again just goes on with its work.  With block time, the days before the
- * block's own (UTC) are over.
+ * block's own are over.  Among several members, only a day that has ended can be closed (days.h).
  *
  * Bounds.  What an envelope causes fits into a block: once it has caused half a
  * block of leaves the rest of its entries are recorded, followed by DEFERRED and
- * without any effect, also on repeats; they are to be sent again.
+ * without any effect, also on repeats; they are to be sent again.  A case whose
+ * timers pass the bound on their work is set aside with an ALERT (tl_case.aside).
  *
  * Whole or not at all.  An entry's effects are never partly kept: what a rule
  * refuses is refused before anything is written, and a failure of the machine in
@@ -55,6 +56,7 @@ struct tl_contract_config {
     const struct tl_genesis *genesis;      /* borrowed for the life of the contract */
     uint32_t slice_steps;                  /* 0: TL_DAY_SLICE_STEPS; part of contract_hash */
     const struct tl_contract_watch *watch; /* or NULL; either function may be NULL */
+    uint32_t case_rounds; /* 0: TL_CASE_ROUNDS_MAX; a lower bound is part of contract_hash */
 };
 
 size_t tl_contract_bytes(void);

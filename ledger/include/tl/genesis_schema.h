@@ -57,6 +57,10 @@ uint16_t tl_rights_known_by(uint32_t rules);
 /* Half a million entries of 300 bytes are 160 MiB: no import meets this. */
 #define TL_MEMBER_DAY_MIB 4096
 
+/* The offsets from UTC that clocks on earth have. */
+#define TL_UTC_OFFSET_MIN (-12 * 60)
+#define TL_UTC_OFFSET_MAX (14 * 60)
+
 /* Where the business date comes from. */
 enum tl_time_source { TL_TIME_BLOCK = 0, TL_TIME_CALENDAR = 1 };
 extern const struct tl_names tl_time_source_names;
@@ -94,7 +98,9 @@ extern const struct tl_names tl_time_source_names;
     FIELD(T, U32, rules, UINT32_MAX, NULL) /* version of the contract's rules (entry.h) */         \
     FIELD(T, LIST, members, TL_MEMBERS_MAX, &tl_member_record)                                     \
     /* what one member may add in a day, 0: as it likes */                                         \
-    FIELD(T, U32, member_day_mib, 1u << 20, NULL, 14, TL_MEMBER_DAY_MIB)
+    FIELD(T, U32, member_day_mib, 1u << 20, NULL, 14, TL_MEMBER_DAY_MIB)                           \
+    /* a business day ends at midnight where clocks are this far ahead of UTC */                   \
+    FIELD(T, I32, utc_offset_min, 0, NULL, 16, 0)
 
 TL_DECLARE_RECORD(tl_member_key, TL_MEMBER_KEY_FIELDS)
 TL_DECLARE_RECORD(tl_member, TL_MEMBER_FIELDS)
