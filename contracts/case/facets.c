@@ -16,6 +16,7 @@ TL_DEFINE_RECORD(tl_contacted, TL_CONTACTED_FIELDS)
 TL_DEFINE_RECORD(tl_dealing, TL_DEALING_FIELDS)
 TL_DEFINE_RECORD(tl_consent_end, TL_CONSENT_END_FIELDS)
 TL_DEFINE_RECORD(tl_tie, TL_TIE_FIELDS)
+TL_DEFINE_RECORD(tl_waiting, TL_WAITING_FIELDS)
 /* NOLINTNEXTLINE(readability-function-size): a statement for each field */
 TL_DEFINE_UNROLLED_RECORD(tl_debtor, TL_DEBTOR_FIELDS)
 TL_DEFINE_RECORD(tl_letter, TL_LETTER_FIELDS)
@@ -93,6 +94,7 @@ static void take_debtors(struct tl_facets *facets, struct tl_list list)
         take(to->d.dealings, &tl_dealing_record, to->dealing, TL_DEALINGS_MAX);
         take(to->d.contacts, &tl_contacted_record, to->contact, TL_CONTACTS_MAX);
         take(to->d.ties, &tl_tie_record, to->tie, TL_TIES_MAX);
+        take(to->d.waiting, &tl_waiting_record, to->waiting, TL_WAITING_MAX);
         to++;
     }
 }
@@ -152,6 +154,7 @@ static struct tl_list put_debtors(const struct tl_facets *facets, struct tl_buf 
         d[i].dealings = put(buf, &tl_dealing_record, debtor->dealing, debtor->d.dealings.count);
         d[i].contacts = put(buf, &tl_contacted_record, debtor->contact, debtor->d.contacts.count);
         d[i].ties = put(buf, &tl_tie_record, debtor->tie, debtor->d.ties.count);
+        d[i].waiting = put(buf, &tl_waiting_record, debtor->waiting, debtor->d.waiting.count);
     }
     for (uint32_t i = 0; i < facets->f.debtors.count; i++)
         tl_list_add(&list, buf, &tl_debtor_record, &d[i]);

@@ -350,6 +350,8 @@ static const struct tl_type_info types[] = {
          TL_OF_ANY),
     ACT(TL_ENTRY_PROTECTION_ENDED, "PROTECTION_ENDED", tl_body_protection_end, OWNERS | AGENTS,
         TL_OF_OWNER_OR_HOLDER),
+    ACT(TL_ENTRY_REPORT_ANSWERED, "REPORT_ANSWERED", tl_body_report_answer, OWNERS | AGENTS,
+        TL_OF_OWNER_OR_HOLDER),
     ACT(TL_ENTRY_DEBT_SALE, "DEBT_SALE", tl_body_sale, OWNERS, TL_OF_OWNER),
     ACT(TL_ENTRY_DEBT_SALE_ACCEPT, "DEBT_SALE_ACCEPT", tl_body_answer, OWNERS, TL_OF_ANY),
     ACT(TL_ENTRY_DEBT_BUYBACK, "DEBT_BUYBACK", tl_body_buyback, OWNERS, TL_OF_OWNER),

@@ -394,7 +394,8 @@ extern const struct tl_names tl_open_regime_names;
     /* Its timers passed the bound on their work: since when, and the rule reviewed last */        \
     FIELD(T, ENUM, aside, TL_ASIDE_ALL, &tl_aside_names, 16, 0)                                    \
     FIELD(T, I32, aside_on, 0, NULL, 16, 0)                                                        \
-    FIELD(T, U8, aside_rule, UINT8_MAX, NULL, 16, 0) /* from 1; 0: none */
+    FIELD(T, U8, aside_rule, UINT8_MAX, NULL, 16, 0) /* from 1; 0: none */                         \
+    FIELD(T, BOOL, unconfirmed, 0, NULL, 16, 0)      /* another owner's report stops contact */
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */

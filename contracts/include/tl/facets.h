@@ -32,6 +32,7 @@
 #define TL_ANNOUNCED_MAX 8u
 #define TL_CONTACTS_MAX  24u
 #define TL_TIES_MAX      6u
+#define TL_WAITING_MAX   8u
 /* Room for a case's facets, encoded with their lists once more. */
 #define TL_FACETS_BYTES_MAX 20480u
 
@@ -80,6 +81,17 @@
 #define TL_TIE_FIELDS(FIELD, T)                                                                    \
     FIELD(T, HASH, key, 0, NULL)                                                                   \
     FIELD(T, U64, seen, UINT64_MAX, NULL)
+
+/* Another owner's report that waits for an answer (ADR 91).  It does not say who made it.  The
+ * fields from `kind` to `until_on` are the report's (tl/person.h). */
+#define TL_WAITING_FIELDS(FIELD, T)                                                                \
+    FIELD(T, U32, number, UINT32_MAX, NULL) /* from 1, for each debtor */                          \
+    FIELD(T, U8, kind, 6, NULL)                                                                    \
+    FIELD(T, U8, value, UINT8_MAX, NULL)                                                           \
+    FIELD(T, I32, on, 0, NULL)                                                                     \
+    FIELD(T, I32, from_on, 0, NULL)                                                                \
+    FIELD(T, I32, until_on, 0, NULL)                                                               \
+    FIELD(T, I32, since_on, 0, NULL) /* when it reached this debt */
 
 /* The last day of a consent that has one. */
 #define TL_CONSENT_END_FIELDS(FIELD, T)                                                            \
@@ -135,7 +147,11 @@
     FIELD(T, BOOL, wrong_number, 0, NULL, 15)                                                      \
     FIELD(T, I32, moved_on, 0, NULL, 15, TL_DATE_NONE)                                             \
     FIELD(T, I32, bankruptcy_over_on, 0, NULL, 15, TL_DATE_NONE) /* for this debt */               \
-    FIELD(T, U8, quiet_days, 127, NULL, 15, 0)                   /* bit 0: Monday */
+    FIELD(T, U8, quiet_days, 127, NULL, 15, 0)                   /* bit 0: Monday */               \
+    FIELD(T, LIST, waiting, TL_WAITING_MAX, &tl_waiting_record, 16)                                \
+    FIELD(T, U32, waited, UINT32_MAX, NULL, 16, 0)  /* the last number given out */                \
+    FIELD(T, U8, retracted, UINT8_MAX, NULL, 16, 0) /* waiting reports, since the last answer */   \
+    FIELD(T, U8, doubted, UINT8_MAX, NULL, 16, 0)   /* bit per kind: its end elsewhere was told */
 
 /* A letter or electronic message about the debt, of the present collector. */
 #define TL_LETTER_FIELDS(FIELD, T)                                                                 \
@@ -241,13 +257,15 @@
     /* Holds and closed channels that came from another debt on relayed_on. */                     \
     FIELD(T, U32, relayed_holds, (1u << TL_HOLDS) - 1u, NULL, 15)                                  \
     FIELD(T, U16, relayed_closed, (1u << TL_CHANNELS) - 1u, NULL, 15)                              \
-    FIELD(T, I32, relayed_on, 0, NULL, 15, TL_DATE_NONE)
+    FIELD(T, I32, relayed_on, 0, NULL, 15, TL_DATE_NONE)                                           \
+    FIELD(T, I32, unconfirmed_on, 0, NULL, 16, TL_DATE_NONE) /* when tl_case.unconfirmed began */
 
 TL_DECLARE_RECORD(tl_phoned, TL_PHONED_FIELDS)
 TL_DECLARE_RECORD(tl_contacted, TL_CONTACTED_FIELDS)
 TL_DECLARE_RECORD(tl_dealing, TL_DEALING_FIELDS)
 TL_DECLARE_RECORD(tl_consent_end, TL_CONSENT_END_FIELDS)
 TL_DECLARE_RECORD(tl_tie, TL_TIE_FIELDS)
+TL_DECLARE_RECORD(tl_waiting, TL_WAITING_FIELDS)
 TL_DECLARE_RECORD(tl_debtor, TL_DEBTOR_FIELDS)
 TL_DECLARE_RECORD(tl_letter, TL_LETTER_FIELDS)
 TL_DECLARE_RECORD(tl_leave, TL_LEAVE_FIELDS)
@@ -266,6 +284,7 @@ struct tl_debtor_facts {
     struct tl_dealing dealing[TL_DEALINGS_MAX];
     struct tl_contacted contact[TL_CONTACTS_MAX];
     struct tl_tie tie[TL_TIES_MAX];
+    struct tl_waiting waiting[TL_WAITING_MAX];
     uint8_t zones[TL_BODY_ZONES_MAX * 2u]; /* room for d.zones, after a move */
 };
 

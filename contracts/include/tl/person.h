@@ -13,10 +13,11 @@
 #include "tl/case.h"
 
 #define TL_REPORTS_MAX      128u
-#define TL_REPORT_BYTES_MAX 64u
+#define TL_REPORT_BYTES_MAX 96u
+#define TL_REPORT_NOBODY    UINT8_MAX
 
 enum tl_report_kind {
-    /* Bind every member. */
+    /* Reach every member's debts. */
     TL_REPORT_DEATH = 0,
     TL_REPORT_BANKRUPTCY = 1, /* value: the chapter */
     TL_REPORT_DISCHARGE = 2,  /* on: the filing, where it is known */
@@ -42,7 +43,16 @@ enum tl_report_kind {
     FIELD(T, I32, until_on, 0, NULL)                                                               \
     FIELD(T, U8, times, UINT8_MAX, NULL) /* that the third party was reached */                    \
     FIELD(T, STR, place, 8, NULL)                                                                  \
-    FIELD(T, BIN, zones, TL_BODY_ZONES_MAX * 2u, NULL)
+    FIELD(T, BIN, zones, TL_BODY_ZONES_MAX * 2u, NULL)                                             \
+    /* Where it came from (ADR 91).  Members, or TL_REPORT_NOBODY: rules 15 did not note it. */    \
+    FIELD(T, U8, owner, UINT8_MAX, NULL, 16, TL_REPORT_NOBODY)                                     \
+    FIELD(T, U8, holder, UINT8_MAX, NULL, 16, TL_REPORT_NOBODY)                                    \
+    FIELD(T, BOOL, second_hand, 0, NULL, 16, 0) /* `by` did not record it under this key */        \
+    /* a copy from another key, through a debt of that owner and for its debts alone */            \
+    FIELD(T, U8, via, UINT8_MAX, NULL, 16, TL_REPORT_NOBODY)                                       \
+    FIELD(T, U8, ended_by, UINT8_MAX, NULL, 16, TL_REPORT_NOBODY)                                  \
+    FIELD(T, U8, ended_owner, UINT8_MAX, NULL, 16, TL_REPORT_NOBODY) /* of the debt it ended on */ \
+    FIELD(T, U32, answered, UINT32_MAX, NULL, 16, 0) /* bit per owner that is done with it */
 /* In order of their leaves. */
 #define TL_REPORTS_FIELDS(FIELD, T)                                                                \
     FIELD(T, LIST, reports, TL_REPORTS_MAX, &tl_person_report_record)

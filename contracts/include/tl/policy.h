@@ -281,7 +281,10 @@ void tl_policy_change_hash(struct tl_hash *out, const struct tl_body_policy_prop
 bool tl_clause_holds(const struct tl_clause *clause, const struct tl_case *c, int32_t today);
 /* tl_clause_text writes a clause as a policy would say it, without a terminator. */
 void tl_clause_text(struct tl_buf *out, const struct tl_clause *clause);
-/* tl_policy_blocked: some hold of the case blocks this class of action. */
+#define TL_UNCONFIRMED_BLOCKS (1u << TL_CLASS_CONTACT | 1u << TL_CLASS_SUE)
+#define TL_UNCONFIRMED_WORD   "unconfirmed_report" /* its name among the holds */
+/* tl_policy_blocked: some hold of the case blocks this class of action.  An unconfirmed report
+ * blocks contact and suit under any policy. */
 bool tl_policy_blocked(const struct tl_policy *policy, const struct tl_case *c,
                        enum tl_class action_class);
 /* tl_policy_permit finds the gate that lets an act through today; NULL: none

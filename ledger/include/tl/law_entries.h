@@ -360,6 +360,7 @@ TL_DECLARE_RECORD(tl_mismatch, TL_MISMATCH_FIELDS)
     X(zones_found, TL_BODY_ZONES_FOUND_FIELDS)                                                     \
     X(consent, TL_BODY_CONSENT_FIELDS)                                                             \
     X(person_match, TL_BODY_PERSON_MATCH_FIELDS)                                                   \
+    X(report_answer, TL_BODY_REPORT_ANSWER_FIELDS)                                                 \
     X(protection_end, TL_BODY_PROTECTION_END_FIELDS)                                               \
     X(hours_consent, TL_BODY_HOURS_CONSENT_FIELDS)                                                 \
     X(location_call, TL_BODY_LOCATION_CALL_FIELDS)                                                 \

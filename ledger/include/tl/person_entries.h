@@ -34,6 +34,11 @@ extern const struct tl_names tl_end_ground_names;
     FIELD(T, ENUM, protection, TL_PROTECTION_IDENTITY_THEFT, &tl_protection_names)                 \
     FIELD(T, ENUM, reason, TL_GROUND_DISPROVED, &tl_end_ground_names)                              \
     FIELD(T, ENUM, channel, TL_CHANNEL_POSTCARD, &tl_channel_names)
+/* The answer to the report that waits on the debtor under that number (tl_waiting, rules 16). */
+#define TL_BODY_REPORT_ANSWER_FIELDS(FIELD, T)                                                     \
+    FIELD(T, U8, debtor, TL_DEBTORS_MAX - 1u, NULL)                                                \
+    FIELD(T, U32, report, UINT32_MAX, NULL)                                                        \
+    FIELD(T, BOOL, confirmed, 0, NULL)
 /* The author may make contact in these minutes of the consumer's day, from the entry's date
  * through until_on (none: until it is revoked), 12 CFR 1006.6(b)(4)(i).  Equal minutes revoke. */
 #define TL_BODY_HOURS_CONSENT_FIELDS(FIELD, T)                                                     \
