@@ -93,7 +93,8 @@ void tl_dispute_open(struct run *r, struct work *w, const struct tl_entry *e,
                                             false,
                                             tl_run_has(r, FIX_DISPUTE_LAW) ? b->disputed_minor : 0,
                                             TL_DATE_NONE,
-                                            answerer_of(r, w, b)};
+                                            answerer_of(r, w, b),
+                                            TL_DATE_NONE};
 
     TL_CHECK(b->regime <= TL_REGIME_APPEAL);
     w->c.disputes_opened++;
@@ -221,7 +222,8 @@ bool tl_dispute_returned(struct run *r, struct work *w, const struct tl_entry *e
                                             false,
                                             f->answered_minor,
                                             TL_DATE_NONE,
-                                            w->c.holder};
+                                            w->c.holder,
+                                            TL_DATE_NONE};
 
     if (!tl_run_has(r, FIX_DISPUTE_LAW) || b->delivered || f->answer_item == 0 ||
         f->answer_item != tl_item_hash(b->item))

@@ -128,6 +128,8 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_PLAN_MOVE:
     case TL_ENTRY_PLAN_END:
         return 15;
+    case TL_ENTRY_OVERRULE:
+    case TL_ENTRY_REVIEWED:
     case TL_ENTRY_ENGAGEMENT:
     case TL_ENTRY_REPORT_ANSWERED:
         return 16;

@@ -81,7 +81,9 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, BOOL, extended, 0, NULL) /* there is more time to answer, 15 USC 1681i(a)(1)(B) */    \
     FIELD(T, I64, disputed_minor, 0, NULL, 14, 0)          /* 0: all */                            \
     FIELD(T, I32, statement_on, 0, NULL, 14, TL_DATE_NONE) /* that showed the billing error */     \
-    FIELD(T, U8, answerer, UINT8_MAX, NULL, 15, UINT8_MAX) /* member; 255: not known */
+    FIELD(T, U8, answerer, UINT8_MAX, NULL, 15, UINT8_MAX) /* member; 255: not known */            \
+    /* another member recorded it late: no answer is due before that day */                        \
+    FIELD(T, I32, grace_on, 0, NULL, 16, TL_DATE_NONE)
 
 /* What a rule of the policy has done to this case so far.  `reviews` counts
  * since the anchor date was last moved; a step that was not taken since then has
@@ -387,6 +389,8 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, U8, deal_spare, UINT8_MAX, NULL, 15, 0)                                               \
     FIELD(T, U8, deal_moves, UINT8_MAX, NULL, 15, 0) /* moves and changes so far */                \
     FIELD(T, LIST, deal_shifts, TL_DEAL_SHIFTS_MAX, &tl_deal_shift_record, 15)                     \
+    /* `voided` is what a discharge or another member's answer to a dispute took off */            \
+    FIELD(T, BOOL, voided_by_fact, 0, NULL, 16, 0)                                                 \
     /* bit per member: it has had custody (tl/authority.h); it reported the block that stands */   \
     FIELD(T, U32, holders, UINT32_MAX, NULL, 16, 0)                                                \
     FIELD(T, U32, idtheft_by, UINT32_MAX, NULL, 16, 0)                                             \
@@ -483,6 +487,8 @@ enum tl_state_prefix {
     TL_STATE_PERSON_DEBT = 'Q',
     TL_STATE_TIMELINE = 'L',     /* case id, 0 or 1 -> the base and the rows of its timeline */
     TL_STATE_TRANSIT = 'T',      /* case id -> tl_transit, while credit waits for it */
+    TL_STATE_REVIEW = 'U',       /* case id, a leaf or a protection: entries/review.h */
+    TL_STATE_KNOWN = 'K',        /* case id -> who changed what and when: engine/known_since.c */
     TL_STATE_AUTHOR = 'a',       /* author key -> last sequence u64be */
     TL_STATE_DAY = 'b',          /* member u8 -> tl_member_day */
     TL_STATE_CASE = 'c',         /* case id -> tl_case */

@@ -258,6 +258,8 @@
     FIELD(T, U32, relayed_holds, (1u << TL_HOLDS) - 1u, NULL, 15)                                  \
     FIELD(T, U16, relayed_closed, (1u << TL_CHANNELS) - 1u, NULL, 15)                              \
     FIELD(T, I32, relayed_on, 0, NULL, 15, TL_DATE_NONE)                                           \
+    /* another member's late fact brought a charge-off forward: none is due before that day */     \
+    FIELD(T, I32, loss_grace_on, 0, NULL, 16, TL_DATE_NONE)                                        \
     FIELD(T, I32, unconfirmed_on, 0, NULL, 16, TL_DATE_NONE) /* when tl_case.unconfirmed began */
 
 TL_DECLARE_RECORD(tl_phoned, TL_PHONED_FIELDS)

@@ -164,6 +164,23 @@ TL_DECLARE_RECORD(tl_entry, TL_ENTRY_FIELDS)
     FIELD(T, STR, payment, TL_EXT_REF_MAX, NULL)                                                   \
     FIELD(T, ENUM, bucket, TL_BUCKET_TAX, &tl_bucket_names)                                        \
     FIELD(T, I64, amount_minor, 0, NULL)
+/* The owner undoes what another member recorded in that leaf, and says why (ADR 90).  `about` and
+ * `member` repeat its type and author; `payment` and `amount_minor` are as in an UNDO of it. */
+#define TL_BODY_OVERRULE_FIELDS(FIELD, T)                                                          \
+    FIELD(T, U64, entry_leaf, UINT64_MAX, NULL)                                                    \
+    FIELD(T, U16, about, UINT16_MAX, NULL)                                                         \
+    FIELD(T, STR, member, TL_MEMBER_ID_MAX, NULL)                                                  \
+    FIELD(T, STR, payment, TL_EXT_REF_MAX, NULL)                                                   \
+    FIELD(T, I64, amount_minor, 0, NULL)                                                           \
+    FIELD(T, STR, note, 128, NULL)
+/* The owner has looked at that entry, and lets it stand. */
+#define TL_BODY_REVIEWED_FIELDS(FIELD, T) FIELD(T, U64, entry_leaf, UINT64_MAX, NULL)
+/* A decision: the entry that caused it waits for the owner's REVIEWED or OVERRULE. */
+#define TL_BODY_REVIEW_DUE_FIELDS(FIELD, T)                                                        \
+    FIELD(T, U16, about, UINT16_MAX, NULL)                                                         \
+    FIELD(T, STR, member, TL_MEMBER_ID_MAX, NULL)                                                  \
+    FIELD(T, STR, owner, TL_MEMBER_ID_MAX, NULL)                                                   \
+    FIELD(T, BOOL, undoable, 0, NULL)
 #define TL_BODY_NOTICE_FIELDS(FIELD, T)                                                            \
     FIELD(T, ENUM, kind, TL_NOTICE_TRANSFER, &tl_notice_kind_names)                                \
     FIELD(T, STR, channel, 16, NULL)                                                               \
@@ -417,6 +434,9 @@ TL_DECLARE_RECORD(tl_body_adjustment, TL_BODY_ADJUSTMENT_FIELDS)
 TL_DECLARE_RECORD(tl_body_listed, TL_BODY_LISTED_FIELDS)
 TL_DECLARE_RECORD(tl_body_credit_moved, TL_BODY_CREDIT_MOVED_FIELDS)
 TL_DECLARE_RECORD(tl_body_undo, TL_BODY_UNDO_FIELDS)
+TL_DECLARE_RECORD(tl_body_overrule, TL_BODY_OVERRULE_FIELDS)
+TL_DECLARE_RECORD(tl_body_reviewed, TL_BODY_REVIEWED_FIELDS)
+TL_DECLARE_RECORD(tl_body_review_due, TL_BODY_REVIEW_DUE_FIELDS)
 TL_DECLARE_RECORD(tl_body_notice, TL_BODY_NOTICE_FIELDS)
 TL_DECLARE_RECORD(tl_body_payment, TL_BODY_PAYMENT_FIELDS)
 TL_DECLARE_RECORD(tl_body_reversal, TL_BODY_REVERSAL_FIELDS)
@@ -791,6 +811,8 @@ enum tl_type {
     TL_ENTRY_AUDIT_ACCESS = 14060,
     TL_ENTRY_RECORD = 15010,
     TL_ENTRY_UNDO = 15020,
+    TL_ENTRY_OVERRULE = 15031,
+    TL_ENTRY_REVIEWED = 15032,
     TL_ENTRY_VAULT_PUT = 16010,
     TL_ENTRY_DOCUMENT_ATTACHED = 16015,
     TL_ENTRY_DOCUMENT_WITHDRAWN = 16016,
@@ -842,6 +864,7 @@ enum tl_type {
     TL_DECISION_DUPLICATE = 14053,
     TL_DECISION_ALERT = 14054,
     TL_DECISION_DEFERRED = 14055, /* recorded without effect: to be sent again */
+    TL_DECISION_REVIEW_DUE = 15030,
     TL_DECISION_VAULT_GRANTED = 16011,
     TL_DECISION_VAULT_REVOKED = 16012,
     TL_DECISION_DOCUMENT_INHERITED = 16017,
@@ -892,6 +915,9 @@ union tl_body {
     struct tl_body_listed listed;
     struct tl_body_credit_moved credit_moved;
     struct tl_body_undo undo;
+    struct tl_body_overrule overrule;
+    struct tl_body_reviewed reviewed;
+    struct tl_body_review_due review_due;
     struct tl_body_adjusted adjusted;
     struct tl_body_notice notice;
     struct tl_body_payment payment;
