@@ -39,7 +39,7 @@ tl_room(tl_contracts PURE
             members/law_tables.c members/motions.c members/policies.c members/remittances.c
             # time, dispatch, the executor
             engine/apply.c engine/restatement.c engine/day.c engine/removed_holders.c engine/executor.c engine/late_facts.c engine/held.c
-            engine/permit.c engine/policy_move.c engine/relay.c engine/tasks.c engine/timers.c
+            engine/permit.c engine/policy_move.c engine/relay.c engine/tasks.c engine/timers.c engine/work_bound.c
             engine/correction.c engine/correction_deals.c engine/correction_stage.c
             engine/recalculation.c engine/rerun.c engine/timeline.c
             # evidence for outsiders

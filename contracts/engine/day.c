@@ -3,6 +3,7 @@
 #include "engine.h"
 
 #include "tl/check.h"
+#include "tl/days.h"
 
 struct gather {
     struct tl_id *out;
@@ -149,6 +150,41 @@ void tl_day_slice(struct run *r)
     if (r->status == TL_OK)
         tl_kpi_month(r);
     TL_INVARIANT(r->status != TL_OK || tl_run_ok(r));
+}
+
+/* A member alone may end today, and tomorrow once that has begun somewhere on earth.  Closing the
+ * last closed day again only goes on with its work, even if it was closed early. */
+static const char *close_fault(const struct run *r, int32_t day)
+{
+    const struct tl_epoch *epoch = &r->k->epoch;
+
+    if (day > tl_day_before(r->block->time_ms) + 2)
+        return "that day has not come yet";
+    if (day < r->clock.closed_on)
+        return "that day is over already";
+    if (day > r->clock.closed_on && tl_days_must_be_over(epoch) &&
+        day > tl_last_day_over(&epoch->genesis, r->block->time_ms))
+        return TL_DAY_NOT_OVER_SAYS;
+    return NULL;
+}
+
+void tl_apply_day_close(struct run *r, const struct tl_body_day *body)
+{
+    const char *fault = close_fault(r, body->date);
+
+    if (fault != NULL) {
+        tl_finding(r, NULL, TL_DECISION_DENIED, TL_ENTRY_DAY_CLOSE, fault);
+        return;
+    }
+    if (body->date > r->clock.closed_on) {
+        tl_day_over(r, body->date);
+        r->clock.leaf = r->entry_leaf;
+    }
+    /* Who closes the day pays for a whole slice of it, once an envelope. */
+    if (!r->day_paid)
+        r->budget = r->k->slice_steps;
+    r->day_paid = true;
+    tl_day_slice(r);
 }
 
 static uint32_t month_of(int32_t date)

@@ -60,6 +60,7 @@ void tl_kpi_month(struct run *r);
 void tl_day_slice(struct run *r);
 /* That day is over, and those before it. */
 void tl_day_over(struct run *r, int32_t day);
+void tl_apply_day_close(struct run *r, const struct tl_body_day *body);
 
 /* removed_holders.c */
 /* Near a block's end: erasures that are under way stop waiting for members that are removed. */
@@ -85,6 +86,9 @@ void tl_late_kept(struct run *r, struct work *w, const struct tl_entry *e, const
 struct tl_trace tl_trace_begin(const struct run *r, const struct work *w, uint32_t index,
                                int32_t on);
 void tl_trace_keep(struct run *r, struct work *w, struct tl_trace *step, bool done);
+/* Stores what tl_trace_keep has gathered: once for many reviews, since every write takes room in
+ * the block. */
+void tl_traces_flush(struct run *r, const struct work *w);
 /* The case moves to another version: `place` has each rule's new index, or UINT8_MAX. */
 void tl_traces_move(struct run *r, const struct work *w, const uint8_t place[TL_RULES_MAX]);
 
@@ -112,6 +116,13 @@ void tl_held_wake(struct work *w, int32_t by_on);
 void tl_held_over(struct work *w, uint32_t index);
 /* The policy goes on to that stage: says which letters of this one a hold kept back for good. */
 void tl_held_missed(struct run *r, struct work *w, enum tl_stage to, const struct why *why);
+
+/* work_bound.c */
+/* Each counts one round of timers, and sets the case aside if it has had more than its share. */
+void tl_effort_of_rule(struct run *r, struct work *w, uint32_t index, uint32_t decisions);
+void tl_effort_of_calendar(struct run *r, struct work *w, uint32_t decisions);
+bool tl_effort_spent(const struct run *r);
+void tl_case_bring_back(struct work *w);
 
 /* timers.c */
 void tl_timers_run(struct run *r, struct work *w);

@@ -5,6 +5,7 @@
 #include "timeline.h"
 
 #include "tl/check.h"
+#include "tl/days.h"
 #include "tl/hash.h"
 #include "tl/portal_key.h"
 #include "tl/vault.h"
@@ -74,29 +75,6 @@ enum tl_status tl_author_sequence(struct tl_overlay *state, const struct tl_pubk
 
 /* ---- entries about the ledger ------------------------------------------ */
 
-/* Closing the last closed day again just goes on with its work.  Nobody ends a day that
- * has not come: where it is latest on earth it is tomorrow already, and no later. */
-static void day_close(struct run *r, const struct tl_body_day *body)
-{
-    if (body->date > tl_day_before(r->block->time_ms) + 2) {
-        tl_finding(r, NULL, TL_DECISION_DENIED, TL_ENTRY_DAY_CLOSE, "that day has not come yet");
-        return;
-    }
-    if (body->date < r->clock.closed_on) {
-        tl_finding(r, NULL, TL_DECISION_DENIED, TL_ENTRY_DAY_CLOSE, "that day is over already");
-        return;
-    }
-    if (body->date > r->clock.closed_on) {
-        tl_day_over(r, body->date);
-        r->clock.leaf = r->entry_leaf;
-    }
-    /* Who closes the day pays for a whole slice of it, once an envelope. */
-    if (!r->day_paid)
-        r->budget = r->k->slice_steps;
-    r->day_paid = true;
-    tl_day_slice(r);
-}
-
 static void apply_ledger(struct run *r, const struct tl_entry *e, const union tl_body *body)
 {
     if (e->type == TL_ENTRY_POLICY_PUBLISH)
@@ -120,7 +98,7 @@ static void apply_ledger(struct run *r, const struct tl_entry *e, const union tl
     else if (e->type == TL_ENTRY_EVIDENCE)
         tl_apply_evidence(r, &body->evidence);
     else if (e->type == TL_ENTRY_DAY_CLOSE)
-        day_close(r, &body->day);
+        tl_apply_day_close(r, &body->day);
     else if (e->type == TL_ENTRY_KEY_GRANT || e->type == TL_ENTRY_KEY_REVOKE)
         tl_apply_key(r, e, body);
     else if (e->type == TL_ENTRY_INVENTORY_RECON)
@@ -170,7 +148,6 @@ static enum tl_status run_entry(struct run *r, struct tl_bytes bytes, uint32_t p
     struct work *w = &r->k->work;
     union tl_body body;
     struct tl_entry entry;
-    uint64_t first;
     bool found = false;
     enum tl_status status = tl_entry_decode(&entry, &body, &info, bytes);
 
@@ -185,7 +162,6 @@ static enum tl_status run_entry(struct run *r, struct tl_bytes bytes, uint32_t p
     if (tl_envelope_spent(r))
         return defer_entry(r, entry.type, bytes, position);
     tl_day_slice(r);
-    first = r->next_leaf;
     if (info->about_case) {
         tl_work_load(r, w, &entry.case_id, &found);
         if (found && r->status == TL_OK)
@@ -203,7 +179,6 @@ static enum tl_status run_entry(struct run *r, struct tl_bytes bytes, uint32_t p
     else
         apply_ledger(r, &entry, &body);
     TL_INVARIANT(r->status != TL_OK || tl_run_ok(r));
-    TL_CHECK(!info->about_case || r->next_leaf - first <= ENTRY_LEAVES_MAX);
     tl_person_spread(r);
     return r->status;
 }
@@ -294,7 +269,7 @@ static enum tl_status run_envelope(struct run *r, struct tl_bytes bytes)
 
 static void clock_start(struct run *r)
 {
-    int32_t day = tl_day_before(r->block->time_ms);
+    int32_t day = tl_last_day_over(&r->k->epoch.genesis, r->block->time_ms);
 
     tl_run_fail(r, tl_clock_load(&r->clock, r->state, r->block->genesis));
     if (r->block->genesis->time_source == TL_TIME_BLOCK && day > r->clock.closed_on)
@@ -356,6 +331,8 @@ struct tl_contract *tl_contract_init(void *memory, const struct tl_contract_conf
     k->watch = config->watch;
     k->slice_steps = config->slice_steps == 0 ? TL_DAY_SLICE_STEPS : config->slice_steps;
     TL_CHECK(k->slice_steps <= TL_DAY_SLICE_STEPS);
+    k->case_rounds = config->case_rounds == 0 ? TL_CASE_ROUNDS_MAX : config->case_rounds;
+    TL_CHECK(k->case_rounds <= TL_CASE_ROUNDS_MAX);
     tl_epoch_first(&k->epoch, k->genesis);
     tl_run_members_load(k);
     tl_contract_turn(k, &k->epoch);
@@ -376,6 +353,8 @@ struct tl_executor tl_contract_executor(struct tl_contract *contract)
 
     tl_hasher_domain(&hasher, "tallystick/contract/v1");
     tl_hasher_u64(&hasher, contract->slice_steps);
+    if (contract->case_rounds != TL_CASE_ROUNDS_MAX)
+        tl_hasher_u64(&hasher, contract->case_rounds);
     tl_hasher_done(&hasher, &executor.contract_hash);
     return executor;
 }

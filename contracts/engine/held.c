@@ -28,7 +28,7 @@ static bool still_due(const struct work *w, const struct tl_held_back *held)
     const struct tl_rule *rule = &w->policy->rule[held->rule];
     int64_t anchor = TL_DATE_NONE;
 
-    return held->why != TL_HELD_BY_HOLD &&
+    return held->why != TL_HELD_BY_HOLD && w->c.aside == TL_ASIDE_NONE &&
            (rule->from_stages & tl_stage_bit((enum tl_stage)w->c.stage)) != 0 &&
            !tl_rule_spent(rule, &w->use[held->rule]) &&
            tl_wait_ends(w->policy, rule, &w->c) != TL_DATE_NONE &&

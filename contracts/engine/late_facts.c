@@ -79,6 +79,17 @@ static void steps_store(struct run *r, const struct work *w, const struct steps 
         tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&key), tl_buf_bytes(&out)));
 }
 
+static void steps_append(struct tl_trace at[TL_TRACES_MAX], uint32_t *count,
+                         const struct tl_trace *step)
+{
+    if (*count == TL_TRACES_MAX) { /* the oldest stands as it is */
+        --*count;
+        for (uint32_t i = 0; i < *count; i++)
+            at[i] = at[i + 1];
+    }
+    at[(*count)++] = *step;
+}
+
 void tl_traces_move(struct run *r, const struct work *w, const uint8_t place[TL_RULES_MAX])
 {
     struct steps steps;
@@ -153,7 +164,6 @@ static bool conditions_hold(const struct work *w, const struct tl_rule *rule, in
 void tl_trace_keep(struct run *r, struct work *w, struct tl_trace *step, bool done)
 {
     const struct tl_rule *rule = &w->policy->rule[step->rule];
-    struct steps steps;
 
     if (step->on == 0 || !leaves_step(r, rule) ||
         (!done &&
@@ -162,13 +172,19 @@ void tl_trace_keep(struct run *r, struct work *w, struct tl_trace *step, bool do
     step->done = done;
     if (!done)
         step->amount_minor = 0;
+    steps_append(r->traced, &r->traced_count, step);
+}
+
+void tl_traces_flush(struct run *r, const struct work *w)
+{
+    struct steps steps;
+
+    if (r->traced_count == 0)
+        return;
     steps_load(r, w, &steps);
-    if (steps.count == TL_TRACES_MAX) { /* the oldest stands as it is */
-        steps.count--;
-        for (uint32_t i = 0; i < steps.count; i++)
-            steps.at[i] = steps.at[i + 1];
-    }
-    steps.at[steps.count++] = *step;
+    for (uint32_t i = 0; i < r->traced_count; i++)
+        steps_append(steps.at, &steps.count, &r->traced[i]);
+    r->traced_count = 0;
     steps_store(r, w, &steps);
 }
 

@@ -175,6 +175,7 @@ static void move(struct run *r, struct work *w, const struct tl_policy *to)
     w->c.terms_offered = terms_in(to, w->policy, w->c.terms_offered);
     rules_move(r, w, to);
     w->policy = to;
+    tl_case_bring_back(w);
     w->c.floor_on = later(w->c.floor_on, today); /* the new version decides nothing before */
     w->on = today;
     pass_what_is_behind(w, today);
@@ -187,11 +188,14 @@ static void move(struct run *r, struct work *w, const struct tl_policy *to)
 static const char *move_fault(const struct work *w, const struct tl_hash *wanted,
                               const struct tl_hash *in_force)
 {
+    const bool aside = w->c.aside != TL_ASIDE_NONE; /* any move brings it back */
+
     if (tl_case_ended(&w->c))
         return "the debt has ended; only open cases move to another version";
     if (!tl_hash_eq(wanted, in_force))
         return "that is not the version of the case's policy that is in force";
-    return tl_hash_eq(wanted, &w->c.policy) ? "the case is under that version already" : NULL;
+    return tl_hash_eq(wanted, &w->c.policy) && !aside ? "the case is under that version already"
+                                                      : NULL;
 }
 
 void tl_apply_policy_move(struct run *r, struct work *w, const struct tl_entry *e,

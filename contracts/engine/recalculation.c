@@ -11,9 +11,10 @@
 
 #include "tl/check.h"
 
-#define CHECK_IT "not recalculated, check interest, fees and arrangements: "
-#define TOO_OLD  CHECK_IT "the entry is dated before the history that the case keeps"
-#define TANGLED  CHECK_IT "the case's other entries do not fit with this one in date order"
+#define CHECK_IT  "not recalculated, check interest, fees and arrangements: "
+#define TOO_OLD   CHECK_IT "the entry is dated before the history that the case keeps"
+#define SET_ASIDE CHECK_IT "the entry came late, and the case is set aside"
+#define TANGLED   CHECK_IT "the case's other entries do not fit with this one in date order"
 
 /* Then letters and calls decide when a fee is charged, or when interest ends. */
 static bool steps_cost_money(const struct tl_policy *policy)
@@ -183,6 +184,10 @@ static enum recalculation_step step_of(struct run *r, const struct work *w,
 
     if (is_barrier(e->type))
         return RECALCULATION_RESTART;
+    if (w->c.aside != TL_ASIDE_NONE) { /* a rerun would run the rules that rest */
+        plan->inexact = e->value_date <= r->clock.closed_on && days_count(w) ? SET_ASIDE : NULL;
+        return RECALCULATION_RESTART;
+    }
     if (!tl_timeline_load(r, &w->c.id, &plan->t) || !tl_timeline_row_of(r, e, b, &plan->row) ||
         !room_make(r, w, plan)) {
         plan->inexact = e->value_date <= r->clock.closed_on && days_count(w) ? TOO_OLD : NULL;

@@ -130,7 +130,7 @@ static void row_run(struct rerun *out, const struct tl_timeline_row *row, bool a
 static bool may_go_on(const struct run *side)
 {
     return side->status == TL_OK && side->decisions <= DECISIONS_MAX &&
-           side->reviews <= REVIEWS_MAX;
+           side->reviews <= REVIEWS_MAX && !tl_effort_spent(side);
 }
 
 /* `timed`: the timers run after the last row, too. */
@@ -168,6 +168,7 @@ static bool rerun(struct run *r, const struct work *w, const struct timeline *t,
     side->first_leaf = TL_LEAF_NONE; /* none of its leaves is in this block */
     side->entry_leaf = w->c.opened_leaf;
     side->decisions = side->reviews = 0;
+    side->of_policy = side->of_calendar = (struct effort){0};
     side->clock.closed_on = t->base.on - 1;
     tl_arena_init(&r->k->rerun.arena, r->k->rerun.state, sizeof r->k->rerun.state);
     side->state = tl_overlay_new(&r->k->rerun.arena, r->state, NULL);

@@ -7,7 +7,8 @@
  * before an entry touches the case, and again after it (an entry may lift what
  * held a rule back): a case that was touched has nothing due when the entry is
  * done.  A case nobody touches may have something due after a day was closed,
- * until a slice comes to it; that is what clock.work_left says. */
+ * until a slice comes to it; that is what clock.work_left says.  work_bound.c
+ * ends the timers of a case that would not end by themselves. */
 #include "balance/balance.h"
 #include "engine.h"
 #include "lifecycle/lifecycle.h"
@@ -168,7 +169,6 @@ static void rule_fire(struct run *r, struct work *w, uint32_t index, struct why 
 {
     const struct tl_rule *rule = &w->policy->rule[index];
     enum tl_stage from = (enum tl_stage)w->c.stage;
-    uint64_t before = r->next_leaf;
 
     TL_CHECK(index < w->policy->rule_count && why->date != TL_DATE_NONE);
     why->rule = rule->id;
@@ -195,7 +195,6 @@ static void rule_fire(struct run *r, struct work *w, uint32_t index, struct why 
     if (tl_run_has(r, FIX_STEP_DISTANCE))
         tl_step_taken(w->policy, index, &w->c, from, w->use, why->date);
     steps_from(r, w, why->date);
-    TL_CHECK(r->next_leaf - before <= FIRE_LEAVES_MAX);
     TL_INVARIANT(tl_work_ok(w));
 }
 
@@ -212,7 +211,8 @@ static void rule_try(struct run *r, struct work *w, uint32_t index, struct why *
 /* The rule due first; false: none up to `until`. */
 static bool first_due(const struct work *w, int32_t until, uint32_t *index, int32_t *due)
 {
-    *due = tl_step_first(w->policy, &w->c, w->use, index);
+    *due =
+        w->c.aside != TL_ASIDE_NONE ? TL_DATE_NONE : tl_step_first(w->policy, &w->c, w->use, index);
     return *due != TL_DATE_NONE && *due <= until;
 }
 
@@ -267,8 +267,8 @@ static bool leave_comes(struct run *r, const struct work *w, const struct tl_rul
            tl_law_allows(r, w, TL_ACT_FURNISH, w->c.holder, on);
 }
 
-/* What found no leave, once more; true: it was the next thing due. */
-static bool held_tried(struct run *r, struct work *w, int32_t before)
+/* What found no leave, once more; true: it was the next thing due, and is rule *tried. */
+static bool held_tried(struct run *r, struct work *w, int32_t before, uint32_t *tried)
 {
     const struct tl_rule *rule;
     struct why why;
@@ -278,6 +278,7 @@ static bool held_tried(struct run *r, struct work *w, int32_t before)
 
     if (due == TL_DATE_NONE || due > r->clock.closed_on || (before != TL_DATE_NONE && due > before))
         return false;
+    *tried = index;
     rule = &w->policy->rule[index];
     why = (struct why){.date = acts_on(w, rule, due), .rule = rule->id, .citation = rule->citation};
     tl_why_add(&why, anchor_leaf(&w->c, (enum tl_feature)rule->anchor));
@@ -294,43 +295,68 @@ static bool held_tried(struct run *r, struct work *w, int32_t before)
     return true;
 }
 
+enum round { ROUND_NONE, ROUND_OF_RULE, ROUND_OF_CALENDAR };
+
+/* Does the one thing that is due first; *index: its rule. */
+static enum round round_run(struct run *r, struct work *w, uint64_t *idle, uint32_t *index)
+{
+    const int32_t closed_on = r->clock.closed_on;
+    const int32_t deal = tl_deals_due(&w->c);
+    const int32_t term = tl_terms_due(w);
+    int32_t due = TL_DATE_NONE;
+    bool found;
+
+    tl_task_keep(r, w);
+    tl_pace_take(r, w, *idle);
+    found = first_due(w, closed_on, index, &due);
+    r->unreviewed[0] = r->unreviewed[1] = 0; /* what comes next rests on its own rows */
+    if (held_tried(r, w, sooner(sooner(found ? due : TL_DATE_NONE, deal), term), index))
+        return ROUND_OF_RULE;
+    if (term != TL_DATE_NONE && term <= closed_on && (!found || term < due) &&
+        (deal == TL_DATE_NONE || term < deal)) {
+        tl_notes_timer(r, w, term);
+        tl_terms_judge(r, w, term);
+        steps_from(r, w, term + 1);
+        return ROUND_OF_CALENDAR;
+    }
+    if (deal != TL_DATE_NONE && deal <= closed_on && (!found || deal <= due)) {
+        tl_notes_timer(r, w, deal);
+        tl_deals_judge(r, w, deal);
+        steps_from(r, w, deal);
+        return ROUND_OF_CALENDAR;
+    }
+    if (found) {
+        *idle = review_noting_idle(r, w, *index, due, *idle);
+        return ROUND_OF_RULE;
+    }
+    tl_traces_flush(r, w); /* a report may be a late fact, which reads them */
+    if (!tl_person_follow(r, w))
+        return ROUND_NONE;
+    tl_task_keep(r, w);
+    tl_timers_on_fact(r, w);
+    return ROUND_OF_CALENDAR;
+}
+
 void tl_timers_run(struct run *r, struct work *w)
 {
-    int32_t closed_on = r->clock.closed_on;
     uint64_t idle = 0;
 
     TL_INVARIANT(tl_work_ok(w));
-    while (r->status == TL_OK) {
+    while (r->status == TL_OK && w->c.aside != TL_ASIDE_ALL) {
+        const uint32_t before = r->decisions;
         uint32_t index = 0;
-        int32_t due = TL_DATE_NONE;
-        int32_t deal = tl_deals_due(&w->c);
-        int32_t term = tl_terms_due(w);
-        bool found;
+        const enum round round = round_run(r, w, &idle, &index);
 
-        tl_task_keep(r, w);
-        tl_pace_take(r, w, idle);
-        found = first_due(w, closed_on, &index, &due);
-        r->unreviewed[0] = r->unreviewed[1] = 0; /* what comes next rests on its own rows */
-        if (held_tried(r, w, sooner(sooner(found ? due : TL_DATE_NONE, deal), term)))
-            continue;
-        if (term != TL_DATE_NONE && term <= closed_on && (!found || term < due) &&
-            (deal == TL_DATE_NONE || term < deal)) {
-            tl_notes_timer(r, w, term);
-            tl_terms_judge(r, w, term);
-            steps_from(r, w, term + 1);
-        } else if (deal != TL_DATE_NONE && deal <= closed_on && (!found || deal <= due)) {
-            tl_notes_timer(r, w, deal);
-            tl_deals_judge(r, w, deal);
-            steps_from(r, w, deal);
-        } else if (found) {
-            idle = review_noting_idle(r, w, index, due, idle);
-        } else if (tl_person_follow(r, w)) {
-            tl_task_keep(r, w);
-            tl_timers_on_fact(r, w);
-        } else {
+        if (round == ROUND_NONE)
             return;
-        }
+        if (round == ROUND_OF_RULE)
+            tl_effort_of_rule(r, w, index, r->decisions - before);
+        else
+            tl_effort_of_calendar(r, w, r->decisions - before);
     }
+    tl_traces_flush(r, w);
+    if (r->status == TL_OK) /* protections reach a case whose timers rest, too */
+        (void)tl_person_follow(r, w);
 }
 
 /* Trigger FACTS watches from the start, BOTH once its timer has been. */
@@ -350,7 +376,7 @@ static bool watches(const struct run *r, const struct work *w, uint32_t index)
 
 void tl_timers_on_fact(struct run *r, struct work *w)
 {
-    for (uint32_t i = 0; i < w->policy->rule_count; i++) {
+    for (uint32_t i = 0; i < w->policy->rule_count && w->c.aside == TL_ASIDE_NONE; i++) {
         const struct tl_rule *rule = &w->policy->rule[i];
         struct why why = tl_why_entry(r, w->c.floor_on, rule->id, rule->citation);
 
@@ -365,12 +391,16 @@ void tl_timers_on_fact(struct run *r, struct work *w)
         if (!w->use[i].waits)
             rule_try(r, w, i, &why);
     }
+    tl_traces_flush(r, w);
 }
 
 int32_t tl_timers_next(const struct work *w)
 {
     uint32_t index;
     int32_t due = TL_DATE_NONE;
+
+    if (w->c.aside == TL_ASIDE_ALL)
+        return TL_DATE_NONE;
     if (!first_due(w, TL_DATE_MAX, &index, &due))
         due = TL_DATE_NONE;
     due = sooner(due, tl_held_due(w, &index));

@@ -110,6 +110,8 @@ bool tl_breaks_held_by_policy(const struct law_view *v)
     if (returns(v))
         return false;
     asked.holds = v->holds & ~holds_passed(v);
+    if ((holds_passed(v) & 1u << TL_HOLD_MANUAL) != 0) /* being set aside is such a pause */
+        asked.aside = TL_ASIDE_NONE;
     return tl_policy_blocked(v->policy, &asked, (enum tl_class)class_of[v->act->kind]);
 }
 

@@ -143,18 +143,20 @@ static int32_t horizon(const struct forecast *f, int32_t today)
     return sooner(day, sooner(f->c.promise_on, f->c.deal_next_on));
 }
 
-/* Ends: each round counts a review of a rule, and those are bounded. */
+/* No more rounds than one rule has reviews for each of the policy's: a policy that keeps moving its
+ * own dates must not stall a member's reports. */
 static void forecast(struct forecast *f, int32_t today, struct tl_next_step *next)
 {
     const int32_t until = horizon(f, today);
     struct tl_list list = f->c.rules;
     struct tl_rule_use use;
+    uint32_t rounds = f->policy->rule_count * TL_RULE_REVIEWS_MAX;
     uint32_t index;
     int32_t due;
 
     while (tl_list_next(&list, &tl_rule_use_record, &use))
         f->use[use.rule] = use;
-    while (next->step == TL_NEXT_NONE && !tl_case_ended(&f->c) &&
+    while (rounds-- > 0 && next->step == TL_NEXT_NONE && !tl_case_ended(&f->c) &&
            (due = tl_step_first(f->policy, &f->c, f->use, &index)) != TL_DATE_NONE && due < until)
         review(f, index, tl_step_day(f->policy, &f->policy->rule[index], &f->c, due, f->from_on),
                next);
@@ -297,6 +299,9 @@ static void assign(const struct tl_case *c, struct tl_next_step *next)
         next->member = c->owner;
     } else if (next->wait == TL_REASON_AGENCY_ANSWER) {
         next->member = c->agency;
+    } else if (next->wait == TL_REASON_SET_ASIDE) {
+        next->owner = TL_NEXT_BY_PERSON;
+        next->member = c->owner;
     }
 }
 
@@ -311,6 +316,8 @@ struct tl_next_step tl_next_step(const struct tl_policy *policy, const struct tl
         memset(&f.facet, 0, sizeof f.facet);
     if (tl_case_ended(c)) {
         next.wait = TL_REASON_ENDED;
+    } else if (c->aside != TL_ASIDE_NONE) {
+        next.wait = TL_REASON_SET_ASIDE;
     } else if (c->task_open) {
         found(&next, TL_NEXT_TASK, c->task_rule, c->task_on);
         next.kind = c->task;

@@ -113,8 +113,13 @@ bool tl_rule_guard_holds(const struct tl_rule *rule, const struct tl_case *c, in
 bool tl_policy_blocked(const struct tl_policy *policy, const struct tl_case *c,
                        enum tl_class action_class)
 {
+    const uint32_t collecting = 1u << TL_CLASS_CONTACT | 1u << TL_CLASS_ESCALATE |
+                                1u << TL_CLASS_PLACE | 1u << TL_CLASS_SUE;
+
     if (action_class == TL_CLASS_NONE)
         return false;
+    if (c->aside != TL_ASIDE_NONE && (collecting >> action_class & 1u) != 0)
+        return true;
     for (uint32_t hold = 0; hold < TL_HOLDS; hold++) {
         if ((c->holds >> hold & 1u) != 0 && (policy->hold_masks[hold] >> action_class & 1u) != 0)
             return true;

@@ -270,7 +270,7 @@ bool tl_task_paused(const struct tl_policy *policy, const struct tl_case *c)
 {
     enum tl_class blocked_as = TL_CLASS_CONTACT;
 
-    if (tl_case_ended(c))
+    if (tl_case_ended(c) || c->aside != TL_ASIDE_NONE)
         return true;
     if (c->task == TL_DUE_REVIEW)
         return false;

@@ -3,6 +3,7 @@
 #include "run.h"
 
 #include "tl/check.h"
+#include "tl/days.h"
 
 #include "tl/vault.h"
 #include <string.h>
@@ -29,7 +30,7 @@ enum tl_status tl_clock_load(struct tl_clock *clock, struct tl_overlay *state,
                                .slice_on = TL_DATE_NONE,
                                .wake_until_on = TL_DATE_NONE};
     if (genesis->time_source == TL_TIME_BLOCK)
-        clock->closed_on = tl_day_before(genesis->created_ms);
+        clock->closed_on = tl_last_day_over(genesis, genesis->created_ms);
     clock->worked_on = clock->closed_on;
     if (status == TL_ERR_NOT_FOUND)
         return TL_OK;
@@ -40,8 +41,9 @@ enum tl_status tl_clock_load(struct tl_clock *clock, struct tl_overlay *state,
 
 bool tl_run_ok(const struct run *r)
 {
-    return r->accounts <= RUN_ACCOUNTS_MAX && r->budget <= r->k->slice_steps &&
-           r->envelope_leaf <= r->next_leaf && r->clock.worked_on <= r->clock.closed_on &&
+    return r->accounts <= RUN_ACCOUNTS_MAX && r->traced_count == 0 &&
+           r->budget <= r->k->slice_steps && r->envelope_leaf <= r->next_leaf &&
+           r->clock.worked_on <= r->clock.closed_on &&
            (r->clock.work_left || r->clock.worked_on == r->clock.closed_on);
 }
 

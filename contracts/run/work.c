@@ -71,6 +71,7 @@ static bool take_up(struct run *r, struct work *w)
 
 void tl_work_load(struct run *r, struct work *w, const struct tl_id *id, bool *found)
 {
+    r->of_policy = r->of_calendar = (struct effort){0};
     *found = tl_work_read(r, w, id, &w->c) && take_up(r, w);
 }
 

@@ -2,6 +2,7 @@
 #include "node.h"
 
 #include "tl/clock.h"
+#include "tl/days.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -232,6 +233,18 @@ const char *tl_report_pruned(struct tl_node *node, char text[TL_API_REASON_MAX])
     return text;
 }
 
+/* Clients close no day that the contract would find is not over. */
+static void add_day_counters(const struct tl_node *node, struct tl_list *list, struct tl_buf *buf)
+{
+    const int32_t over_on = tl_last_day_over(&node->epoch.genesis, tl_clock_wall_ms());
+
+    if (!tl_days_must_be_over(&node->epoch) || over_on < 0)
+        return;
+    add_counter(list, buf, TL_COUNTER_DAY_OVER, (uint64_t)over_on);
+    add_counter(list, buf, TL_COUNTER_NEXT_DAY_OVER,
+                (uint64_t)tl_day_end_s(&node->epoch.genesis, over_on + 1));
+}
+
 void tl_report_status(struct tl_node *node, struct tl_buf *out)
 {
     struct tl_buf buf = tl_buf(node->scratch2, node->scratch_bytes);
@@ -266,6 +279,7 @@ void tl_report_status(struct tl_node *node, struct tl_buf *out)
     add_members(node, &s.members, &buf);
     add_counters(node, &s.counters, &buf);
     add_counter(&s.counters, &buf, TL_COUNTER_WORK, clock.work_left);
+    add_day_counters(node, &s.counters, &buf);
     tl_record_write(&tl_node_status_record, &s, out);
 }
 

@@ -45,7 +45,7 @@ static struct {
     uint32_t shown;
     bool daily;
     int32_t today;
-    uint64_t days, kept, steps[TL_NEXT_CHARGE_OFF + 1], waits[TL_REASON_NO_RULE + 1];
+    uint64_t days, kept, steps[TL_NEXT_CHARGE_OFF + 1], waits[TL_REASON_SET_ASIDE + 1];
 } t = {.histories = 600, .first_seed = 1, .daily = true};
 
 static uint32_t roll(uint32_t sides)
