@@ -201,7 +201,7 @@ static void on_frame(struct tl_node *node, struct tl_mail *mail)
 
 /* ---- members ---- */
 
-static bool send_waiting(void *host, const struct tl_waiting *w)
+static bool send_waiting(void *host, const struct tl_pending *w)
 {
     struct tl_node *node = host;
 

@@ -68,7 +68,7 @@ static bool load_key(struct tl_node *node, struct tl_keyfile *key)
 
 /* The envelope with the one entry, encoded into `out`. */
 static bool seal(struct tl_node *node, const struct accused *a, const struct tl_keyfile *key,
-                 struct tl_waiting *waiting, struct tl_buf *out)
+                 struct tl_pending *waiting, struct tl_buf *out)
 {
     uint8_t entry_bytes[TL_EVIDENCE_BYTES + 256];
     uint8_t list_bytes[TL_EVIDENCE_BYTES + 512];
@@ -99,7 +99,7 @@ static bool seal(struct tl_node *node, const struct accused *a, const struct tl_
 /* True: it waits for a block now, here and with the others. */
 static bool submit(struct tl_node *node, const struct accused *a, const struct tl_keyfile *key)
 {
-    struct tl_waiting waiting = {.member = node->self};
+    struct tl_pending waiting = {.member = node->self};
     struct tl_buf out = tl_buf(node->scratch, node->scratch_bytes);
     uint64_t recorded;
     enum tl_status st;

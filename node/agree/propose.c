@@ -32,7 +32,7 @@ static uint64_t next_sequence(void *host, const struct tl_pubkey *author)
     return sequence + 1;
 }
 
-static bool take(void *host, const struct tl_waiting *w)
+static bool take(void *host, const struct tl_pending *w)
 {
     struct choosing *c = host;
     struct tl_envelope_bytes item = {.bytes = w->bytes};

@@ -38,7 +38,7 @@ static enum tl_status day_room(struct tl_node *node, const struct tl_verify_job 
 static enum tl_status put(struct tl_node *node, const struct tl_verify_job *check,
                           uint64_t *recorded)
 {
-    struct tl_waiting w = {.id = check->id,
+    struct tl_pending w = {.id = check->id,
                            .author = check->envelope.author,
                            .sequence = check->envelope.sequence,
                            .entries = check->envelope.entries.count,

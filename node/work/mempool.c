@@ -15,7 +15,7 @@
 struct item {
     struct item *next;    /* of the author, ascending sequence */
     struct item *next_id; /* of the bucket */
-    struct tl_waiting waiting;
+    struct tl_pending waiting;
 };
 
 struct author {
@@ -124,7 +124,7 @@ static struct author *find_author(struct tl_mempool *pool, const struct tl_pubke
 }
 
 /* Authors are keys of the genesis file, so there are only so many for ever. */
-static struct author *need_author(struct tl_mempool *pool, const struct tl_waiting *w)
+static struct author *need_author(struct tl_mempool *pool, const struct tl_pending *w)
 {
     struct author *author = find_author(pool, &w->author);
     struct author **bucket = &pool->by_key[key_bucket(&w->author)];
@@ -160,7 +160,7 @@ static bool leaves_room(size_t own, size_t more, size_t left)
 }
 
 static bool has_room(const struct tl_mempool *pool, const struct author *author,
-                     const struct tl_waiting *w)
+                     const struct tl_pending *w)
 {
     const struct member *member = &pool->member[w->member];
     const struct tl_mempool_limits *limits = &pool->limits;
@@ -178,7 +178,7 @@ static bool has_room(const struct tl_mempool *pool, const struct author *author,
 /* A program that ran away does not keep its member from closing a day or revoking its key:
  * who has added little today may add a little more. */
 static bool has_allowance(const struct tl_mempool *pool, const struct author *author,
-                          const struct tl_waiting *w)
+                          const struct tl_pending *w)
 {
     uint64_t limit = pool->limits.day_bytes;
     uint64_t own = author == NULL ? 0 : author->day_bytes;
@@ -199,7 +199,7 @@ void tl_mempool_day(struct tl_mempool *pool, uint64_t day)
     }
 }
 
-static enum tl_status may_put(struct tl_mempool *pool, const struct tl_waiting *w,
+static enum tl_status may_put(struct tl_mempool *pool, const struct tl_pending *w,
                               uint64_t recorded)
 {
     const struct author *author;
@@ -218,7 +218,7 @@ static enum tl_status may_put(struct tl_mempool *pool, const struct tl_waiting *
     return has_room(pool, author, w) ? TL_OK : TL_ERR_FULL;
 }
 
-static struct item *copy_item(const struct tl_waiting *w)
+static struct item *copy_item(const struct tl_pending *w)
 {
     struct item *item = malloc(sizeof *item + w->bytes.len);
     uint8_t *bytes = (uint8_t *)(item + 1);
@@ -232,7 +232,7 @@ static struct item *copy_item(const struct tl_waiting *w)
     return item;
 }
 
-enum tl_status tl_mempool_put(struct tl_mempool *pool, const struct tl_waiting *w,
+enum tl_status tl_mempool_put(struct tl_mempool *pool, const struct tl_pending *w,
                               uint64_t recorded)
 {
     enum tl_status st = may_put(pool, w, recorded);
@@ -303,10 +303,10 @@ static void line_up(struct line *line, struct author *author)
 }
 
 /* The next author of a line, which goes to its end if it has more. */
-static const struct tl_waiting *next_of(struct line *line)
+static const struct tl_pending *next_of(struct line *line)
 {
     struct author *author = line->first;
-    const struct tl_waiting *next = &author->cursor->waiting;
+    const struct tl_pending *next = &author->cursor->waiting;
 
     advance(author);
     line->first = author->behind;
@@ -481,7 +481,7 @@ uint64_t tl_mempool_pending(struct tl_mempool *pool, const struct tl_pubkey *key
     return last;
 }
 
-void tl_mempool_each(struct tl_mempool *pool, bool (*visit)(void *host, const struct tl_waiting *w),
+void tl_mempool_each(struct tl_mempool *pool, bool (*visit)(void *host, const struct tl_pending *w),
                      void *host)
 {
     for (uint32_t m = 0; m < pool->limits.members; m++) {

@@ -10,12 +10,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum tl_status __real_tl_mempool_put(struct tl_mempool *pool, const struct tl_waiting *envelope,
+enum tl_status __real_tl_mempool_put(struct tl_mempool *pool, const struct tl_pending *envelope,
                                      uint64_t recorded);
 uint64_t __real_tl_mempool_pending(struct tl_mempool *pool, const struct tl_pubkey *author,
                                    uint64_t recorded);
 void __real_tl_net_broadcast(struct tl_net *net, enum tl_message number, struct tl_bytes body);
-enum tl_status __wrap_tl_mempool_put(struct tl_mempool *pool, const struct tl_waiting *envelope,
+enum tl_status __wrap_tl_mempool_put(struct tl_mempool *pool, const struct tl_pending *envelope,
                                      uint64_t recorded);
 uint64_t __wrap_tl_mempool_pending(struct tl_mempool *pool, const struct tl_pubkey *author,
                                    uint64_t recorded);
@@ -32,7 +32,7 @@ static bool is_censored(const struct tl_pubkey *author)
            memcmp(key.b, author->b, sizeof key.b) == 0;
 }
 
-enum tl_status __wrap_tl_mempool_put(struct tl_mempool *pool, const struct tl_waiting *envelope,
+enum tl_status __wrap_tl_mempool_put(struct tl_mempool *pool, const struct tl_pending *envelope,
                                      uint64_t recorded)
 {
     if (is_censored(&envelope->author)) {

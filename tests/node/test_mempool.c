@@ -17,9 +17,9 @@ static struct tl_mempool *pool_of(size_t bytes, uint32_t envelopes)
     return tl_mempool_new(&limits);
 }
 
-static struct tl_waiting envelope(uint8_t author, uint64_t sequence)
+static struct tl_pending envelope(uint8_t author, uint64_t sequence)
 {
-    struct tl_waiting w = {.member = author % 2u,
+    struct tl_pending w = {.member = author % 2u,
                            .sequence = sequence,
                            .entries = 1,
                            .bytes = tl_bytes(hundred, sizeof hundred)};
@@ -32,7 +32,7 @@ static struct tl_waiting envelope(uint8_t author, uint64_t sequence)
 
 static const struct tl_pubkey *author_of(uint8_t author)
 {
-    static struct tl_waiting w;
+    static struct tl_pending w;
 
     w = envelope(author, 1);
     return &w.author;
@@ -40,7 +40,7 @@ static const struct tl_pubkey *author_of(uint8_t author)
 
 static const struct tl_hash *id_of(uint8_t author, uint64_t sequence)
 {
-    static struct tl_waiting w;
+    static struct tl_pending w;
 
     w = envelope(author, sequence);
     return &w.id;
@@ -49,7 +49,7 @@ static const struct tl_hash *id_of(uint8_t author, uint64_t sequence)
 static enum tl_status put(struct tl_mempool *pool, uint8_t author, uint64_t sequence,
                           uint64_t recorded)
 {
-    struct tl_waiting w = envelope(author, sequence);
+    struct tl_pending w = envelope(author, sequence);
 
     return tl_mempool_put(pool, &w, recorded);
 }
@@ -70,7 +70,7 @@ static uint64_t next_of(void *host, const struct tl_pubkey *author)
     return seen->next;
 }
 
-static bool take(void *host, const struct tl_waiting *w)
+static bool take(void *host, const struct tl_pending *w)
 {
     struct seen *seen = host;
 
@@ -178,7 +178,7 @@ static uint64_t next_in_chain(void *host, const struct tl_pubkey *author)
     return chain->recorded[author->b[0]] + 1;
 }
 
-static bool take_into_block(void *host, const struct tl_waiting *w)
+static bool take_into_block(void *host, const struct tl_pending *w)
 {
     struct chain *chain = host;
 
@@ -308,7 +308,7 @@ static void test_a_member_has_so_much_a_day(void **state)
 static void test_knows_each_envelope_once(void **state)
 {
     struct tl_mempool *pool = pool_of(100000, 100);
-    struct tl_waiting other = envelope(1, 1);
+    struct tl_pending other = envelope(1, 1);
 
     (void)state;
     assert_int_equal(put(pool, 1, 1, 0), TL_OK);

@@ -43,7 +43,7 @@ void tl_mempool_free(struct tl_mempool *pool);
  * TL_ERR_SEQUENCE (recorded already, or too far ahead); TL_ERR_CONFLICT
  * (another envelope waits under this sequence); TL_ERR_FULL; TL_ERR_LIMIT (its member
  * has had its day, and the key no small part of it); TL_ERR_NO_MEMORY. */
-struct tl_waiting {
+struct tl_pending {
     struct tl_hash id;
     struct tl_pubkey author;
     uint32_t member;
@@ -52,7 +52,7 @@ struct tl_waiting {
     struct tl_bytes bytes;
 };
 TL_MUST_USE enum tl_status tl_mempool_put(struct tl_mempool *pool,
-                                          const struct tl_waiting *envelope, uint64_t recorded);
+                                          const struct tl_pending *envelope, uint64_t recorded);
 
 /* tl_mempool_day says which day it is, by any count: with another one all begin anew. */
 void tl_mempool_day(struct tl_mempool *pool, uint64_t day);
@@ -63,7 +63,7 @@ void tl_mempool_day(struct tl_mempool *pool, uint64_t day);
  * walk.  Nothing is removed. */
 struct tl_mempool_choice {
     uint64_t (*next)(void *host, const struct tl_pubkey *author);
-    bool (*take)(void *host, const struct tl_waiting *envelope);
+    bool (*take)(void *host, const struct tl_pending *envelope);
     void *host;
 };
 void tl_mempool_select(struct tl_mempool *pool, const struct tl_mempool_choice *choice);
@@ -88,7 +88,7 @@ uint32_t tl_mempool_expire(struct tl_mempool *pool, uint64_t now_ms);
 uint64_t tl_mempool_pending(struct tl_mempool *pool, const struct tl_pubkey *author,
                             uint64_t recorded);
 /* tl_mempool_each visits everything that waits (to send it again). */
-void tl_mempool_each(struct tl_mempool *pool, bool (*visit)(void *host, const struct tl_waiting *w),
+void tl_mempool_each(struct tl_mempool *pool, bool (*visit)(void *host, const struct tl_pending *w),
                      void *host);
 
 uint32_t tl_mempool_count(const struct tl_mempool *pool);
