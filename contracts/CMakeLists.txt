@@ -7,7 +7,7 @@ tl_room(tl_contracts PURE
             # a case as it is recorded
             case/case.c case/dealings.c case/facets.c case/index.c case/keys.c case/listing.c case/parties.c case/person_state.c
             case/product.c case/tradeline.c case/vault_state.c case/words.c
-            case/documents_state.c case/plan_parts.c case/statement_line.c
+            case/authority.c case/documents_state.c case/plan_parts.c case/statement_line.c
             # members' rules as data
             policy/explain.c policy/law_rows.c policy/law_table.c policy/policy_check.c policy/policy_wire.c policy/rules.c
             policy/next_step.c policy/scorecard.c policy/steps.c policy/waiting.c
@@ -30,18 +30,18 @@ tl_room(tl_contracts PURE
             lifecycle/choices.c lifecycle/offers.c lifecycle/shifts.c
             lifecycle/documents.c
             # what each kind of entry does
-            entries/agreement.c entries/debits.c entries/disputes.c entries/given.c entries/inherit.c
+            entries/agreement.c entries/blocks.c entries/debits.c entries/disputes.c entries/given.c entries/inherit.c
             entries/law_effects.c entries/legal.c entries/payments.c entries/person.c entries/reach.c
             entries/sale.c entries/spoken.c entries/taken_over.c entries/open_items.c entries/undo.c
             entries/person_effects.c entries/person_ties.c
             # epochs, keys, adopted policies, remittances
             members/authors.c members/portal_key.c members/daily.c members/governance.c members/guilt.c members/inventory.c
-            members/law_tables.c members/motions.c members/policies.c members/remittances.c
+            members/engagements.c members/law_tables.c members/motions.c members/policies.c members/remittances.c
             # time, dispatch, the executor
             engine/apply.c engine/restatement.c engine/day.c engine/removed_holders.c engine/executor.c engine/late_facts.c engine/held.c
             engine/permit.c engine/policy_move.c engine/relay.c engine/tasks.c engine/timers.c engine/work_bound.c
             engine/correction.c engine/correction_deals.c engine/correction_stage.c
-            engine/recalculation.c engine/rerun.c engine/timeline.c
+            engine/authorize.c engine/recalculation.c engine/rerun.c engine/timeline.c
             # evidence for outsiders
             proof/books_audit.c proof/case_receipt.c proof/inclusion.c
             # bureau files
@@ -52,6 +52,7 @@ tl_room(tl_contracts PURE
             include/tl/commission.h include/tl/reg_f.h include/tl/return_codes.h include/tl/fcra.h
             include/tl/scorecard.h include/tl/inclusion.h include/tl/case_receipt.h include/tl/facets.h include/tl/law.h include/tl/law_table.h include/tl/law_rules.def
             include/tl/case_features.h include/tl/days.h include/tl/menu.h include/tl/outlook.h include/tl/product.h include/tl/tradeline.h
+            include/tl/authority.h include/tl/authority.def include/tl/engagement.h
             include/tl/next_step.h include/tl/person.h include/tl/zones.def include/tl/zones.h
             include/tl/metro2.h include/tl/metro2_fields.def include/tl/metro2_rules.def
             include/tl/documents.h include/tl/statement_line.h

@@ -501,6 +501,8 @@ static bool permitted(struct run *r, struct work *w, const struct tl_entry *e)
                                : "the case exists already");
         return false;
     }
+    if (tl_run_has(r, FIX_AUTHORITY)) /* the executor has asked the table */
+        return true;
     if (tl_related(r, w, info->relation) || tl_tradeline_admits(&w->c, r->author.member, e->type))
         return true;
     tl_finding(r, w, info->act ? TL_DECISION_DENIED : TL_DECISION_VIOLATION, e->type,
@@ -580,8 +582,10 @@ static void tell_receiver(struct run *r, struct work *w, const struct tl_entry *
         if (tl_paid_load(r, &key, &paid) != TL_OK)
             return;
     } else if ((e->type != TL_ENTRY_PAYMENT && e->type != TL_ENTRY_PAYMENT_SHARE) ||
-               r->author.member != w->c.agency) {
+               (r->author.member != w->c.agency && !r->third_party)) {
         return;
+    } else {
+        paid.receiver = (uint8_t)r->author.member;
     }
     if ((r->k->member[paid.receiver].roles & TL_ROLE_AGENCY) == 0)
         return;

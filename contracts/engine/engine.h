@@ -20,6 +20,12 @@ void tl_entry_apply(struct run *r, struct work *w, const struct tl_entry *e,
 void tl_entry_effect(struct run *r, struct work *w, const struct tl_entry *e,
                      const union tl_body *body);
 
+/* authorize.c */
+/* NULL: tl/authority.def lets the author record the entry on that case, which is NULL if it is
+ * missing.  Otherwise the words of the denial. */
+const char *tl_authority_fault(struct run *r, const struct work *w, const struct tl_entry *e,
+                               const union tl_body *b);
+
 /* executor.c */
 /* The envelope has caused as much as one may. */
 bool tl_envelope_spent(const struct run *r);

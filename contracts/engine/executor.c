@@ -113,6 +113,8 @@ static void apply_ledger(struct run *r, const struct tl_entry *e, const union tl
         tl_apply_licence(r, e, &body->licence);
     else if (e->type == TL_ENTRY_PLACEMENT_STANDING)
         tl_apply_standing(r, e, &body->standing);
+    else if (e->type == TL_ENTRY_ENGAGEMENT)
+        tl_apply_engagement(r, &body->engagement);
 }
 
 /* ---- the run ----------------------------------------------------------- */
@@ -133,13 +135,48 @@ static enum tl_status defer_entry(struct run *r, uint16_t type, struct tl_bytes 
     return r->status;
 }
 
-/* What a key may no longer say is on record, and does nothing. */
+/* What a key or its member may not say is on record, in no case's history, and does nothing. */
 static enum tl_status void_entry(struct run *r, const struct tl_entry *entry, struct tl_bytes bytes,
-                                 uint32_t position)
+                                 uint32_t position, const char *fault)
 {
     tl_leaf_emit(r, NULL, position, bytes);
-    tl_finding(r, NULL, TL_DECISION_DENIED, entry->type, r->author_fault);
+    tl_finding(r, NULL, TL_DECISION_DENIED, entry->type, fault);
     return r->status;
+}
+
+static const char *table_fault(struct run *r, const struct work *w, const struct tl_entry *entry,
+                               const union tl_body *body)
+{
+    return tl_run_has(r, FIX_AUTHORITY) ? tl_authority_fault(r, w, entry, body) : NULL;
+}
+
+/* Loads the entry's case and brings it up to today.  Gives the denial if the author may not record
+ * the entry there.  Then the case is untouched, or has had only work that was due anyway: timers
+ * move custody, and the answer must not depend on how far the day's slices have come. */
+static const char *case_prepare(struct run *r, struct work *w, const struct tl_entry *entry,
+                                const union tl_body *body, bool *found)
+{
+    const uint64_t first = r->next_leaf;
+    const char *fault;
+    bool overdue;
+
+    tl_work_load(r, w, &entry->case_id, found);
+    if (!*found || r->status != TL_OK)
+        return table_fault(r, NULL, entry, body);
+    overdue = w->c.next_due != TL_DATE_NONE && w->c.next_due <= r->clock.closed_on;
+    fault = overdue ? NULL : table_fault(r, w, entry, body);
+    if (fault != NULL)
+        return fault;
+    tl_timers_run(r, w);
+    if (overdue || r->next_leaf != first)
+        fault = table_fault(r, w, entry, body);
+    if (fault != NULL) {
+        tl_case_keep(r, w);
+        return fault;
+    }
+    tl_notes_case_done(r, w);
+    tl_notes_day(r, w, r->clock.closed_on + 1);
+    return NULL;
 }
 
 static enum tl_status run_entry(struct run *r, struct tl_bytes bytes, uint32_t position)
@@ -148,6 +185,7 @@ static enum tl_status run_entry(struct run *r, struct tl_bytes bytes, uint32_t p
     struct work *w = &r->k->work;
     union tl_body body;
     struct tl_entry entry;
+    const char *fault;
     bool found = false;
     enum tl_status status = tl_entry_decode(&entry, &body, &info, bytes);
 
@@ -156,28 +194,25 @@ static enum tl_status run_entry(struct run *r, struct tl_bytes bytes, uint32_t p
     TL_INVARIANT(tl_run_ok(r));
     r->decisions = 0; /* what time does now is counted by itself */
     if (r->author_fault != NULL)
-        return void_entry(r, &entry, bytes, position);
+        return void_entry(r, &entry, bytes, position, r->author_fault);
     if (status != TL_OK)
         return status;
     if (tl_envelope_spent(r))
         return defer_entry(r, entry.type, bytes, position);
     tl_day_slice(r);
-    if (info->about_case) {
-        tl_work_load(r, w, &entry.case_id, &found);
-        if (found && r->status == TL_OK)
-            tl_timers_run(r, w);
-        if (found) {
-            tl_notes_case_done(r, w);
-            tl_notes_day(r, w, r->clock.closed_on + 1);
-        }
-    }
+    fault = info->about_case ? case_prepare(r, w, &entry, &body, &found) : NULL;
     if (r->status != TL_OK)
         return r->status;
+    if (fault != NULL)
+        return void_entry(r, &entry, bytes, position, fault);
     tl_leaf_emit(r, found ? w : NULL, position, bytes);
+    r->third_party =
+        found && tl_run_has(r, FIX_AUTHORITY) && !tl_related(r, w, TL_OF_OWNER_OR_HOLDER);
     if (info->about_case)
         tl_entry_apply(r, found ? w : NULL, &entry, &body);
     else
         apply_ledger(r, &entry, &body);
+    r->third_party = false;
     TL_INVARIANT(r->status != TL_OK || tl_run_ok(r));
     tl_person_spread(r);
     return r->status;

@@ -44,8 +44,17 @@ static void overdue_tried(struct run *r, struct work *w)
     r->k->watch = watch;
 }
 
-/* As the entry is judged that records the act; money may come to anybody. */
-static bool is_stranger(const struct run *r, const struct work *w, const struct tl_act *act)
+/* Money may still come to a former holder, but it may not go and get any. */
+static bool table_allows(struct run *r, const struct work *w, uint16_t type)
+{
+    static const union tl_body body;
+    const struct tl_entry entry = {.type = type == TL_ENTRY_PAYMENT ? TL_ENTRY_DEBIT_NOTICE : type};
+
+    return tl_authority_fault(r, w, &entry, &body) == NULL;
+}
+
+/* As the entry is judged that records the act; before rules 16, money may come to anybody. */
+static bool is_stranger(struct run *r, const struct work *w, const struct tl_act *act)
 {
     static const uint16_t recorded_as[TL_ACTS] = {
         [TL_ACT_CONTACT] = TL_ENTRY_CONTACT_ATTEMPT,
@@ -66,6 +75,8 @@ static bool is_stranger(const struct run *r, const struct work *w, const struct 
         return false; /* back to whose it is */
     if (act->kind == TL_ACT_PLACE && tl_related(r, w, TL_OF_AGENCY))
         return false; /* it asks before it accepts */
+    if (tl_run_has(r, FIX_AUTHORITY))
+        return !table_allows(r, w, recorded_as[act->kind]);
     if (tl_tradeline_admits(&w->c, r->author.member, recorded_as[act->kind]))
         return false;
     return !tl_related(r, w, tl_type_find(recorded_as[act->kind])->relation);
@@ -89,6 +100,7 @@ enum tl_status tl_contract_permit(struct tl_contract *contract, struct tl_overla
         return TL_ERR_DENIED;
     r.author.member = asked->member;
     r.author.roles = contract->member[asked->member].roles;
+    r.bureaus = (r.author.roles & TL_ROLE_BUREAU) != 0 ? UINT32_C(1) << asked->member : 0;
     tl_work_load(&r, w, &asked->entry->case_id, &found);
     if (r.status == TL_OK && found)
         overdue_tried(&r, w);

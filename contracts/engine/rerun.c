@@ -108,6 +108,7 @@ static void row_run(struct rerun *out, const struct tl_timeline_row *row, bool a
 
     tl_timeline_read(row, &told);
     side->author.member = row->member;
+    side->third_party = row->third_party;
     if (row->by_portal != ((side->author.rights & TL_RIGHT_PORTAL) != 0))
         side->author.rights ^= TL_RIGHT_PORTAL;
     if (is_offer(told.e.type))

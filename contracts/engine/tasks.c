@@ -213,7 +213,7 @@ void tl_task_entry(struct run *r, struct work *w, const struct tl_entry *e, cons
     returned = returned_item(&w->c, e, b);
     if (returned != 0)
         letter_returned(w, returned, r->clock.closed_on + 1);
-    else
+    else if (!r->third_party) /* only the owner and the holder complete a step */
         deed_note(w, e, deed_of(r, w, e, b));
 }
 

@@ -132,7 +132,8 @@ bool tl_timeline_row_of(struct run *r, const struct tl_entry *e, const union tl_
                                     .member = (uint8_t)r->author.member,
                                     .leaf = r->entry_leaf,
                                     .entry = tl_buf_bytes(&out),
-                                    .by_portal = (r->author.rights & TL_RIGHT_PORTAL) != 0};
+                                    .by_portal = (r->author.rights & TL_RIGHT_PORTAL) != 0,
+                                    .third_party = r->third_party && !r->relaying};
     if (e->type == TL_ENTRY_INTEREST_WAIVED && b->waiver.from_on != TL_DATE_NONE)
         row->on = sooner(row->on, b->waiver.from_on);
     return fits;

@@ -119,7 +119,7 @@ bool tl_dispute_acknowledge(struct work *w, struct tl_bytes name)
 }
 
 /* The open dispute of that name; who names none means one without a name, or the oldest. */
-static const struct tl_open_dispute *dispute_meant(const struct work *w, struct tl_bytes name)
+const struct tl_open_dispute *tl_dispute_meant(const struct work *w, struct tl_bytes name)
 {
     const struct tl_open_dispute *dispute = tl_dispute_find(w, name);
 
@@ -240,7 +240,7 @@ void tl_dispute_resolve(struct run *r, struct work *w, const struct tl_entry *e,
     TL_CHECK(b->outcome <= TL_OUTCOME_WITHDRAWN && b->corrected_minor >= 0);
     struct why why =
         tl_why_entry(r, w->c.floor_on, "engine.resolution", "an answered dispute lifts its hold");
-    const struct tl_open_dispute *dispute = dispute_meant(w, b->dispute);
+    const struct tl_open_dispute *dispute = tl_dispute_meant(w, b->dispute);
 
     /* Both parties may record one end: the second ends no other dispute, and corrects nothing. */
     if (dispute == NULL && b->dispute.len != 0) {

@@ -46,6 +46,8 @@ void tl_apply_notice(struct run *r, struct work *w, const struct tl_entry *e,
 void tl_apply_furnished(struct run *r, struct work *w, const struct tl_entry *e,
                         const struct tl_body_furnished *b);
 const struct tl_open_dispute *tl_dispute_find(const struct work *w, struct tl_bytes name);
+/* The same, but without a name it falls back on the oldest. */
+const struct tl_open_dispute *tl_dispute_meant(const struct work *w, struct tl_bytes name);
 /* Its notice was acknowledged; false: none of that name is open. */
 bool tl_dispute_acknowledge(struct work *w, struct tl_bytes name);
 
@@ -100,6 +102,13 @@ void tl_apply_payment(struct run *r, struct work *w, const struct tl_entry *e,
                       const struct tl_body_payment *b);
 void tl_apply_reversal(struct run *r, struct work *w, const struct tl_entry *e,
                        const struct tl_body_reversal *b);
+
+/* blocks.c */
+/* Whether the bureau that sends an IDTHEFT_RESCIND or TRAFFICKING_ENDED has anything to end. */
+bool tl_block_is_own(const struct run *r, const struct work *w, uint16_t type);
+/* Notes whose reports stand after an entry that sets or lifts `holds`, and gives those of them that
+ * it does set or lift. */
+uint32_t tl_blocks_change(const struct run *r, struct work *w, uint16_t type, uint32_t holds);
 
 /* person.c */
 void tl_apply_person(struct run *r, struct work *w, const struct tl_entry *e,

@@ -154,6 +154,8 @@ void tl_case_inherit(struct run *r, struct work *w, const struct tl_case *old)
     c->bankruptcy_on = old->bankruptcy_on;
     c->deceased_on = old->deceased_on;
     c->idtheft_on = old->idtheft_on;
+    c->idtheft_by = old->idtheft_by;
+    c->trafficking_by = old->trafficking_by;
     c->sue_until_on = old->sue_until_on;
     facets_inherit(r, w, old);
     disputes_inherit(r, w, old);

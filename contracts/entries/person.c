@@ -139,7 +139,8 @@ static void fraud_clock(struct work *w, const struct tl_entry *e)
 {
     if (e->type == TL_ENTRY_IDTHEFT_REPORT || e->type == TL_ENTRY_IDTHEFT_BLOCK)
         w->c.idtheft_on = sooner(w->c.idtheft_on, e->value_date);
-    else if (e->type == TL_ENTRY_IDTHEFT_RESCIND)
+    else if (e->type == TL_ENTRY_IDTHEFT_RESCIND &&
+             (w->c.fact_holds & BIT(FRAUD_INVESTIGATION)) == 0)
         w->c.idtheft_on = TL_DATE_NONE;
 }
 
@@ -198,12 +199,19 @@ static void remember(const struct run *r, struct work *w, const struct tl_entry 
 void tl_apply_person(struct run *r, struct work *w, const struct tl_entry *e,
                      const union tl_body *b)
 {
-    const struct event *event = event_of(e->type);
+    struct event own = *event_of(e->type);
+    const struct event *event = &own;
     struct why why = tl_why_entry(r, w->c.floor_on, event->rule, event->citation);
 
     TL_CHECK((event->holds >> TL_HOLDS) == 0);
     if (event->rule == events[0].rule && !b->cease.written) {
         tl_finding(r, w, TL_DECISION_ALERT, e->type, "not in writing: it binds nobody yet");
+        return;
+    }
+    own.holds = tl_blocks_change(r, w, e->type, own.holds);
+    if (own.holds == 0) {
+        tl_finding(r, w, TL_DECISION_ALERT, e->type,
+                   "another member reported it too, so it stands");
         return;
     }
     if (event->holds == BIT(BANKRUPTCY_STAY) ? !stay_change(w, e, b, whom(e, b))

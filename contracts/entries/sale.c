@@ -8,7 +8,10 @@
 #include "entries.h"
 #include "lifecycle/lifecycle.h"
 
+#include "tl/authority.h"
 #include "tl/check.h"
+
+#include <string.h>
 
 /* Back to whoever sold it a debt may go whatever holds it: 12 CFR 1006.30(b)(2),
  * 15 USC 1681m(f)(3). */
@@ -56,6 +59,26 @@ static bool debt_load(struct run *r, const struct work *w, struct tl_debt *debt)
     return status == TL_OK;
 }
 
+/* Anybody can put any debt id into an AGREEMENT.  One case must not take the place of another
+ * owner's in the record of sales, which a buyer inherits from. */
+static bool debt_is_anothers(struct run *r, const struct work *w)
+{
+    struct tl_debt debt;
+    struct tl_case first;
+    enum tl_status status;
+
+    if (!tl_run_has(r, FIX_AUTHORITY))
+        return false;
+    if (debt_load(r, w, &debt))
+        return debt.buyer != w->c.owner && debt.seller != w->c.owner;
+    if (memcmp(w->c.debt_id.b, w->c.id.b, TL_ID_BYTES) == 0)
+        return false;
+    status = tl_case_load(&first, r->state, &w->c.debt_id);
+    if (status != TL_ERR_NOT_FOUND)
+        tl_run_fail(r, status);
+    return status == TL_OK && first.owner != w->c.owner;
+}
+
 static void debt_keep(struct run *r, const struct work *w)
 {
     const struct tl_debt debt = {w->c.id,           w->c.owner,       w->c.sale_to,
@@ -75,6 +98,8 @@ static void sale_accept(struct run *r, struct work *w, const struct tl_entry *e)
 
     if (!w->c.for_sale || w->c.sale_back != back || w->c.sale_to != (uint8_t)r->author.member)
         fault = "the debt is not offered to this member";
+    else if (fault == NULL && debt_is_anothers(r, w))
+        fault = "the debt id is that of another member's debt";
     if (fault != NULL) {
         tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
         return;
@@ -154,6 +179,8 @@ const char *tl_debt_inherit(struct run *r, struct work *w, int64_t principal_min
     struct tl_debt debt;
     struct tl_case old;
 
+    if (debt_is_anothers(r, w))
+        return TL_NO_PARTY_SAYS;
     if (!debt_load(r, w, &debt))
         return r->status == TL_OK ? NULL : "the store failed";
     if (debt.buyer != w->c.owner)

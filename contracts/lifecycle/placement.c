@@ -8,6 +8,7 @@
 #include "balance/balance.h"
 #include "lifecycle.h"
 
+#include "tl/authority.h"
 #include "tl/check.h"
 #include "tl/hash.h"
 
@@ -116,6 +117,7 @@ static void placement_begin(struct run *r, struct work *w, const struct why *why
     w->c.holder = w->c.agency;
     w->c.recall_notice_on = TL_DATE_NONE;
     tl_collector_changes(r, w);
+    w->c.holders = tl_case_holders(&w->c) | UINT32_C(1) << w->c.agency;
     w->c.placements++;
     w->c.placed_on = why->date;
     w->c.placed_minor = tl_case_balance(&w->c);

@@ -39,6 +39,11 @@ void tl_apply_evidence(struct run *r, const struct tl_body_evidence *body);
 /* inventory.c */
 void tl_apply_inventory(struct run *r, const struct tl_entry *e, const struct tl_body_inventory *b);
 
+/* engagements.c */
+void tl_apply_engagement(struct run *r, const struct tl_body_engagement *b);
+/* The roles for which `client` has engaged `service`; 0: it has not. */
+uint16_t tl_engaged_roles(struct run *r, uint32_t client, uint32_t service);
+
 /* law_tables.c */
 void tl_apply_law_table(struct run *r, const struct tl_body_law_table *body);
 void tl_apply_law_propose(struct run *r, const struct tl_entry *e,

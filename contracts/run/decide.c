@@ -133,7 +133,8 @@ uint64_t tl_decide(struct run *r, struct work *w, enum tl_type type, const struc
         r->decisions++;
         return r->entry_leaf;
     }
-    tl_kpi_count(r, type);
+    if (w != NULL || !tl_run_has(r, FIX_AUTHORITY)) /* no stranger moves the counts of debts */
+        tl_kpi_count(r, type);
     TL_CHECK(why->rule != NULL && why->citation != NULL && why->date != TL_DATE_NONE);
     tl_write_array(&out, (uint32_t)tl_decision_record.count);
     tl_write_uint(&out, (uint64_t)type);

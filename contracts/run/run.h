@@ -256,7 +256,7 @@ struct run {
     uint32_t traced_count;
     uint64_t entry_leaf;
     struct tl_hash entry_hash; /* of that leaf, as in the log's tree */
-    bool aside;                /* its author neither owns nor holds the case, since rules 16 */
+    bool third_party;          /* its author neither owns nor holds the case, since rules 16 */
     uint32_t decisions;        /* of the present cause */
     uint64_t unreviewed[2];    /* rules of law it rests on whose rows nobody reviewed: bits */
     /* The keys under which the entry at hand reported something, and whether a report is being

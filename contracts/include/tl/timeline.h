@@ -21,7 +21,7 @@
     FIELD(T, U64, leaf, UINT64_MAX, NULL)                                                          \
     FIELD(T, BIN, entry, TL_TIMELINE_BYTES, NULL)                                                  \
     FIELD(T, BOOL, by_portal, 0, NULL, 15, 0)                                                      \
-    FIELD(T, BOOL, aside, 0, NULL, 16, 0) /* its author neither owned nor held the case */
+    FIELD(T, BOOL, third_party, 0, NULL, 16, 0) /* its author neither owned nor held the case */
 #define TL_TIMELINE_BASE_FIELDS(FIELD, T)                                                          \
     FIELD(T, I32, on, 0, NULL)      /* the day that was open */                                    \
     FIELD(T, I32, from_on, 0, NULL) /* an entry of an earlier day has no place after it */         \
