@@ -128,7 +128,9 @@ void tl_held_missed(struct run *r, struct work *w, enum tl_stage to, const struc
 void tl_effort_of_rule(struct run *r, struct work *w, uint32_t index, uint32_t decisions);
 void tl_effort_of_calendar(struct run *r, struct work *w, uint32_t decisions);
 bool tl_effort_spent(const struct run *r);
-void tl_case_bring_back(struct work *w);
+/* Before a case is stored: its owner's count has it while it is open and set aside (tl/aside.h). */
+void tl_aside_keep(struct run *r, const struct work *w);
+void tl_case_bring_back(struct run *r, struct work *w);
 
 /* timers.c */
 void tl_timers_run(struct run *r, struct work *w);

@@ -175,7 +175,7 @@ static void move(struct run *r, struct work *w, const struct tl_policy *to)
     w->c.terms_offered = terms_in(to, w->policy, w->c.terms_offered);
     rules_move(r, w, to);
     w->policy = to;
-    tl_case_bring_back(w);
+    tl_case_bring_back(r, w);
     w->c.floor_on = later(w->c.floor_on, today); /* the new version decides nothing before */
     w->on = today;
     pass_what_is_behind(w, today);

@@ -322,6 +322,7 @@ static void restart(struct run *r, struct work *w)
 
 void tl_case_keep(struct run *r, struct work *w)
 {
+    tl_aside_keep(r, w);
     if (r->status == TL_OK)
         tl_work_store(r, w, tl_timers_next(w));
     restart(r, w);

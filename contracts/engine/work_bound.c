@@ -6,6 +6,7 @@
  * the law by writing a policy that never ends. */
 #include "engine.h"
 
+#include "tl/aside.h"
 #include "tl/check.h"
 
 static bool exceeds(const struct run *r, const struct effort *effort, uint32_t decisions_max)
@@ -58,8 +59,24 @@ void tl_effort_of_calendar(struct run *r, struct work *w, uint32_t decisions)
               "stopped; to try again, run: tally policy move");
 }
 
-void tl_case_bring_back(struct work *w)
+static void mark(struct run *r, const struct work *w, bool marked)
 {
+    static const uint8_t one = 1;
+    const struct tl_state_key key = tl_key_aside(w->c.owner, &w->c.id);
+
+    if (w->c.aside != TL_ASIDE_NONE && r->status == TL_OK)
+        tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&key),
+                                      marked ? tl_bytes(&one, 1) : TL_BYTES_NONE));
+}
+
+void tl_aside_keep(struct run *r, const struct work *w)
+{
+    mark(r, w, !tl_case_ended(&w->c));
+}
+
+void tl_case_bring_back(struct run *r, struct work *w)
+{
+    mark(r, w, false);
     w->c.aside = TL_ASIDE_NONE;
     w->c.aside_on = 0;
     w->c.aside_rule = 0;

@@ -1,6 +1,7 @@
 /* STATUS: where the node stands, and in words why it does not move. */
 #include "node.h"
 
+#include "tl/aside.h"
 #include "tl/clock.h"
 #include "tl/days.h"
 
@@ -252,6 +253,7 @@ void tl_report_status(struct tl_node *node, struct tl_buf *out)
     uint64_t now_ms = tl_clock_mono_ms();
     struct tl_bft_status bft;
     struct tl_clock clock;
+    uint64_t aside;
     char why[TL_API_REASON_MAX];
     uint8_t where[TL_API_REASON_MAX];
     struct tl_node_status s = {.version = tl_bytes_str(TL_VERSION),
@@ -280,6 +282,9 @@ void tl_report_status(struct tl_node *node, struct tl_buf *out)
     add_counters(node, &s.counters, &buf);
     add_counter(&s.counters, &buf, TL_COUNTER_WORK, clock.work_left);
     add_day_counters(node, &s.counters, &buf);
+    if (tl_aside_count(tl_chain_state(node->chain), (uint8_t)node->self, &aside) == TL_OK &&
+        aside != 0)
+        add_counter(&s.counters, &buf, TL_COUNTER_ASIDE, aside);
     tl_record_write(&tl_node_status_record, &s, out);
 }
 

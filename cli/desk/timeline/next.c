@@ -54,6 +54,7 @@ static const char *const waits[][2] = {
     {"no_due_date", "The debt has no due date."},
     {"installment", "Nothing is late before the next installment[ on {until_on}]."},
     {"no_rule", "The policy has no further step."},
+    {"set_aside", "The debt is set aside, and nobody is contacted: {why}."},
     {"says_paid", "The customer says it is paid. Reminders pause[ through {until_on}]."},
     {"bank_inbox", "A bank receipt may be this customer's. Reminders wait until it is matched."},
     {NULL, NULL}};

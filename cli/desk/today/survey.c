@@ -4,6 +4,7 @@
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/today.h"
+#include "client/business_date.h"
 #include "messages/journal.h"
 #include "work/work_words.h"
 #include "workspace/inside.h"
@@ -294,6 +295,23 @@ static enum tl_status add_approvals(struct tl_workspace *ws, struct tl_json *sur
     return status;
 }
 
+/* What keeps the policy from asking for work. */
+static void add_obstacles(struct tl_json *survey, struct tl_casebook *book)
+{
+    struct tl_day_limit limit;
+    struct tl_why ignored = {0}; /* the page then says only that days are open */
+
+    if (book->closed_on < tl_today() - 1 &&
+        tl_day_limit_ask(book->client, &limit, &ignored) == TL_OK &&
+        book->closed_on >= limit.over_on)
+        tl_json_set_int(survey, "next_close_s", tl_day_limit_end_s(&limit, book->closed_on + 1));
+    tl_json_set_int(survey, "set_aside",
+                    tl_db_number(book->db,
+                                 "SELECT count(*) FROM next_step x CROSS JOIN progress p WHERE "
+                                 "x.waits_for = 'set_aside' AND x.member = p.member",
+                                 NULL, 0, 0));
+}
+
 static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, struct tl_why *why)
 {
     struct tl_casebook *book;
@@ -311,6 +329,7 @@ static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, stru
     tl_date_text(day, book->closed_on);
     if (book->closed_on != TL_DATE_NONE)
         tl_json_set_str(survey, "closed_on", day);
+    add_obstacles(survey, book);
     add_work(survey, book, records);
     tl_survey_sending(survey, book, records);
     status = tl_db_status(records->db, why);

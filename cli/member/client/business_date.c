@@ -1,9 +1,15 @@
 /* business_date.c -- asks the node for its status and takes the date from it. */
 #include "business_date.h"
 
+#include "base/date_read.h"
+#include "base/moment.h"
+#include "base/today.h"
 #include "requests.h"
 
+#include "tl/days.h"
 #include "tl/entry.h"
+
+#include <stdio.h>
 
 enum tl_status tl_business_work(struct tl_client *client, int32_t *closed_on, bool *left,
                                 struct tl_why *why)
@@ -26,4 +32,49 @@ enum tl_status tl_business_date(struct tl_client *client, int32_t *closed_on, st
     bool left;
 
     return tl_business_work(client, closed_on, &left, why);
+}
+
+struct tl_day_limit tl_day_limit_of(struct tl_list counters)
+{
+    struct tl_day_limit limit = {.over_on = TL_DATE_MAX};
+    struct tl_counter counter;
+
+    while (tl_list_next(&counters, &tl_counter_record, &counter)) {
+        if (tl_bytes_eq(counter.name, tl_bytes_str(TL_COUNTER_DAY_OVER)) &&
+            counter.value < TL_DATE_MAX)
+            limit.over_on = (int32_t)counter.value;
+        if (tl_bytes_eq(counter.name, tl_bytes_str(TL_COUNTER_NEXT_DAY_OVER)) &&
+            counter.value < INT64_MAX / 2)
+            limit.next_over_s = (int64_t)counter.value;
+    }
+    return limit;
+}
+
+enum tl_status tl_day_limit_ask(struct tl_client *client, struct tl_day_limit *limit,
+                                struct tl_why *why)
+{
+    struct tl_node_status status;
+    const enum tl_status result = tl_ask_status(client, &status, why);
+
+    *limit = tl_day_limit_of(result == TL_OK ? status.counters : (struct tl_list){0});
+    return result;
+}
+
+int64_t tl_day_limit_end_s(const struct tl_day_limit *limit, int32_t day)
+{
+    return limit->next_over_s + ((int64_t)day - limit->over_on - 1) * 86400;
+}
+
+const char *tl_day_limit_text(char out[TL_DAY_LIMIT_TEXT], const struct tl_day_limit *limit,
+                              int32_t day)
+{
+    const int64_t end_s = tl_day_limit_end_s(limit, day);
+    char date[TL_DATE_TEXT];
+    char end[TL_MOMENT_TEXT];
+
+    tl_date_text(date, day);
+    tl_moment_text(end, end_s, tl_local_offset_min(end_s));
+    (void)snprintf(out, TL_DAY_LIMIT_TEXT,
+                   "%s is not over on this shared ledger: it can be closed from %s", date, end);
+    return out;
 }

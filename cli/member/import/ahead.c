@@ -44,8 +44,10 @@ static void day_add(struct tl_shadow_history *history, const struct tl_pubkey *k
     const struct tl_body_day day = {date};
     const struct tl_entry entry = {.type = TL_ENTRY_DAY_CLOSE, .value_date = date};
 
+    /* At noon UTC of the next day, it is over at every offset. */
     if (tl_entry_encode(&buf, &entry, &day))
-        tl_shadow_add(history, key, (uint64_t)(date + 1) * DAY_MS, entry.type, tl_buf_bytes(&buf));
+        tl_shadow_add(history, key, (uint64_t)(date + 1) * DAY_MS + DAY_MS / 2, entry.type,
+                      tl_buf_bytes(&buf));
 }
 
 /* What came before is over, the list is entered, and seven days pass. */

@@ -26,6 +26,7 @@ struct sending {
     const struct tl_import_plan *plan;
     struct tl_submitter *submitter;
     struct tl_people_behind people;
+    int32_t last_close; /* the plan's, or the last day that the ledger lets anybody close */
 };
 
 /* ---- sending ---- */
@@ -94,7 +95,8 @@ static enum tl_status send_all(struct sending *sending, struct tl_import_result 
         if (batch->item[i].known != 0)
             continue;
         if (plan->close_days)
-            status = days_until(s, earlier(batch->item[i].date - 1, plan->last_close), result, why);
+            status =
+                days_until(s, earlier(batch->item[i].date - 1, sending->last_close), result, why);
         if (status == TL_OK)
             status = tl_submitter_add(s, tl_batch_entry(batch, i), why);
         if (status == TL_OK && ++result->sent % stretch == 0)
@@ -102,7 +104,7 @@ static enum tl_status send_all(struct sending *sending, struct tl_import_result 
         tl_progress_step(&progress, i);
     }
     if (status == TL_OK && plan->close_days)
-        status = days_until(s, earlier(plan->has_until ? plan->until : last, plan->last_close),
+        status = days_until(s, earlier(plan->has_until ? plan->until : last, sending->last_close),
                             result, why);
     if (status == TL_OK)
         status = tl_submitter_flush(s, why);
@@ -125,6 +127,22 @@ static enum tl_status prepare(struct sending *sending, struct tl_why *why)
     return plan->run != NULL ? tl_run_note(plan->run, sending->batch, why) : TL_OK;
 }
 
+static enum tl_status last_close_find(struct sending *sending, int32_t closed_on,
+                                      struct tl_why *why)
+{
+    const struct tl_import_plan *plan = sending->plan;
+    struct tl_day_limit limit;
+    char text[TL_DAY_LIMIT_TEXT];
+    const enum tl_status status = tl_day_limit_ask(plan->client, &limit, why);
+    const int32_t wanted = earlier(plan->until, plan->last_close);
+
+    sending->last_close = earlier(plan->last_close, limit.over_on);
+    if (plan->has_until && wanted > limit.over_on && wanted > closed_on)
+        tl_inform(tl_client_listener(plan->client), NULL, "%s",
+                  tl_day_limit_text(text, &limit, wanted));
+    return status;
+}
+
 /* One pass: what the ledger does not have yet. */
 static enum tl_status pass(struct sending *sending, struct tl_import_result *result,
                            struct tl_entry_notes *notes, struct tl_why *why)
@@ -133,6 +151,8 @@ static enum tl_status pass(struct sending *sending, struct tl_import_result *res
     const struct tl_import_plan *plan = sending->plan;
     enum tl_status status = tl_business_date(plan->client, &result->closed_on, why);
 
+    if (status == TL_OK && plan->close_days)
+        status = last_close_find(sending, result->closed_on, why);
     if (status == TL_OK)
         status = tl_known_mark(batch, plan->client, result->deferred == 0 ? notes : NULL, why);
     if (status == TL_OK && result->deferred == 0)

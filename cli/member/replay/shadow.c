@@ -2,6 +2,7 @@
 #include "shadow.h"
 
 #include "tl/contract.h"
+#include "tl/days.h"
 #include "tl/store.h"
 #include "tl/store_mem.h"
 
@@ -95,6 +96,12 @@ static void gather_adopted(struct tl_shadow_history *history,
 
 /* What was deferred had no effect, and neither had a publication that was denied: the
  * decision stands right behind the entry. */
+static void deny(struct tl_shadow_item *item)
+{
+    item->denied = true;
+    item->in_force_from = 0;
+}
+
 static void gather_decision(struct tl_shadow_history *history, const struct tl_past_leaf *leaf)
 {
     bool behind = history->count > 0 && leaf->index == history->last_leaf + 1u;
@@ -104,7 +111,7 @@ static void gather_decision(struct tl_shadow_history *history, const struct tl_p
     else if (behind && leaf->decision.type == TL_DECISION_DEFERRED)
         history->count--;
     else if (behind && leaf->decision.type == TL_DECISION_DENIED)
-        history->item[history->count - 1u].in_force_from = 0;
+        deny(&history->item[history->count - 1u]);
 }
 
 static enum tl_status gather_leaf(void *host, const struct tl_past_leaf *leaf)
@@ -430,9 +437,21 @@ static enum tl_status day_finish(struct player *player, const struct tl_shadow_i
 
 /* ---- watches ----------------------------------------------------------- */
 
-static int32_t day_of(uint64_t time_ms)
+/* By the offset of the epoch that the replay has reached. */
+static int32_t last_day_over(struct player *player, uint64_t time_ms)
 {
-    return (int32_t)(time_ms / UINT64_C(86400000));
+    struct tl_overlay *state = state_of(player);
+    struct tl_epoch_mark mark;
+    struct tl_epoch_plan plan;
+    struct tl_genesis config;
+    struct tl_bytes bytes;
+
+    if (state != NULL && tl_epoch_mark_load(&mark, state) == TL_OK && mark.number != 0 &&
+        tl_epoch_plan_load(state, mark.number, &bytes) == TL_OK &&
+        tl_record_decode(&tl_epoch_plan_record, &plan, bytes) == TL_OK &&
+        tl_record_decode(&tl_genesis_record, &config, plan.config) == TL_OK)
+        return tl_last_day_over(&config, time_ms);
+    return tl_last_day_over(&player->history->genesis.genesis, time_ms);
 }
 
 static enum tl_status watch_see(struct player *player)
@@ -445,13 +464,13 @@ static enum tl_status watch_see(struct player *player)
 
 /* The day an entry ends: of a DAY_CLOSE; where blocks tell the time, the day
  * before its block's. */
-static int32_t day_ended(const struct player *player, const struct tl_shadow_item *item)
+static int32_t day_ended(struct player *player, const struct tl_shadow_item *item)
 {
     struct tl_entry entry = {0};
 
     if (player->history->genesis.genesis.time_source == TL_TIME_BLOCK)
-        return day_of(item->time_ms) - 1;
-    if (item->type != TL_ENTRY_DAY_CLOSE ||
+        return last_day_over(player, item->time_ms);
+    if (item->type != TL_ENTRY_DAY_CLOSE || item->denied ||
         tl_record_decode(&tl_entry_record, &entry,
                          tl_bytes(player->history->bytes + item->at, item->len)) != TL_OK)
         return TL_DATE_MIN;
@@ -467,8 +486,9 @@ int32_t tl_shadow_first_day(const struct tl_shadow_history *history)
 {
     const struct tl_genesis *genesis = &history->genesis.genesis;
 
-    return genesis->time_source == TL_TIME_BLOCK ? day_of(genesis->created_ms)
-                                                 : genesis->first_date + 1;
+    return genesis->time_source == TL_TIME_BLOCK
+               ? tl_last_day_over(genesis, genesis->created_ms) + 1
+               : genesis->first_date + 1;
 }
 
 /* No entry ends a day before the ledger's first. */
@@ -487,7 +507,7 @@ static enum tl_status watch_start(struct player *player)
 static enum tl_status watch_before(struct player *player, const struct tl_shadow_item *item)
 {
     bool by_block = player->history->genesis.genesis.time_source == TL_TIME_BLOCK;
-    int32_t ended = day_ended(player, item);
+    int32_t ended = watch_next(player) != NULL ? day_ended(player, item) : TL_DATE_MIN;
     const struct tl_shadow_watch *watch;
     enum tl_status status = TL_OK;
 

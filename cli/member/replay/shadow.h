@@ -30,6 +30,7 @@ struct tl_shadow_item {
     uint64_t time_ms;
     struct tl_pubkey author;
     uint16_t type;
+    bool denied;
     uint64_t in_force_from; /* height; of a policy published or adopted, 0: it never was */
     size_t at;              /* in `bytes` of the history */
     size_t len;

@@ -6,6 +6,20 @@
 
 #include <stdio.h>
 
+static void aside_detail(struct tl_next_words *out, const struct tl_policy *policy,
+                         const struct tl_case *c)
+{
+    if (c->aside == TL_ASIDE_POLICY && c->aside_rule != 0 && c->aside_rule <= policy->rule_count)
+        (void)snprintf(out->detail, sizeof out->detail,
+                       "its policy's rules kept falling due, last '%s'; correct the policy, then "
+                       "run 'tally policy move'",
+                       policy->rule[c->aside_rule - 1u].id);
+    else
+        (void)snprintf(
+            out->detail, sizeof out->detail,
+            "its installments or deadlines kept falling due; run 'tally policy move' to try again");
+}
+
 void tl_next_words(struct tl_next_words *out, const struct tl_next_step *next,
                    const struct tl_policy *policy, const struct tl_case *c)
 {
@@ -26,4 +40,6 @@ void tl_next_words(struct tl_next_words *out, const struct tl_next_step *next,
                        tl_name_of(&tl_hold_names, next->hold));
     else if (next->wait == TL_REASON_BLOCKED)
         tl_held_reason(&detail, next->law, next->why, c->jurisdiction);
+    else if (next->wait == TL_REASON_SET_ASIDE)
+        aside_detail(out, policy, c);
 }

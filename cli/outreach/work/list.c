@@ -8,6 +8,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "book/table.h"
+#include "client/business_date.h"
 #include "db/db_spool.h"
 #include "records/complaints.h"
 #include "records/messages.h"
@@ -288,6 +289,23 @@ static void tell_inbox(const struct listing *l)
                            NULL, 0, 0));
 }
 
+/* Nobody is told to close a day that the ledger would refuse. */
+static void tell_open_days(const struct tl_listener *listener, const struct tl_casebook *book,
+                           const char *closed)
+{
+    struct tl_day_limit limit;
+    struct tl_why ignored = {0};
+    char text[TL_DAY_LIMIT_TEXT];
+
+    if (tl_day_limit_ask(book->client, &limit, &ignored) == TL_OK &&
+        book->closed_on >= limit.over_on)
+        tl_inform(listener, NULL, "work that fell due after %s is missing: %s", closed,
+                  tl_day_limit_text(text, &limit, book->closed_on + 1));
+    else
+        tl_warn(listener, "open_days",
+                "no day after %s is closed yet, so work that fell due since is missing", closed);
+}
+
 void tl_work_tell_day(const struct tl_listener *listener, const struct tl_casebook *book)
 {
     char day[TL_DATE_TEXT];
@@ -296,8 +314,7 @@ void tl_work_tell_day(const struct tl_listener *listener, const struct tl_casebo
     if (book->closed_on >= tl_today())
         tl_inform(listener, NULL, "%s is closed already: this list is for the next day", day);
     else if (book->closed_on < tl_today() - 1)
-        tl_warn(listener, "open_days",
-                "no day after %s is closed yet, so work that fell due since is missing", day);
+        tell_open_days(listener, book, day);
 }
 
 static enum tl_status summarize(struct listing *l, struct tl_why *why)

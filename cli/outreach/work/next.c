@@ -64,10 +64,17 @@ static void tell_gaps(const struct tl_listener *listener, struct tl_casebook *bo
 {
     int64_t gaps =
         tl_db_number(book->db, "SELECT count(*)" OPEN " AND x.waits_for = 'no_rule'", NULL, 0, 0);
+    int64_t aside =
+        tl_db_number(book->db, "SELECT count(*)" OPEN " AND x.waits_for = 'set_aside'", NULL, 0, 0);
 
     if (gaps > 0)
         tl_warn(listener, "no_rule",
                 "the policy has no further step for %" PRId64 " of these debts", gaps);
+    if (aside > 0)
+        tl_warn(listener, "set_aside",
+                "the ledger has set aside %" PRId64
+                " of these debts: their timers kept falling due",
+                aside);
 }
 
 enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)

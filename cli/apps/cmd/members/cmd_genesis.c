@@ -6,6 +6,7 @@
 #include "tl/memberdir.h"
 
 #include "base/date_read.h"
+#include "day_end.h"
 
 static const struct tl_opt create_options[] = {
     {"out", "FILE", "genesis file to write (never overwritten)"},
@@ -13,6 +14,7 @@ static const struct tl_opt create_options[] = {
     {"name", "NAME", "name of the ledger, and the origin line of its checkpoints"},
     {"quorum", "Q", "signatures that make a block final (default: 2n/3+1)"},
     {"first-date", "DATE", "the business date until the first day is closed"},
+    {"utc-offset", "OFFSET", TL_UTC_OFFSET_HELP},
     {"accept-weak-quorum", NULL, "allow a quorum that one dishonest member can split"},
     TL_OPT_END};
 
@@ -20,6 +22,7 @@ static enum tl_status plan_read(struct tl_genesis_plan *plan, const struct tl_ar
                                 struct tl_why *why)
 {
     const char *config = tl_opt_value(args, "config");
+    const char *offset = tl_opt_value(args, "utc-offset");
     int64_t quorum = 0;
     int32_t date = 0;
     bool dated = false;
@@ -38,6 +41,10 @@ static enum tl_status plan_read(struct tl_genesis_plan *plan, const struct tl_ar
         status = tl_opt_date(args, "first-date", &dated, &date);
     if (dated)
         plan->first_date = date;
+    if (status == TL_OK && offset != NULL) {
+        plan->has_utc_offset = true;
+        status = tl_utc_offset_read(tl_bytes_str(offset), &plan->utc_offset_min, why);
+    }
     if (tl_opt_given(args, "accept-weak-quorum"))
         plan->accept_weak_quorum = true;
     return status;
@@ -64,6 +71,7 @@ static struct tl_json *genesis_json(const struct tl_genesis_file *file)
     const struct tl_genesis *g = &file->genesis;
     struct tl_json *all = tl_json_object();
     char date[TL_DATE_TEXT];
+    char offset[TL_UTC_OFFSET_TEXT];
 
     tl_date_text(date, g->first_date);
     tl_json_set(all, "name", tl_json_text(g->name));
@@ -75,6 +83,8 @@ static struct tl_json *genesis_json(const struct tl_genesis_file *file)
     tl_json_set_int(all, "rules", g->rules);
     if (tl_record_has(&tl_genesis_record, "member_day_mib", g->rules))
         tl_json_set_int(all, "member_day_mib", g->member_day_mib);
+    if (tl_record_has(&tl_genesis_record, "utc_offset_min", g->rules))
+        tl_json_set_str(all, "utc_offset", tl_utc_offset_text(offset, g->utc_offset_min));
     tl_json_set(all, "tolerance", tl_genesis_tolerance(g->members.count, g->quorum));
     return all;
 }
@@ -88,6 +98,7 @@ static const struct tl_column fact_columns[] = {
     TL_COLUMN("block_bytes", "block size limit", NUMBER, .in = TL_IN_JSON),
     TL_COLUMN("rules", "rules", NUMBER),
     TL_COLUMN("member_day_mib", "daily limit per member, MiB", NUMBER, .in = TL_IN_JSON),
+    TL_COLUMN("utc_offset", "offset from UTC", TEXT),
     TL_COLUMN("tolerance", "tolerance", TREE),
     TL_COLUMN_END};
 static const struct tl_column member_columns[] = {
@@ -146,6 +157,10 @@ static enum tl_status run_create(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot create genesis file '%s'", out);
     tl_rules_note(plan.rules);
+    tl_day_end_warn(&(struct tl_epoch){.genesis = {.rules = plan.rules,
+                                                   .utc_offset_min = plan.utc_offset_min,
+                                                   .members.count = (uint32_t)call->args.words}},
+                    plan.has_utc_offset, "tally genesis create");
     return show_file(call, out, why);
 }
 
@@ -169,7 +184,8 @@ const struct tl_cmd tl_cmd_genesis_create = {
     .more =
         "MEMBER is a member's directory or its member.txt. Members are numbered in the order "
         "given. The YAML file can set name, quorum, accept_weak_quorum, time (block or calendar), "
-        "first_date, state_bits, block_bytes, delta_ms, heartbeat_ms, drift_ms, member_day_mib and "
+        "first_date, utc_offset, state_bits, block_bytes, delta_ms, heartbeat_ms, drift_ms, "
+        "member_day_mib and "
         "rules (the rules version to start with; default: the newest released one).",
     .example = "tally genesis create --out genesis.tally --name debts bank agency bureau",
     .options = create_options,

@@ -12,6 +12,7 @@
 
 #include "tl/case.h"
 #include "tl/contract.h"
+#include "tl/days.h"
 #include "tl/epoch.h"
 #include "tl/memberdir.h"
 #include "tl/note.h"
@@ -44,11 +45,15 @@ static const struct tl_opt verify_options[] = {
      "also check that a quorum of the latest epoch's members signed this checkpoint"},
     TL_OPT_END};
 
-static const struct tl_column epoch_columns[] = {
-    TL_COLUMN("epoch", "epoch", NUMBER),   TL_COLUMN("from", "from height", NUMBER),
-    TL_COLUMN("voters", "voters", NUMBER), TL_COLUMN("quorum", "quorum", NUMBER),
-    TL_COLUMN("rules", "rules", NUMBER),   TL_COLUMN("members", "members", TEXT),
-    TL_COLUMN("plan", "plan", TEXT),       TL_COLUMN_END};
+static const struct tl_column epoch_columns[] = {TL_COLUMN("epoch", "epoch", NUMBER),
+                                                 TL_COLUMN("from", "from height", NUMBER),
+                                                 TL_COLUMN("voters", "voters", NUMBER),
+                                                 TL_COLUMN("quorum", "quorum", NUMBER),
+                                                 TL_COLUMN("rules", "rules", NUMBER),
+                                                 TL_COLUMN("members", "members", TEXT),
+                                                 TL_COLUMN("plan", "plan", TEXT),
+                                                 TL_COLUMN("utc_offset", "offset from UTC", TEXT),
+                                                 TL_COLUMN_END};
 
 /* ---- epochs as rows ---- */
 
@@ -74,12 +79,14 @@ static struct tl_json *epoch_row(const struct tl_epoch *epoch, uint64_t from)
 {
     struct tl_json *row = tl_json_object();
     uint32_t silent = tl_popcount32(tl_epoch_silent(epoch));
+    char offset[TL_UTC_OFFSET_TEXT];
 
     tl_json_set_int(row, "epoch", (int64_t)epoch->number);
     tl_json_set_int(row, "from", (int64_t)from);
     tl_json_set_int(row, "voters", epoch->genesis.members.count - silent);
     tl_json_set_int(row, "quorum", epoch->genesis.quorum);
     tl_json_set_int(row, "rules", epoch->genesis.rules);
+    tl_json_set_str(row, "utc_offset", tl_utc_offset_text(offset, epoch->genesis.utc_offset_min));
     tl_json_set(row, "members", members_text(epoch));
     tl_json_set(row, "plan", tl_json_hex(tl_bytes(epoch->members_hash.b, TL_HASH_BYTES)));
     return row;
@@ -175,6 +182,15 @@ static void warn_of_change(const struct tl_epoch *now, const struct tl_epoch *ne
                    "restore an earlier one with --alone: that would start a second history");
 }
 
+/* UTC is taken as chosen once the members have lived with it, until another one joins. */
+static void warn_of_day_end(const struct tl_epoch *now, const struct tl_epoch *next, bool given)
+{
+    const bool settled =
+        tl_days_must_be_over(now) && next->genesis.members.count == now->genesis.members.count;
+
+    tl_day_end_warn(next, given || settled, "tally members propose");
+}
+
 /* ---- commands ---- */
 
 static enum tl_status propose(struct tl_call *call, struct tl_workspace *ws,
@@ -206,6 +222,7 @@ static enum tl_status propose(struct tl_call *call, struct tl_workspace *ws,
     tl_out_one(&call->out, epoch_columns, row);
     tl_json_free(row);
     warn_of_change(now, &next);
+    warn_of_day_end(now, &next, tl_opt_given(&call->args, "utc-offset"));
     return TL_OK;
 }
 

@@ -4,6 +4,7 @@
 #include "client/names.h"
 #include "client/requests.h"
 #include "commands.h"
+#include "contract_status.h"
 #include "genesis_make.h"
 #include "programs.h"
 #include "routine_status.h"
@@ -163,6 +164,7 @@ static const struct tl_column status_columns[] = {
     TL_COLUMN("log_root", "log root", TEXT),
     TL_COLUMN("state_root", "state root", TEXT),
     TL_COLUMN("business_date", "days are closed until", DATE),
+    TL_COLUMN("next_day_over", "the ledger's day ends at", TEXT),
     TL_COLUMN("final_age_ms", "last block, ms ago", NUMBER),
     TL_COLUMN("uptime_ms", "uptime, ms", NUMBER),
     TL_COLUMN("waiting_for", "waiting for", TEXT),
@@ -174,6 +176,7 @@ static const struct tl_column status_columns[] = {
     TL_COLUMN("routine_state", "routine's state", WORD, .in = TL_IN_JSON),
     TL_COLUMN("routine_problems", "routine's problems", TREE, .in = TL_IN_JSON),
     TL_COLUMN("webhook_problems", "webhooks' problems", TREE, .in = TL_IN_JSON),
+    TL_COLUMN("contract_problems", "contract's problems", TREE, .in = TL_IN_JSON),
     TL_COLUMN("room_left", "free disk space", TEXT),
     TL_COLUMN("blocks_from", "keeps blocks from", NUMBER),
     TL_COLUMN("leaves_from", "keeps records from", LEAF),
@@ -205,6 +208,7 @@ static struct tl_json *problems(const struct tl_json *status)
 {
     struct tl_json *rows = tl_json_array();
 
+    problems_add(rows, tl_json_get(status, "contract_problems"));
     problems_add(rows, tl_json_get(status, "routine_problems"));
     problems_add(rows, tl_json_get(status, "webhook_problems"));
     if (tl_json_count(rows) > 0)
@@ -234,6 +238,7 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
         tl_json_set_str(row, "room_left", room);
         withstands(row, call->ws); /* last: the next answer takes the place of this one */
         last_backup(row);
+        tl_contract_status(row);
         tl_routine_status(row, call->ws);
         tl_webhook_status(row, call->ws);
         result = tl_emit(call->sink, &status_shape,

@@ -4,12 +4,14 @@
 #include "tl/address.h"
 #include "tl/check.h"
 #include "tl/contract.h"
+#include "tl/days.h"
 #include "tl/memberdir.h"
 #include "tl/yaml.h"
 
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "call/say.h"
+#include "day_end.h"
 #include "intake/member_file.h"
 #include "intake/yaml_file.h"
 
@@ -25,7 +27,7 @@ void tl_genesis_plan_init(struct tl_genesis_plan *plan)
 {
     *plan = (struct tl_genesis_plan){.name = "ledger",
                                      .time_source = TL_TIME_CALENDAR,
-                                     .first_date = (int32_t)(tl_clock_wall_ms() / 86400000u),
+                                     .first_date = TL_DATE_NONE,
                                      .state_bits = TL_NEW_STATE_BITS,
                                      .block_bytes = TL_BLOCK_BYTES_MAX,
                                      .delta_ms = 500,
@@ -57,6 +59,7 @@ static enum tl_status read_words(struct tl_genesis_plan *plan, const struct tl_y
     const struct tl_yaml_node *time = tl_yaml_get(doc->root, "time");
     const struct tl_yaml_node *date = tl_yaml_get(doc->root, "first_date");
     const struct tl_yaml_node *weak = tl_yaml_get(doc->root, "accept_weak_quorum");
+    const struct tl_yaml_node *offset = tl_yaml_get(doc->root, "utc_offset");
     struct tl_bytes text;
 
     if (name != NULL) {
@@ -69,6 +72,10 @@ static enum tl_status read_words(struct tl_genesis_plan *plan, const struct tl_y
                             "time must be \"block\" or \"calendar\"");
     if (date != NULL && tl_date_read(date->text, "%Y-%m-%d", &plan->first_date) != TL_OK)
         return tl_yaml_fail(doc, date, TL_ERR_ENCODING, why, "not a date like 2012-05-30");
+    plan->has_utc_offset = offset != NULL;
+    if (offset != NULL && tl_utc_offset_read(offset->text, &plan->utc_offset_min, why) != TL_OK)
+        return tl_yaml_fail(doc, offset, TL_ERR_ENCODING, why,
+                            "not an offset like -08:00, from -12:00 to +14:00");
     if (weak != NULL)
         return tl_yaml_bool(doc, weak, &plan->accept_weak_quorum, why);
     return TL_OK;
@@ -80,7 +87,7 @@ enum tl_status tl_genesis_plan_load(struct tl_genesis_plan *plan, const char *pa
     static const char *const keys[] = {
         "name",        "quorum",   "accept_weak_quorum", "time",     "first_date", "state_bits",
         "block_bytes", "delta_ms", "heartbeat_ms",       "drift_ms", "rules",      "member_day_mib",
-        NULL};
+        "utc_offset",  NULL};
     struct tl_yaml doc;
     enum tl_status status = tl_yaml_file(&doc, path, why);
 
@@ -192,6 +199,14 @@ static enum tl_status genesis_write(const struct tl_genesis *genesis, const char
     return status;
 }
 
+/* The first date counts as closed. */
+static int32_t default_first_date(const struct tl_genesis *genesis)
+{
+    if (tl_days_must_be_over(&(struct tl_epoch){.genesis = *genesis}))
+        return tl_last_day_over(genesis, genesis->created_ms);
+    return (int32_t)(genesis->created_ms / 86400000u);
+}
+
 enum tl_status tl_genesis_make(const struct tl_genesis_plan *plan, const char *const *members,
                                size_t count, const char *path, struct tl_why *why)
 {
@@ -210,14 +225,20 @@ enum tl_status tl_genesis_make(const struct tl_genesis_plan *plan, const char *c
                                  .heartbeat_ms = plan->heartbeat_ms,
                                  .drift_ms = plan->drift_ms,
                                  .rules = plan->rules,
-                                 .member_day_mib = plan->member_day_mib};
+                                 .member_day_mib = plan->member_day_mib,
+                                 .utc_offset_min = plan->utc_offset_min};
 
     if (count < 1 || count > TL_MEMBERS_MAX)
         return tl_why_set(why, TL_ERR_USAGE, "a ledger has 1 to %u members", TL_MEMBERS_MAX);
+    if (plan->has_utc_offset && !tl_record_has(&tl_genesis_record, "utc_offset_min", plan->rules))
+        return tl_why_set(why, TL_ERR_REFUSED, "rules %u do not support an offset from UTC",
+                          (unsigned)plan->rules);
     genesis.quorum = (uint8_t)(plan->quorum != 0 ? plan->quorum : 2u * count / 3u + 1u);
     memory = tl_mem_new(TL_GENESIS_BYTES_MAX, 1);
     buf = tl_buf(memory, TL_GENESIS_BYTES_MAX);
     status = members_gather(&genesis, &buf, members, count, why);
+    if (genesis.first_date == TL_DATE_NONE)
+        genesis.first_date = default_first_date(&genesis);
     if (status == TL_OK)
         status = genesis_write(&genesis, path, why);
     tl_mem_free(memory);

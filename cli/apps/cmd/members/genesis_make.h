@@ -12,7 +12,10 @@ struct tl_genesis_plan {
     uint32_t quorum; /* 0: floor(2n/3)+1 */
     bool accept_weak_quorum;
     uint8_t time_source; /* enum tl_time_source */
-    int32_t first_date;
+    int32_t
+        first_date; /* TL_DATE_NONE: today in UTC, or the last day that is over if days must be */
+    int32_t utc_offset_min;
+    bool has_utc_offset;
     uint32_t state_bits;
     uint32_t block_bytes;
     uint32_t delta_ms;

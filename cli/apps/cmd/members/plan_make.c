@@ -136,6 +136,20 @@ static enum tl_status member_day(struct making *m)
     return TL_OK;
 }
 
+static enum tl_status utc_offset(struct making *m)
+{
+    const char *given = tl_opt_value(m->args, "utc-offset");
+
+    if (given == NULL)
+        return TL_OK;
+    if (!tl_record_has(&tl_genesis_record, "utc_offset_min", m->rules))
+        return tl_why_set(m->why, TL_ERR_REFUSED,
+                          "the current rules (%u) do not support --utc-offset; raise the rules "
+                          "first, and set it in a second plan",
+                          (unsigned)m->rules);
+    return tl_utc_offset_read(tl_bytes_str(given), &m->genesis.utc_offset_min, m->why);
+}
+
 /* Unless it is given the quorum follows the number of those that vote. */
 static enum tl_status set_numbers(struct making *m)
 {
@@ -155,6 +169,8 @@ static enum tl_status set_numbers(struct making *m)
         status = number(m, "heartbeat-ms", &g->heartbeat_ms);
     if (status == TL_OK)
         status = member_day(m);
+    if (status == TL_OK)
+        status = utc_offset(m);
     if (status == TL_OK)
         status = number(m, "rules", &g->rules);
     return status == TL_OK ? number(m, "drift-ms", &g->drift_ms) : status;

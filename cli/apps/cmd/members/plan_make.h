@@ -4,6 +4,7 @@
 #define TL_PLAN_MAKE_H
 
 #include "call/opt.h"
+#include "day_end.h"
 
 #include "tl/epoch.h"
 #include "tl/why.h"
@@ -22,6 +23,7 @@
         {"heartbeat-ms", "N", "propose an empty block after this much idle time; 0: never"},       \
         {"member-day-mib", "N", "how much each member may add per day; 0: no limit (rules 14)"},   \
         {"drift-ms", "N", "how far a block's time may be ahead of a node's clock"},                \
+        {"utc-offset", "OFFSET", TL_UTC_OFFSET_HELP " (rules 16)"},                                \
         {"rules", "VERSION", "the rules version from then on"},                                    \
         {"accept-weak-quorum", NULL, "allow a quorum that one dishonest member can split"},        \
     {                                                                                              \

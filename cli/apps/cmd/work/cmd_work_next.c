@@ -8,6 +8,7 @@ static const struct tl_opt options[] = {TL_BOOK_OPTIONS, TL_OPT_END};
 static const struct tl_hint hints[] = {
     {"open_days", "to close them, run: tally day close --catch-up"},
     {"no_rule", "to see what each rule waits for, run: tally case why CASE"},
+    {"set_aside", "their owner corrects the policy, and then runs: tally policy move"},
     {NULL, NULL}};
 
 static enum tl_status act(struct tl_call *call, struct tl_why *why)

@@ -48,9 +48,20 @@ static bool day_ends(const struct tl_round *round, const char *name, const char 
     return whole;
 }
 
+/* East of the ledger's offset, yesterday ends for the ledger during our own day. */
+static bool closes_later_today(const struct tl_round *round, const struct tl_run_result *result)
+{
+    int64_t at_s;
+
+    return tl_result_is_whole(result) &&
+           tl_json_number(tl_json_get(result->child.result, "next_close_s"), &at_s) &&
+           (at_s + (int64_t)tl_local_offset_min(at_s) * 60) / 86400 <= round->today;
+}
+
 bool tl_job_close(const struct tl_round *round)
 {
     struct tl_routine_job job;
+    struct tl_run_result *result;
     struct tl_run_words words;
 
     if (!round->plan->close_days)
@@ -58,8 +69,13 @@ bool tl_job_close(const struct tl_round *round)
     if (!round->plan->close_days || !is_due(round, TL_JOB_CLOSE, 0, &job))
         return true;
     words = tl_run_words_of("day close --catch-up");
-    return day_ends(round, TL_JOB_CLOSE, "cannot close the business day",
-                    tl_round_call(round, &words, TL_RUN_NO_ROWS));
+    result = tl_round_call(round, &words, TL_RUN_NO_ROWS);
+    if (!closes_later_today(round, result))
+        return day_ends(round, TL_JOB_CLOSE, "cannot close the business day", result);
+    tl_result_free(result);
+    tl_round_done(round, TL_JOB_CLOSE, job.period);
+    /* Debits wait for that close, unless no round came late enough for it yesterday. */
+    return job.period != round->today - 1;
 }
 
 static void see_member(void *collects, const char *list, const struct tl_json *row)

@@ -75,6 +75,10 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
     if (tl_date_parse(tl_bytes_str(tl_json_get_str(survey, "closed_on")), &closed_on) &&
         closed_on < tl_today() - 1)
         tl_json_set(page->data, "closed_on", tl_say_day(closed_on));
+    if (tl_json_get(survey, "next_close_s") != NULL)
+        tl_json_set(page->data, "next_close", tl_say_time(tl_json_get_int(survey, "next_close_s")));
+    tl_json_set(page->data, "set_aside",
+                tl_desk_count(tl_json_get_int(survey, "set_aside"), "debt is", "debts are"));
 }
 
 static bool add_needs(struct tl_page *page, const struct tl_json *survey)

@@ -1,0 +1,58 @@
+/* Says when the ledger's day ends, and what in the contract needs a person. */
+#include "contract_status.h"
+
+#include "tl/aside.h"
+#include "tl/days.h"
+
+#include "base/moment.h"
+#include "base/today.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+
+static void problem_add(struct tl_json *problems, const char *text, const char *command)
+{
+    struct tl_json *problem = tl_json_object();
+
+    tl_json_set_str(problem, "text", text);
+    tl_json_set_str(problem, "command", command);
+    tl_json_add(problems, problem);
+}
+
+static void day_end_add(struct tl_json *row, struct tl_json *problems, int64_t day, int64_t end_s)
+{
+    const int32_t offset_min = tl_local_offset_min(end_s);
+    char when[TL_MOMENT_TEXT];
+
+    tl_moment_text(when, end_s, offset_min);
+    tl_json_set_str(row, "next_day_over", when);
+    if (end_s + (int64_t)offset_min * 60 < (day + 1) * 86400)
+        problem_add(problems,
+                    "the ledger's days end before midnight here, so another member can close a "
+                    "day while promises due on it can still be kept; agree on a later end",
+                    "tally members propose --utc-offset=OFFSET");
+}
+
+void tl_contract_status(struct tl_json *row)
+{
+    const struct tl_json *counters = tl_json_get(row, "counters");
+    const int64_t aside = tl_json_get_int(counters, TL_COUNTER_ASIDE);
+    struct tl_json *problems = tl_json_array();
+    char text[256];
+    int64_t end_s;
+
+    if (tl_json_number(tl_json_get(counters, TL_COUNTER_NEXT_DAY_OVER), &end_s))
+        day_end_add(row, problems, tl_json_get_int(counters, TL_COUNTER_DAY_OVER) + 1, end_s);
+    if (aside > 0) {
+        (void)snprintf(text, sizeof text,
+                       "debts set aside: %" PRId64 "; their timers kept falling due, so they are "
+                       "not collected (see: tally work next); correct the policy, and bring them "
+                       "back",
+                       aside);
+        problem_add(problems, text, "tally policy move");
+    }
+    if (tl_json_count(problems) > 0)
+        tl_json_set(row, "contract_problems", problems);
+    else
+        tl_json_free(problems);
+}

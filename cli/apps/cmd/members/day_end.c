@@ -1,0 +1,83 @@
+/* Reads, shows and judges the ledger's offset from UTC. */
+#include "day_end.h"
+
+#include "tl/days.h"
+
+#include "base/today.h"
+#include "call/say.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define MONTH_S (31 * 86400)
+
+static int32_t two_digits(const uint8_t *at)
+{
+    if (at[0] < '0' || at[0] > '9' || at[1] < '0' || at[1] > '9')
+        return -1;
+    return (at[0] - '0') * 10 + (at[1] - '0');
+}
+
+enum tl_status tl_utc_offset_read(struct tl_bytes text, int32_t *offset_min, struct tl_why *why)
+{
+    const bool formed =
+        text.len == 6 && (text.ptr[0] == '+' || text.ptr[0] == '-') && text.ptr[3] == ':';
+    const int32_t hours = formed ? two_digits(text.ptr + 1) : -1;
+    const int32_t minutes = formed ? two_digits(text.ptr + 4) : -1;
+
+    *offset_min = 0;
+    if (tl_bytes_eq(text, tl_bytes_str("UTC")))
+        return TL_OK;
+    if (hours >= 0 && minutes >= 0 && minutes < 60) {
+        *offset_min = (text.ptr[0] == '-' ? -1 : 1) * (hours * 60 + minutes);
+        if (*offset_min >= TL_UTC_OFFSET_MIN && *offset_min <= TL_UTC_OFFSET_MAX)
+            return TL_OK;
+    }
+    return tl_why_set(why, TL_ERR_USAGE,
+                      "the offset from UTC must be written like -08:00, from -12:00 to +14:00");
+}
+
+const char *tl_utc_offset_text(char out[TL_UTC_OFFSET_TEXT], int32_t offset_min)
+{
+    const unsigned size = (unsigned)abs(offset_min);
+
+    (void)snprintf(out, TL_UTC_OFFSET_TEXT, "%c%02u:%02u", offset_min < 0 ? '-' : '+',
+                   size / 60u % 100u, size % 60u);
+    return out;
+}
+
+/* That of the season in which days end latest here. */
+static int32_t local_standard_offset(void)
+{
+    const int64_t now_s = tl_now_s();
+    int32_t least = tl_local_offset_min(now_s);
+
+    for (int64_t month = 1; month < 12; month++) {
+        const int32_t then = tl_local_offset_min(now_s + month * MONTH_S);
+
+        least = then < least ? then : least;
+    }
+    return least;
+}
+
+void tl_day_end_warn(const struct tl_epoch *epoch, bool chosen, const char *remedy)
+{
+    const int32_t offset = epoch->genesis.utc_offset_min;
+    const int32_t local = local_standard_offset();
+    char ledger[TL_UTC_OFFSET_TEXT];
+    char here[TL_UTC_OFFSET_TEXT];
+
+    if (!tl_days_must_be_over(epoch))
+        return;
+    if (local < offset)
+        tl_warning("this ledger's days end at midnight UTC%s, before they end here (UTC%s), so "
+                   "another member can close a day while promises due on it can still be kept; "
+                   "use: %s --utc-offset=%s, or the offset of a member farther west",
+                   tl_utc_offset_text(ledger, offset), tl_utc_offset_text(here, local), remedy,
+                   here);
+    else if (offset == 0 && !chosen)
+        tl_warning("this ledger's days end at midnight UTC, which is 4 pm in California; if a "
+                   "member or its customers are west of UTC, use: %s --utc-offset=-10:00 (all US "
+                   "states), or their offset",
+                   remedy);
+}
