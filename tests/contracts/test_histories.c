@@ -305,6 +305,9 @@ static uint32_t check_indexes(struct rig *rig)
     return entries;
 }
 
+static uint32_t case_rounds; /* 0: the real bound */
+static uint32_t set_aside;   /* cases, at the end of the last history */
+
 /* Plays a history; *log gets the hash over all leaves. */
 static struct tl_hash play(uint64_t seed, uint32_t slice, uint32_t per_block, struct tl_hash *log)
 {
@@ -314,6 +317,9 @@ static struct tl_hash play(uint64_t seed, uint32_t slice, uint32_t per_block, st
     uint32_t indexed = 0;
 
     rig_open(&rig, slice, per_block);
+    rig.contract = tl_contract_init(
+        rig.memory, &(struct tl_contract_config){
+                        .genesis = &rig.genesis, .slice_steps = slice, .case_rounds = case_rounds});
     rig_fines(&rig, (seed & 1) != 0);
     for (uint32_t no = 0; no < CASES; no++)
         rig_agreement(&rig, no, date, (int64_t)(no * 100));
@@ -348,6 +354,9 @@ static struct tl_hash play(uint64_t seed, uint32_t slice, uint32_t per_block, st
     while (clock_of(&rig).work_left);
     rig_books(&rig);
     result = digest(&rig);
+    set_aside = 0;
+    for (uint32_t no = 0; no < CASES; no++)
+        set_aside += rig_case(&rig, no).aside != TL_ASIDE_NONE;
     *log = rig.log;
     rig_close(&rig);
     return result;
@@ -398,12 +407,30 @@ static void slices_do_not_matter(void **state)
     }
 }
 
+/* Every kind of entry meets cases whose timers rest. */
+static void cases_that_are_set_aside_stay_sound(void **state)
+{
+    struct tl_hash first;
+    struct tl_hash again;
+
+    (void)state;
+    case_rounds = 1;
+    for (uint64_t seed = 41; seed < 44; seed++) {
+        (void)play(seed, 7, 1, &first);
+        (void)play(seed, 7, 13, &again);
+        assert_memory_equal(&first, &again, sizeof first);
+        assert_true(set_aside > 0);
+    }
+    case_rounds = 0;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(same_bits_again),
         cmocka_unit_test(blocks_do_not_matter),
         cmocka_unit_test(slices_do_not_matter),
+        cmocka_unit_test(cases_that_are_set_aside_stay_sound),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

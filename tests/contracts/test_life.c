@@ -440,6 +440,7 @@ static void a_day_that_has_not_come_is_not_over(void **state)
 
     (void)state;
     rig_open(&rig, 0, 1);
+    rig_rules(&rig, 15); /* since then only a member alone is that free: test_days.c */
     rig.time_ms = UINT64_C(10000) * 86400000u;
     rig_day(&rig, 10002);
     assert_int_equal(rig.decisions, 1);

@@ -2,9 +2,11 @@
 #include "pass.h"
 
 #include "base/today.h"
+#include "client/business_date.h"
 #include "import/runs.h"
 #include "records/loading.h"
 #include "records/restores.h"
+#include "workspace/inside.h"
 
 #include <inttypes.h>
 #include <stdarg.h>
@@ -23,6 +25,19 @@ static void hold(struct tl_pass *p, const char *format, ...)
     va_start(args, format);
     (void)vsnprintf(p->hold, sizeof p->hold, format, args);
     va_end(args);
+}
+
+/* On a shared ledger, yesterday may end some hours into our day.  `text` then says when. */
+static bool day_is_not_over(const struct tl_pass *p, char text[TL_DAY_LIMIT_TEXT])
+{
+    struct tl_day_limit limit;
+    struct tl_why ignored = {0}; /* the day is then reported as not closed */
+
+    if (p->day >= tl_today() || tl_day_limit_ask(p->ws->client, &limit, &ignored) != TL_OK ||
+        p->day <= limit.over_on)
+        return false;
+    (void)tl_day_limit_text(text, &limit, p->day);
+    return true;
 }
 
 /* Deadlines in a message count from the open business day. */
@@ -161,6 +176,8 @@ void tl_guards_check(struct tl_pass *p)
 {
     const struct tl_cell cells[] = {tl_cell_int(p->day),
                                     tl_cell_int(p->request->mode == TL_SEND_TEST)};
+    char text[TL_DAY_LIMIT_TEXT];
+    const bool early = day_is_not_over(p, text);
 
     p->today = (uint64_t)tl_db_number(p->records->db,
                                       "SELECT count(*) FROM message WHERE day = ? AND state <> "
@@ -173,11 +190,15 @@ void tl_guards_check(struct tl_pass *p)
     if (tl_loading_holds(p->records))
         hold(p, TL_LOADING_HOLD);
     check_restore(p);
-    check_day(p);
+    if (!early)
+        check_day(p);
     check_unfinished(p);
     for (uint32_t source = 0; source < TL_SOURCES; source++)
         check_age(p, (enum tl_source)source);
     check_volume(p);
+    p->awaits_day = early && p->hold[0] == '\0';
+    if (p->awaits_day)
+        hold(p, "%s", text);
     for (uint32_t way = 0; way < TL_ALL_WAYS; way++)
         tl_guards_count_unclear(p, (enum tl_way)way);
 }

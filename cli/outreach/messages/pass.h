@@ -54,7 +54,8 @@ struct tl_pass {
     struct tl_queued *queue;
     size_t queued;
     struct tl_outgoing outgoing[TL_ALL_WAYS];
-    char hold[TL_REASON_TEXT];                /* why nothing more goes out */
+    char hold[TL_REASON_TEXT]; /* why nothing more goes out */
+    bool awaits_day; /* `hold` is only that yesterday is not over yet, which needs nobody */
     char closed[TL_ALL_WAYS][TL_REASON_TEXT]; /* the same for one channel */
     struct tl_json *served;  /* the customers and people of this page that got a message */
     uint64_t first_new_leaf; /* what the present rows cannot know of */

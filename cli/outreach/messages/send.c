@@ -220,6 +220,10 @@ static enum tl_status run(struct tl_pass *p, struct tl_why *why)
     }
     if (p->request->mode == TL_SEND_LIST && p->today > p->rules->daily_cap)
         (void)tl_guards_hold(p);
+    if (p->awaits_day) {
+        tl_inform(tl_workspace_listener(p->ws), NULL, "messages wait: %s", p->hold);
+        p->hold[0] = '\0';
+    }
     join_causes(p, held);
     status = remember(p, held, why);
     join_faults(p, held);
