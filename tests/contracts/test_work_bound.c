@@ -264,7 +264,7 @@ static void shipped_policies_stay_far_below_the_bound(void **state)
 /* No data makes installments endless, so a low bound stands in for a fault of the contract. */
 static void all_timers_rest_if_the_calendar_does_not_end(void **state)
 {
-    const struct tl_body_plan plan = {100, 20, TL_STEP_WEEK, 200, FIRST + 7, TL_DATE_NONE};
+    const struct tl_body_plan plan = {100, 20, TL_STEP_WEEK, 3, FIRST + 7, TL_DATE_NONE};
     struct rig rig;
 
     (void)state;
@@ -274,10 +274,11 @@ static void all_timers_rest_if_the_calendar_does_not_end(void **state)
     rig_send(&rig, CITY, TL_ENTRY_PLAN_OFFER, HOSTILE, FIRST, NULL, &plan);
     rig_send(&rig, CITY, TL_ENTRY_PLAN_ACCEPT, HOSTILE, FIRST, NULL,
              &(struct tl_body_answer){TL_BYTES_NONE});
+    rig_pay(&rig, HOSTILE, FIRST + 1, "ahead", 1500);
     rig_day(&rig, FIRST + 100);
     assert_int_equal(rig_case(&rig, HOSTILE).aside, TL_ASIDE_ALL);
     assert_int_equal(rig_case(&rig, HOSTILE).next_due, TL_DATE_NONE);
-    rig_pay(&rig, HOSTILE, FIRST + 101, "p", 2000);
+    rig_pay(&rig, HOSTILE, FIRST + 101, "p", 500);
     assert_int_equal(rig_case(&rig, HOSTILE).paid_minor, 2000);
     bound_by(&rig, 0);
     move(&rig, FIRST + 101);
