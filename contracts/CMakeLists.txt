@@ -19,7 +19,7 @@ tl_room(tl_contracts PURE
             # one block at work: leaves, postings, the case at hand
             run/days.c run/decide.c run/double_entry.c run/kpi.c run/law_here.c run/notes.c run/run.c run/versions.c run/work.c
             # one person across debts and members
-            person/reports.c
+            person/reports.c person/sources.c
             # what is owed
             balance/accrual.c balance/buckets.c balance/instalments.c balance/interest_book.c balance/paid.c
             balance/credit.c balance/deal_parts.c balance/listed.c balance/statements.c balance/streak.c
@@ -33,13 +33,14 @@ tl_room(tl_contracts PURE
             entries/agreement.c entries/blocks.c entries/debits.c entries/disputes.c entries/given.c entries/inherit.c
             entries/law_effects.c entries/legal.c entries/payments.c entries/person.c entries/reach.c
             entries/sale.c entries/spoken.c entries/taken_over.c entries/open_items.c entries/undo.c
-            entries/person_effects.c entries/person_ties.c
+            entries/person_effects.c entries/person_ties.c entries/report_answer.c
             # epochs, keys, adopted policies, remittances
             members/authors.c members/portal_key.c members/daily.c members/governance.c members/guilt.c members/inventory.c
             members/engagements.c members/law_tables.c members/motions.c members/policies.c members/remittances.c
             # time, dispatch, the executor
             engine/apply.c engine/restatement.c engine/day.c engine/removed_holders.c engine/executor.c engine/late_facts.c engine/held.c
             engine/permit.c engine/policy_move.c engine/relay.c engine/tasks.c engine/timers.c engine/work_bound.c
+            engine/unconfirmed.c
             engine/correction.c engine/correction_deals.c engine/correction_stage.c
             engine/authorize.c engine/recalculation.c engine/rerun.c engine/timeline.c
             # evidence for outsiders

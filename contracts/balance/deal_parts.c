@@ -244,8 +244,10 @@ void tl_debit_due(struct run *r, struct work *w, int64_t amount, const struct wh
 {
     const struct tl_facet *f = &w->facets.f;
     struct tl_body_action body = {TL_DUE_DEBIT, amount};
+    struct tl_case held = w->c;
 
-    if (!f->autopay || amount <= 0 || tl_policy_blocked(w->policy, &w->c, TL_CLASS_CONTACT))
+    held.unconfirmed = false; /* another owner's word must not break an arrangement */
+    if (!f->autopay || amount <= 0 || tl_policy_blocked(w->policy, &held, TL_CLASS_CONTACT))
         return;
     if (!f->autopay_varies && body.balance_minor > f->autopay_minor)
         body.balance_minor = f->autopay_minor;

@@ -4,6 +4,8 @@
 
 #include "run/run.h"
 
+#include "tl/person.h"
+
 /* What a restatement compares: the case's figures before and after a late fact. */
 #define VALUES 6u
 _Static_assert(VALUES <= TL_CHANGES_MAX, "a restatement has room for every value");
@@ -33,6 +35,13 @@ bool tl_envelope_spent(const struct run *r);
 /* relay.c */
 /* The case takes over what was reported of its debtors since it last looked; false: nothing. */
 bool tl_person_follow(struct run *r, struct work *w);
+/* Whether the report, in full, would give the debtor a protection that this debt lacks. */
+bool tl_report_would_protect(struct run *r, struct work *w, uint8_t debtor,
+                             const struct tl_person_report *p);
+/* unconfirmed.c: brings a debtor's list of waiting reports up to date; `seen` has the last leaf
+ * that the case had seen under each key.  Then sets or lifts the hold; false: it stays as it is. */
+void tl_unconfirmed_list(struct run *r, struct work *w, uint8_t debtor, const uint64_t *seen);
+bool tl_unconfirmed_hold(struct run *r, struct work *w);
 /* After an entry: the other cases of the person that it reported something of. */
 void tl_person_spread(struct run *r);
 /* The effect of an entry that was admitted once, in a rerun. */

@@ -161,7 +161,7 @@ void tl_held_over(struct work *w, uint32_t index)
 
 /* ---- letters whose stage is over ----------------------------------------- */
 
-/* The hold that keeps the rule from acting; TL_HOLDS: none. */
+/* The hold that keeps the rule from acting; TL_HOLDS: an unconfirmed report. */
 static uint32_t hold_of(const struct work *w, const struct tl_rule *rule)
 {
     uint32_t hold = 0;
@@ -206,9 +206,10 @@ void tl_held_missed(struct run *r, struct work *w, enum tl_stage to, const struc
     uint32_t count = 0;
     struct why reason = *why;
 
-    if (w->c.holds == 0 || !tl_run_has(r, FIX_STEP_DISTANCE))
+    if ((w->c.holds == 0 && !w->c.unconfirmed) || !tl_run_has(r, FIX_STEP_DISTANCE))
         return;
     unheld.holds = 0;
+    unheld.unconfirmed = false;
     for (uint32_t i = 0; i < w->policy->rule_count; i++) {
         const struct tl_rule *rule = &w->policy->rule[i];
         int32_t due = missed_on(w, &unheld, i, to, why->date);

@@ -42,11 +42,13 @@ static bool days_count(const struct work *w)
 }
 
 /* There are many of these, and they would crowd the payments out. */
-static bool is_weightless(const struct work *w, uint16_t type)
+static bool is_weightless(const struct run *r, const struct work *w, uint16_t type)
 {
     bool contact = type == TL_ENTRY_CONTACT_ATTEMPT || type == TL_ENTRY_CONTACT_INBOUND ||
                    type == TL_ENTRY_LOCATION_CALL;
 
+    if (type == TL_ENTRY_REPORT_ANSWERED) /* what follows from an answer has its own rows */
+        return !r->relaying;
     return tl_vault_entry(type) || type == TL_ENTRY_PERMIT_REQUEST ||
            type == TL_ENTRY_PERSON_MATCH || type == TL_ENTRY_DOCUMENT_ATTACHED ||
            type == TL_ENTRY_DOCUMENT_WITHDRAWN || (contact && !steps_cost_money(w->policy));
@@ -211,7 +213,7 @@ void tl_recalculation_begin(struct run *r, struct work *w, const struct tl_entry
     plan->step = RECALCULATION_NONE;
     plan->inexact = NULL;
     if (!tl_run_has(r, FIX_SAME_FACTS) || r->rerun || tl_case_sold(r, w) ||
-        w->restart != RESTART_NONE || is_weightless(w, e->type))
+        w->restart != RESTART_NONE || is_weightless(r, w, e->type))
         return;
     w->paced = false;
     plan->refusals = w->c.denials + w->c.duplicates;

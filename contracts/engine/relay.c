@@ -1,6 +1,7 @@
 /* Brings what was reported of a person to each of the person's debts (ADR 49).
  *
- * A report has the effect of the entry that it came from, as far as the law reaches.  A case takes
+ * A report has the effect of the entry that it came from, as far as the law reaches.  One from
+ * another owner waits for an answer instead (unconfirmed.c).  A case takes
  * over new reports whenever its timers have run, so no entry and no request for permission finds it
  * behind.  After an entry the contract also visits the person's other cases, so that members see
  * the holds in the same block. */
@@ -140,7 +141,7 @@ static bool holder_was_told(const struct subject *s, const struct tl_person_repo
 {
     struct tl_person_report found;
 
-    return tl_report_find(s->r, &s->w->facets.debtor[s->debtor], p, 1u << s->w->c.holder, &found);
+    return tl_report_find(s->r, s->w, s->debtor, p, 1u << s->w->c.holder, &found);
 }
 
 static void of_opt_out(struct relayed *out, const struct subject *s,
@@ -226,6 +227,65 @@ static void translate(struct relayed *out, const struct subject *s,
     }
 }
 
+bool tl_report_would_protect(struct run *r, struct work *w, uint8_t debtor,
+                             const struct tl_person_report *p)
+{
+    struct relayed is;
+
+    translate(&is, &(struct subject){r, w, debtor, &w->facets.debtor[debtor].d}, p);
+    return is.type != 0 && is.type != TL_ENTRY_SCRA_ENDED && is.type != TL_ENTRY_PROTECTION_ENDED;
+}
+
+/* ---- another owner's word ------------------------------------------------- */
+
+/* The facts that the debt has, as bits by the kind of report that would end them. */
+static uint32_t facts_of(const struct subject *s)
+{
+    const struct tl_debtor *d = s->d;
+
+    return ((d->holds & BIT(DECEASED)) != 0 ? 1u << TL_REPORT_DEATH : 0u) |
+           (d->chapter != 0 ? 1u << TL_REPORT_BANKRUPTCY | 1u << TL_REPORT_DISCHARGE : 0u) |
+           ((d->holds & BIT(SCRA)) != 0 ? 1u << TL_REPORT_SERVICE : 0u) |
+           ((s->w->c.fact_holds & BIT(FRAUD_INVESTIGATION)) != 0 ? 1u << TL_REPORT_IDENTITY_THEFT
+                                                                 : 0u);
+}
+
+/* An end on another owner's debt counts only from a member that could have recorded it here, and
+ * not against what this owner has on record.  Rules 15 did not note who ended a report. */
+static bool end_counts(const struct subject *s, const struct tl_person_report *p)
+{
+    const struct tl_case *c = &s->w->c;
+
+    if (p->ended_owner == c->owner ||
+        (p->ended_owner == TL_REPORT_NOBODY && tl_report_is_own(c, p)))
+        return true;
+    return is_in_charge(c, p->ended_by == TL_REPORT_NOBODY ? p->by : p->ended_by) &&
+           !tl_report_is_backed(s->r, s->w, s->debtor, p);
+}
+
+/* A report that does not count leaves the protection alone, and at most asks once for a check. */
+static void weigh(struct relayed *is, const struct subject *s, const struct tl_person_report *p)
+{
+    const bool has = (facts_of(s) >> p->kind & 1u) != 0;
+    const bool end = !p->stands || (report_has_ended(p) && has);
+    const bool outcome = end ? p->kind != TL_REPORT_DISCHARGE : p->kind == TL_REPORT_DISCHARGE;
+
+    if (end ? end_counts(s, p) : tl_report_counts(s->r, &s->w->c, p))
+        return;
+    is->type = 0;
+    is->says = NULL;
+    if (!has || !outcome || (s->d->doubted >> p->kind & 1u) != 0 ||
+        (!end && !tl_debt_arose_by(s->w, p->on)))
+        return;
+    s->w->facets.debtor[s->debtor].d.doubted |= (uint8_t)(1u << p->kind);
+    is->says = end ? "another owner reports that this protection has ended: it stays on this debt "
+                     "until you check and end it"
+                   : "another owner reports a discharge: check it, and record whether it covers "
+                     "this debt";
+}
+
+/* ---- taking reports over -------------------------------------------------- */
+
 static uint32_t holds_of(const struct subject *s)
 {
     return s->w->c.fact_holds | s->d->holds;
@@ -260,6 +320,8 @@ static bool relay(const struct subject *s, const struct tl_person_report *p)
     struct why why;
 
     translate(&is, s, p);
+    if (tl_run_has(r, FIX_REPORT_SOURCE))
+        weigh(&is, s, p);
     if (is.says == NULL)
         return false;
     r->entry_leaf = p->leaf;
@@ -287,15 +349,16 @@ static bool is_news(const struct subject *s, uint64_t seen, uint8_t told,
 {
     const struct tl_case *c = &s->w->c;
 
-    if (p->kind >= TL_REPORT_TALK ||
-        (!report_binds_all(p->kind) && p->by != c->holder && p->by != c->owner))
+    if (p->kind >= TL_REPORT_TALK || !tl_report_reaches(c, p) ||
+        (!report_binds_all(p->kind) && !is_in_charge(c, p->by)))
         return false;
     if (!p->stands)
         return seen != 0 && p->leaf > seen;
     return p->leaf > seen || (!report_binds_all(p->kind) && p->by == c->holder && p->by != told);
 }
 
-/* A debtor with two keys links them: what the entry at hand reported goes on to the other one. */
+/* A debtor with two keys links them: what the entry at hand reported goes on to the other one,
+ * and so do the owner's answers. */
 static void pass_on(const struct subject *s)
 {
     const struct tl_debtor_facts *facts = &s->w->facets.debtor[s->debtor];
@@ -306,6 +369,8 @@ static void pass_on(const struct subject *s)
         for (uint32_t k = 0; k < reports.count; k++) {
             if (reports.at[k].leaf == s->r->entry_leaf)
                 tl_report_pass_on(s->r, s->w, s->debtor, &reports.at[k]);
+            if (tl_report_is_answered(&s->w->c, &reports.at[k]))
+                tl_reports_answer(s->r, s->w, s->debtor, &reports.at[k], true);
         }
     }
 }
@@ -335,45 +400,61 @@ static bool relay_once(const struct subject *s, struct recent *recent,
     return true;
 }
 
-static bool follow_debtor(const struct subject *s)
+static bool follow_key(const struct subject *s, struct recent *recent, struct tl_tie *tie,
+                       bool *foreign)
 {
-    struct tl_debtor_facts *facts = &s->w->facets.debtor[s->debtor];
-    const uint8_t holder = s->w->c.holder;
-    const uint8_t told = facts->d.told;
-    struct recent recent = {.count = 0};
+    const uint64_t seen = tie->seen;
+    const uint8_t told = s->d->told;
     struct reports reports;
     bool any = false;
 
-    for (uint32_t i = 0; i < facts->d.ties.count; i++) {
-        const uint64_t seen = facts->tie[i].seen;
+    if (!tl_reports_load(s->r, &tie->key, &reports))
+        return false;
+    for (uint32_t k = 0; k < reports.count && s->r->status == TL_OK; k++) {
+        const struct tl_person_report *p = &reports.at[k];
 
-        if (!tl_reports_load(s->r, &facts->tie[i].key, &reports))
-            continue;
-        for (uint32_t k = 0; k < reports.count && s->r->status == TL_OK; k++) {
-            const struct tl_person_report *p = &reports.at[k];
-
-            if (is_news(s, seen, told, p) && relay_once(s, &recent, p))
-                any = true;
-        }
-        facts->tie[i].seen = reports.at[reports.count - 1u].leaf;
+        *foreign = *foreign || (p->kind < TL_REPORT_MOVE && !tl_report_is_own(&s->w->c, p));
+        if (is_news(s, seen, told, p) && relay_once(s, recent, p))
+            any = true;
     }
-    if (facts->d.ties.count != 0)
+    tie->seen = reports.at[reports.count - 1u].leaf;
+    return any;
+}
+
+static bool follow_debtor(const struct subject *s, bool closed)
+{
+    struct tl_debtor_facts *facts = &s->w->facets.debtor[s->debtor];
+    const uint8_t holder = s->w->c.holder;
+    struct recent recent = {.count = 0};
+    uint64_t seen[TL_TIES_MAX] = {0};
+    bool foreign = false;
+    bool any = false;
+
+    for (uint32_t i = 0; i < facts->d.ties.count && !closed; i++) {
+        seen[i] = facts->tie[i].seen;
+        any = follow_key(s, &recent, &facts->tie[i], &foreign) || any;
+    }
+    if (facts->d.ties.count != 0 && !closed)
         facts->d.told = holder;
+    facts->d.doubted &= (uint8_t)facts_of(s);
+    if (tl_run_has(s->r, FIX_REPORT_SOURCE) && (foreign || facts->d.waiting.count != 0))
+        tl_unconfirmed_list(s->r, s->w, s->debtor, seen);
     return any;
 }
 
 bool tl_person_follow(struct run *r, struct work *w)
 {
+    const bool closed = tl_case_is_closed(&w->c);
     bool any = false;
 
-    if (r->relaying || tl_case_is_closed(&w->c))
+    if (r->relaying)
         return false;
     for (uint8_t i = 0; i < tl_facets_debtors(&w->facets); i++) {
         const struct subject s = {r, w, i, &w->facets.debtor[i].d};
 
-        any = follow_debtor(&s) || any;
+        any = follow_debtor(&s, closed) || any;
     }
-    return any;
+    return tl_unconfirmed_hold(r, w) || any;
 }
 
 /* ---- the person's other cases --------------------------------------------- */
@@ -410,9 +491,10 @@ static void paid_warn(const struct subject *s)
         for (uint32_t k = 0; k < reports.count; k++) {
             const struct tl_person_report *p = &reports.at[k];
 
-            missed = missed || (p->leaf == s->r->entry_leaf && p->stands &&
-                                ((p->kind == TL_REPORT_BANKRUPTCY && p->on < c->paid_up_on) ||
-                                 (p->kind == TL_REPORT_SERVICE && p->from_on < c->paid_up_on)));
+            missed = missed ||
+                     (p->leaf == s->r->entry_leaf && p->stands && tl_report_counts(s->r, c, p) &&
+                      ((p->kind == TL_REPORT_BANKRUPTCY && p->on < c->paid_up_on) ||
+                       (p->kind == TL_REPORT_SERVICE && p->from_on < c->paid_up_on)));
         }
     }
     if (missed)

@@ -122,6 +122,10 @@ void tl_apply_about_person(struct run *r, struct work *w, const struct tl_entry 
 /* Whether it names a state of the debt's country. */
 bool tl_move_is_domestic(const struct work *w, struct tl_bytes to);
 
+/* report_answer.c */
+void tl_apply_report_answer(struct run *r, struct work *w, const struct tl_entry *e,
+                            const struct tl_body_report_answer *b);
+
 /* person_ties.c */
 void tl_apply_match(struct run *r, struct work *w, const struct tl_body_person_match *b);
 /* After an entry took effect: a new debtor gets its key, and a fact is reported under the keys. */

@@ -75,8 +75,9 @@ static void lift(struct work *w, const struct tl_entry *e, const struct tl_body_
     tl_personal_gather(w);
 }
 
-/* A member takes back its own report.  Only a death or a bankruptcy that it has disproved ends for
- * all.  A disproved identity theft, like a number that is right after all, is about this debt. */
+/* A member takes back its own report.  Only a death or a bankruptcy that it has disproved ends
+ * whoever reported it: tl_reports_end.  A disproved identity theft, like a number that is right
+ * after all, is about this debt. */
 static bool reports_end(struct run *r, struct work *w, const struct tl_body_protection_end *b)
 {
     static const uint8_t kind_of[] = {[TL_PROTECTION_OPT_OUT] = TL_REPORT_OPT_OUT,
@@ -261,7 +262,8 @@ bool tl_about_person(uint16_t type)
 {
     return type == TL_ENTRY_PERSON_MATCH || type == TL_ENTRY_PROTECTION_ENDED ||
            type == TL_ENTRY_HOURS_CONSENT || type == TL_ENTRY_WRONG_NUMBER ||
-           type == TL_ENTRY_MOVED || type == TL_ENTRY_QUIET_DAYS;
+           type == TL_ENTRY_MOVED || type == TL_ENTRY_QUIET_DAYS ||
+           type == TL_ENTRY_REPORT_ANSWERED;
 }
 
 void tl_apply_about_person(struct run *r, struct work *w, const struct tl_entry *e,
@@ -271,6 +273,8 @@ void tl_apply_about_person(struct run *r, struct work *w, const struct tl_entry 
         tl_apply_match(r, w, &b->person_match);
     else if (e->type == TL_ENTRY_PROTECTION_ENDED)
         protection_end(r, w, e, &b->protection_end);
+    else if (e->type == TL_ENTRY_REPORT_ANSWERED)
+        tl_apply_report_answer(r, w, e, &b->report_answer);
     else if (e->type == TL_ENTRY_HOURS_CONSENT)
         hours_consent(r, w, e, &b->hours_consent);
     else if (e->type == TL_ENTRY_QUIET_DAYS)

@@ -61,12 +61,18 @@ static void offer(struct run *r, struct work *w, uint8_t debtor, struct tl_perso
 {
     const struct tl_debtor_facts *facts = &w->facets.debtor[debtor];
     const struct tl_hash *key = &facts->tie[facts->d.ties.count - 1u].key;
+    bool first_hand = w->c.holder == w->c.owner || report.kind == TL_REPORT_TALK;
     struct tl_person_report known;
 
     report.by = w->c.holder;
-    if (tl_report_find(r, facts, &report,
-                       report_binds_all(report.kind) ? UINT32_MAX : 1u << report.by, &known))
+    if (tl_report_find(r, w, debtor, &report,
+                       report_binds_all(report.kind) ? UINT32_MAX : 1u << report.by, &known)) {
         report.by = known.by;
+        first_hand = !known.second_hand;
+    }
+    /* Other owners need not take one member's word for what another said about another key. */
+    report.second_hand =
+        tl_run_has(r, FIX_REPORT_SOURCE) && (!first_hand || report.by != r->author.member);
     tl_report_file(r, w, key, &report);
 }
 
@@ -121,7 +127,7 @@ static void offer_discharge(struct run *r, struct work *w, uint8_t debtor)
     struct tl_person_report report = tl_report_new(r, TL_REPORT_DISCHARGE, w->c.stage_on);
     struct tl_person_report known;
 
-    if (tl_report_find(r, facts, &report, UINT32_MAX, &known))
+    if (tl_report_find(r, w, debtor, &report, UINT32_MAX, &known))
         report.on = known.on;
     else if ((facts->d.holds & BIT(DISCHARGED)) == 0)
         return;
@@ -135,8 +141,10 @@ void tl_apply_match(struct run *r, struct work *w, const struct tl_body_person_m
     bool added;
 
     index_ties(r, w, debtor, false);
-    if (b->separate)
+    if (b->separate) {
         w->facets.debtor[debtor].d.ties.count = 0;
+        w->facets.debtor[debtor].d.waiting.count = 0;
+    }
     added = tie_add(w, debtor, tl_bytes(b->key.b, TL_HASH_BYTES));
     index_all(r, w);
     if (!added || b->separate) /* what it has may be another person's */
@@ -155,6 +163,7 @@ static void tell(struct run *r, struct work *w, uint8_t number, struct tl_person
     if (report_binds_all(report.kind) || report.by == w->c.holder)
         return;
     report.by = w->c.holder;
+    report.second_hand = tl_run_has(r, FIX_REPORT_SOURCE);
     tl_report_put(r, w, debtor_of(w, number), &report);
 }
 
@@ -173,7 +182,7 @@ static void tell_discharge(struct run *r, struct work *w, const struct tl_entry 
     struct tl_person_report report = tl_report_new(r, TL_REPORT_BANKRUPTCY, e->value_date);
     struct tl_person_report filing;
 
-    if (tl_report_find(r, &w->facets.debtor[debtor], &report, UINT32_MAX, &filing))
+    if (tl_report_find(r, w, debtor, &report, UINT32_MAX, &filing))
         report.on = sooner(report.on, filing.on);
     report.kind = TL_REPORT_DISCHARGE;
     tl_report_put(r, w, debtor, &report);
@@ -201,7 +210,7 @@ static void report_hold(struct run *r, struct work *w, const struct tl_entry *e,
     }
 }
 
-/* A dismissal and the end of service are facts, whoever reported their beginning. */
+/* A dismissal and the end of service are facts for this owner, whoever reported their beginning. */
 static void report_end(struct run *r, struct work *w, const struct tl_entry *e,
                        const union tl_body *b)
 {
@@ -322,7 +331,7 @@ void tl_person_report(struct run *r, struct work *w, const struct tl_entry *e,
             index_all(r, w);
     } else if (e->type == TL_ENTRY_LOCATION_CALL) {
         report_location(r, w, e, &b->location_call);
-    } else if (e->type != TL_ENTRY_PERSON_MATCH) {
+    } else if (e->type != TL_ENTRY_PERSON_MATCH && e->type != TL_ENTRY_REPORT_ANSWERED) {
         report_hold(r, w, e, b);
         report_end(r, w, e, b);
         report_contact(r, w, e, b);

@@ -163,6 +163,10 @@ static inline bool law_collects(const struct law_view *v)
 LAW_JUDGES(J)
 #undef J
 
+/* judge.c */
+/* The contact only tells the consumer that a report or an opt-out was heard. */
+bool tl_law_acknowledges(const struct law_view *v);
+
 /* persons.c */
 /* The act answers the consumer, who wrote or called though he need not be spoken to. */
 bool tl_law_answers(const struct law_view *v);

@@ -74,7 +74,7 @@ enum tl_menu_closed tl_menu_barrier(const struct tl_policy *policy, const struct
         holds |= tl_law_holds(c, facets, i);
     if (facets->f.reaffirmed)
         holds &= ~HOLD(DISCHARGED);
-    if ((holds & SILENCING) != 0)
+    if ((holds & SILENCING) != 0 || c->unconfirmed)
         return TL_MENU_HELD;
     if (tl_case_ended(c) || tl_case_balance(c) + tl_case_pending(c, on) <= 0)
         return TL_MENU_NOTHING_OWED;

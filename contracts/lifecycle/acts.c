@@ -295,7 +295,9 @@ static void judge_unaware(struct tl_judgment *judgment, const struct work *w,
     tl_law_judge(judgment, w->policy, &w->c, &w->facets, act);
     if (judgment->allowed)
         return;
-    tl_person_unaware(&c, &facets);
+    if (act->on <= w->facets.f.relayed_on)
+        tl_person_unaware(&c, &facets);
+    c.unconfirmed = c.unconfirmed && act->on > w->facets.f.unconfirmed_on;
     tl_law_judge(judgment, w->policy, &c, &facets, act);
 }
 
@@ -312,7 +314,7 @@ void tl_act_judge(struct run *r, const struct work *w, struct tl_act *act,
         act->lulls = tl_streak_lulls(r, &w->c, &w->facets, lull);
     }
     tl_person_recall(r, w, act);
-    if (act->happened && act->on <= w->facets.f.relayed_on)
+    if (act->happened && act->on <= later(w->facets.f.relayed_on, w->facets.f.unconfirmed_on))
         judge_unaware(judgment, w, act);
     else
         tl_law_judge(judgment, w->policy, &w->c, &w->facets, act);

@@ -30,12 +30,45 @@ static inline bool tl_case_is_closed(const struct tl_case *c)
     return tl_case_ended(c) && tl_case_balance(c) == 0;
 }
 
+static inline bool is_in_charge(const struct tl_case *c, uint8_t member)
+{
+    return member == c->owner || member == c->holder;
+}
+
+static inline bool report_has_ended(const struct tl_person_report *p)
+{
+    return !p->stands || (p->kind == TL_REPORT_SERVICE && p->value != 0);
+}
+
+/* sources.c */
+/* False: it is a copy that was made for another owner's debts. */
+bool tl_report_reaches(const struct tl_case *c, const struct tl_person_report *p);
+/* It came from a debt of this debt's owner; of rules 15, from that owner itself. */
+bool tl_report_is_own(const struct tl_case *c, const struct tl_person_report *p);
+bool tl_report_is_answered(const struct tl_case *c, const struct tl_person_report *p);
+/* Whether it needs no confirmation on this debt.  Whom an opt-out binds is the caller's to ask. */
+bool tl_report_counts(const struct run *r, const struct tl_case *c,
+                      const struct tl_person_report *p);
+/* Whether the entry at hand, which is on that debt, can end it. */
+bool tl_report_may_end(const struct run *r, const struct tl_case *c,
+                       const struct tl_person_report *p);
+bool tl_reports_same_fact(const struct tl_person_report *a, const struct tl_person_report *b);
+/* The same fact from the same author and owner; either may be a copy. */
+bool tl_reports_same_source(const struct tl_person_report *a, const struct tl_person_report *b);
+/* An answer to one is an answer to the other. */
+bool tl_reports_same_words(const struct tl_person_report *a, const struct tl_person_report *b);
+/* The member whose share of a key's room it takes. */
+uint8_t tl_report_payer(const struct tl_person_report *p);
+/* As a report of the author of the entry at hand. */
+struct tl_person_report tl_report_of_waiting(const struct run *r, const struct tl_waiting *waiting);
+
 /* reports.c */
 /* False: nothing is reported, or the store failed. */
 bool tl_reports_load(struct run *r, const struct tl_hash *key, struct reports *out);
 /* A report of the author of the entry at hand, without dates beyond `on`. */
 struct tl_person_report tl_report_new(const struct run *r, enum tl_report_kind kind, int32_t on);
-/* Files a report under one key, in place of that member's last of the kind. */
+/* Files a report under one key, in place of the last from that source.  It is from the
+ * debt at hand. */
 void tl_report_file(struct run *r, struct work *w, const struct tl_hash *key,
                     const struct tl_person_report *report);
 /* The same under each key of the debtor. */
@@ -46,11 +79,20 @@ void tl_report_pass_on(struct run *r, struct work *w, uint8_t debtor,
                        const struct tl_person_report *report);
 /* Under each key: the reports of that kind by `members` (bits) no longer stand, or, of military
  * service, end on like->until_on.  Of a bankruptcy that is the stay's last day, or TL_DATE_NONE;
- * a petition from after the dismissal goes on standing.  False: there was none. */
+ * a petition from after the dismissal goes on standing.  What the entry may not end no longer
+ * counts for this owner's debts.  False: there was none. */
 bool tl_reports_end(struct run *r, struct work *w, uint8_t debtor,
                     const struct tl_person_report *like, uint32_t members);
-/* The latest report of that kind by `members` that stands under any key.  It has no texts. */
-bool tl_report_find(struct run *r, const struct tl_debtor_facts *debtor,
+/* Under each key: the debt's owner is done with other owners' reports in the words of `like`; with
+ * `one_source`, only with those from its source. */
+void tl_reports_answer(struct run *r, const struct work *w, uint8_t debtor,
+                       const struct tl_person_report *like, bool one_source);
+/* Whether the owner's own report of that fact is in force under any key. */
+bool tl_report_is_backed(struct run *r, const struct work *w, uint8_t debtor,
+                         const struct tl_person_report *like);
+/* The latest report of that kind by `members` that stands under any key and counts for the debt.
+ * It has no texts. */
+bool tl_report_find(struct run *r, const struct work *w, uint8_t debtor,
                     const struct tl_person_report *like, uint32_t members,
                     struct tl_person_report *out);
 /* Whether a report of a bankruptcy, a death or an identity theft stands and covers this debt. */

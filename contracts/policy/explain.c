@@ -180,7 +180,7 @@ void tl_held_reason(struct tl_buf *out, uint8_t by, uint8_t why, struct tl_bytes
         put(out, "no agency that the policy names takes cases");
     } else if (why == TL_HELD_BY_HOLD) {
         put(out, "the hold ");
-        put(out, tl_name_of(&tl_hold_names, by));
+        put(out, by == TL_HOLDS ? TL_UNCONFIRMED_WORD : tl_name_of(&tl_hold_names, by));
         put(out, " outlasted its stage, it never came");
     } else {
         tl_law_refusal(out, (enum tl_law)by, (enum tl_broken)why, place);
@@ -209,6 +209,8 @@ static void put_held(struct tl_buf *out, uint32_t rule, const struct tl_case *c)
 static void put_holds(struct tl_buf *out, const struct tl_policy *policy,
                       const struct tl_rule *rule, const struct tl_case *c)
 {
+    if (c->unconfirmed && (TL_UNCONFIRMED_BLOCKS >> rule->action_class & 1u) != 0)
+        put(out, "  no   blocked by " TL_UNCONFIRMED_WORD "\n");
     for (uint32_t hold = 0; hold < TL_HOLDS; hold++) {
         if ((c->holds >> hold & 1u) == 0 || rule->action_class == TL_CLASS_NONE ||
             (policy->hold_masks[hold] >> rule->action_class & 1u) == 0)

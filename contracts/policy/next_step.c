@@ -181,9 +181,9 @@ static bool on_hold(const struct forecast *f, const struct tl_case *c, struct tl
     while (hold < TL_HOLDS &&
            ((c->holds >> hold & 1u) == 0 || (f->policy->hold_masks[hold] & stops) == 0))
         hold++;
-    if (hold == TL_HOLDS)
+    if (hold == TL_HOLDS && !c->unconfirmed)
         return false;
-    next->hold = hold;
+    next->hold = hold; /* TL_HOLDS: the unconfirmed report */
     while (tl_list_next(&list, &tl_timed_record, &timed)) {
         if (timed.hold == hold)
             return waits_for(next, TL_REASON_HOLD, timed.until_on);

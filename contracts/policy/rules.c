@@ -120,6 +120,8 @@ bool tl_policy_blocked(const struct tl_policy *policy, const struct tl_case *c,
         return false;
     if (c->aside != TL_ASIDE_NONE && (collecting >> action_class & 1u) != 0)
         return true;
+    if (c->unconfirmed && (TL_UNCONFIRMED_BLOCKS >> action_class & 1u) != 0)
+        return true;
     for (uint32_t hold = 0; hold < TL_HOLDS; hold++) {
         if ((c->holds >> hold & 1u) != 0 && (policy->hold_masks[hold] >> action_class & 1u) != 0)
             return true;

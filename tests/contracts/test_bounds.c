@@ -193,7 +193,7 @@ static void the_fullest_case_has_room(void **state)
     size_t of_debtor =
         TL_CALLS_MAX * most(&tl_phoned_record) + TL_CONSENTS * most(&tl_consent_end_record) +
         TL_DEALINGS_MAX * most(&tl_dealing_record) + TL_TIES_MAX * most(&tl_tie_record) +
-        TL_CONTACTS_MAX * most(&tl_contacted_record);
+        TL_CONTACTS_MAX * most(&tl_contacted_record) + TL_WAITING_MAX * most(&tl_waiting_record);
 
     (void)state;
     print_message("a case has at most %zu bytes\n", most(&tl_case_record));
