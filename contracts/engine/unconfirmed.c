@@ -90,7 +90,7 @@ static void consider(struct survey *s, const struct tl_person_report *p, uint64_
 static void say(const struct survey *s, uint64_t cause, const char *text)
 {
     const int32_t today = s->r->clock.closed_on + 1;
-    struct why why = {.date = today, .rule = "engine.unconfirmed", .citation = ""};
+    struct why why = {.date = today, .rule = "engine.person", .citation = ""};
 
     tl_why_add(&why, cause);
     s->r->unreviewed[0] = s->r->unreviewed[1] = 0;

@@ -203,6 +203,14 @@ static bool has_fact(const struct tl_case *c, const struct tl_debtor *d, enum tl
     return fact == TL_FACT_WRONG_NUMBER ? d->wrong_number : (d->holds >> hold_of[fact] & 1u) != 0;
 }
 
+static bool is_unconfirmed(const struct tl_action_session *a)
+{
+    for (size_t i = 0; i < a->debts; i++)
+        if (a->debt[i].c.unconfirmed)
+            return true;
+    return false;
+}
+
 /* Returns the type; 0: the fact cannot end for that reason. */
 static uint16_t undo_entry(const struct tl_consumer_undo_request *request, union tl_body *body)
 {
@@ -321,8 +329,11 @@ enum tl_status tl_consumer_undo(struct tl_workspace *ws,
     }
     tl_act_check_once(&r.a, step.type);
     if (r.a.steps == 0)
-        tl_act_fail(&r.a, TL_ERR_NOT_FOUND, NULL, "'%s' is not on record for '%s'", what + 5,
-                    tl_act_target_name(&r.a));
+        tl_act_fail(&r.a, TL_ERR_NOT_FOUND, NULL, "'%s' is not on record for '%s'%s", what + 5,
+                    tl_act_target_name(&r.a),
+                    is_unconfirmed(&r.a)
+                        ? "; another owner's report waits to be confirmed or rejected"
+                        : "");
     /* Another creditor's customer with this number may still need the mark. */
     if (r.a.status == TL_OK && r.a.whole && !r.a.shared && !tl_consumer_fact_spreads(request->fact))
         return end_for_customer(&r, carry_of(request->fact), sink);

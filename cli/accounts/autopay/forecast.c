@@ -424,6 +424,9 @@ static void tell_broken(const struct forecasting *f)
 /* The permission check knows only the rules that the policy has rows for. */
 static const char *stop_of(const struct forecasting *f)
 {
+    struct tl_case held = f->debt.c;
+
+    held.unconfirmed = false; /* another owner's report stops no debit */
     if (f->facets.f.debits_stopped)
         return "a return stopped the debits until they are authorized again";
     if (f->facets.f.bounces > 2 && f->facets.f.debited_on == TL_DATE_NONE)
@@ -432,7 +435,7 @@ static const char *stop_of(const struct forecasting *f)
         return "its plan was ended, so the debits must be authorized again";
     if (f->debt.c.disputes.count > 0)
         return "the debt is disputed";
-    if (tl_policy_blocked(f->policy, &f->debt.c, TL_CLASS_CONTACT))
+    if (tl_policy_blocked(f->policy, &held, TL_CLASS_CONTACT))
         return "the debt is on hold";
     return NULL;
 }

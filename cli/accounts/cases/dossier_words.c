@@ -54,6 +54,7 @@ static const struct {
     {"MOVED", "The debtor has moved"},
     {"QUIET_DAYS", "The debtor names days without contact"},
     {"HOURS_CONSENT", "The debtor consents to other hours"},
+    {"REPORT_ANSWERED", "Another owner's report about the debtor is answered"},
     {"PROTECTION_ENDED", "A protection of the debtor ends"},
     {"CONSENT", "The debtor consents"},
     {"CONSENT_REVOKE", "The debtor takes a consent back"},

@@ -6,6 +6,7 @@
 #include "report/aged.h"
 #include "report/report.h"
 #include "result/emit.h"
+#include "show/next_words.h"
 #include "workspace/inside.h"
 
 #include <stdio.h>
@@ -143,10 +144,9 @@ static void add_arrangements(struct tl_json *rows, const struct tl_receivable *i
     struct tl_list disputes = c->disputes;
     struct tl_open_dispute d;
 
-    for (uint8_t hold = 0; hold < TL_HOLDS; hold++)
+    for (uint8_t hold = 0; hold <= TL_HOLDS; hold++)
         if ((tl_receivable_holds(c) >> hold & 1u) != 0)
-            add(rows, item,
-                (struct arrangement){"hold", tl_name_of(&tl_hold_names, hold), 0, TL_DATE_NONE});
+            add(rows, item, (struct arrangement){"hold", tl_hold_word(hold), 0, TL_DATE_NONE});
     while (tl_list_next(&disputes, &tl_open_dispute_record, &d))
         add(rows, item,
             (struct arrangement){"dispute", tl_name_of(&tl_dispute_reason_names, d.reason),

@@ -9,6 +9,7 @@
 #include "report/aged.h"
 #include "report/report.h"
 #include "result/emit.h"
+#include "show/next_words.h"
 #include "workspace/inside.h"
 
 #include <string.h>
@@ -257,11 +258,11 @@ static void warn_of_holds(const struct statement *s)
 
     for (size_t i = 0; i < s->customer->count; i++)
         holds |= tl_receivable_holds(&s->customer->item[i].c);
-    for (uint8_t hold = 0; hold < TL_HOLDS; hold++)
+    for (uint8_t hold = 0; hold <= TL_HOLDS; hold++)
         if ((holds >> hold & 1u) != 0)
             tl_warn(tl_client_listener(s->book->client), NULL,
                     "the customer has the hold '%s': check that you may send a statement",
-                    tl_name_of(&tl_hold_names, hold));
+                    tl_hold_word(hold));
 }
 
 /* That of the oldest open debt; a payment with it goes on to the customer's others. */

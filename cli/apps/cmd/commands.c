@@ -109,6 +109,9 @@ const struct tl_subject tl_subjects[] = {
      {
          &tl_cmd_person_report,
          &tl_cmd_person_undo,
+         &tl_cmd_person_waiting,
+         &tl_cmd_person_confirm,
+         &tl_cmd_person_reject,
          &tl_cmd_person_hours,
          &tl_cmd_person_moved,
          &tl_cmd_person_locate,

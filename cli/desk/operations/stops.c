@@ -114,12 +114,14 @@ const struct tl_operation tl_op_hold_release = {TL_ACTION("release_hold", hold, 
 
 /* ---- the consumer ---- */
 
+#define DEBTOR_PARAM                                                                               \
+    TL_PARAM("debtor", "0 is the first debtor; joint debtors count from 1", NUMBER,                \
+             .max = TL_DEBTORS_MAX - 1)
 #define FACT_PARAMS                                                                                \
     TL_TARGET_PARAMS,                                                                              \
         TL_PARAM("fact", "what you learned", WORD, .words = &tl_consumer_fact_names,               \
                  .required = true),                                                                \
-        TL_PARAM("debtor", "0 is the first debtor; joint debtors count from 1", NUMBER,            \
-                 .max = TL_DEBTORS_MAX - 1)
+        DEBTOR_PARAM
 
 static struct tl_consumer_target who(const struct tl_arguments *in)
 {
@@ -170,6 +172,41 @@ static enum tl_status undo(struct tl_workspace *ws, const struct tl_arguments *i
 const struct tl_operation tl_op_consumer_undo = {
     TL_ACTION("withdraw_consumer_fact", undo, undo_params),
     .summary = "Withdraw an opt-out or another fact about a consumer"};
+
+static enum tl_status waiting(struct tl_workspace *ws, const struct tl_arguments *in,
+                              struct tl_sink *sink, struct tl_why *why)
+{
+    (void)in;
+    return tl_consumer_waiting(ws, sink, why);
+}
+
+const struct tl_operation tl_op_consumer_waiting = {
+    TL_LOOKUP("list_waiting_reports", waiting, tl_no_params, &tl_consumer_waiting_shape),
+    .summary = "List other owners' reports about a consumer that wait for your answer"};
+
+static const struct tl_param verdict_params[] = {
+    TL_CASE_PARAM,
+    TL_PARAM("report", "its number in the list; default: the only one", NUMBER, .min = 1,
+             .max = UINT32_MAX),
+    DEBTOR_PARAM, TL_REF_PARAMS, TL_PARAM_END};
+
+static enum tl_status verdict(struct tl_workspace *ws, const struct tl_arguments *in,
+                              struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_consumer_answer_request request = {
+        who(in), (uint32_t)tl_in_number(in, "report"), in->operation == &tl_op_consumer_confirm};
+
+    return tl_consumer_answer(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_consumer_confirm = {
+    TL_ACTION("confirm_report", verdict, verdict_params),
+    .summary = "Confirm another owner's report about a consumer",
+    .about = "It then has its full effect on all of the owner's debts of that person."};
+const struct tl_operation tl_op_consumer_reject = {
+    TL_ACTION("reject_report", verdict, verdict_params),
+    .summary = "Reject another owner's report about a consumer",
+    .about = "Contact resumes on all of the owner's debts of that person."};
 
 /* ---- complaints ---- */
 

@@ -1,6 +1,8 @@
 /* Asks, for each channel, whether the member may contact the debtor at this minute. */
 #include "timeline.h"
 
+#include "show/next_words.h"
+
 #include "base/mem.h"
 #include "base/today.h"
 #include "client/names.h"
@@ -48,11 +50,11 @@ static void add_cause(const struct asking *a, struct tl_line *line, uint8_t law)
         return;
     }
     tl_line_add(line, "The case is on hold");
-    for (uint8_t hold = 0; hold < TL_HOLDS; hold++) {
+    for (uint8_t hold = 0; hold <= TL_HOLDS; hold++) {
         if ((a->due->holds >> hold & 1u) == 0)
             continue;
         tl_line_add(line, before);
-        tl_line_add(line, tl_hold_title(tl_name_of(&tl_hold_names, hold)));
+        tl_line_add(line, tl_hold_title(tl_hold_word(hold)));
         before = ", ";
     }
 }

@@ -63,6 +63,7 @@ const char *tl_hold_title(const char *hold)
                                             {"regulator", "regulator's order"},
                                             {"moratorium_uk", "breathing space (UK)"},
                                             {"manual", "set by staff"},
+                                            {"unconfirmed_report", "another owner's report"},
                                             {NULL, NULL}};
 
     return look_up(titles, hold);

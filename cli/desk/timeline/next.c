@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "book/money_waits.h"
 #include "book/receivables.h"
+#include "book/waiting_reports.h"
 #include "db/db_json.h"
 #include "records/complaints.h"
 
@@ -213,6 +214,16 @@ static void flag_holds(struct flagging *f, const struct tl_case *c)
     }
 }
 
+static void flag_report(void *host, const struct tl_waiting_report *one)
+{
+    struct flagging *f = host;
+    char text[TL_WAITING_TEXT];
+
+    tl_line_add(&f->line, "Another owner's report waits under Approvals: ");
+    tl_line_add(&f->line, tl_waiting_text(text, one->report));
+    flag(f, "protection", NULL);
+}
+
 static void flag_deals(struct flagging *f, const struct tl_case *c)
 {
     const bool plan = c->deal == TL_DEAL_PLAN || c->deal == TL_DEAL_PLAN_OFFERED;
@@ -289,6 +300,7 @@ struct tl_json *tl_standing_flags(struct tl_timeline *t)
 
     flag_erasure(&f, t);
     flag_holds(&f, &t->c);
+    tl_waiting_reports_each(t->book, &t->c.id, &(struct tl_waiting_visitor){flag_report, &f});
     while (tl_list_next(&disputes, &tl_open_dispute_record, &dispute))
         flag_dated(&f, "dispute", "Disputed since ", dispute.opened_on);
     for (size_t i = 0; i < complaints.count; i++) {

@@ -1,4 +1,4 @@
-/* Answers a suit, offer, placement or sale that waits for the member's approval. */
+/* Answers a suit, offer, placement, sale or report that waits for the member's approval. */
 #include "survey.h"
 
 #include "base/date_read.h"
@@ -7,6 +7,7 @@
 #include "workspace/inside.h"
 
 #include "tl/agency.h"
+#include "tl/consumer.h"
 #include "tl/post.h"
 
 #include <string.h>
@@ -82,6 +83,14 @@ static enum tl_status place(const struct answering *a)
     return tl_placement(a->ws, &request, a->sink, a->why);
 }
 
+static enum tl_status answer_report(const struct answering *a)
+{
+    const struct tl_consumer_answer_request request = {
+        {a->target, a->request->debtor}, a->request->report, a->request->approve};
+
+    return tl_consumer_answer(a->ws, &request, a->sink, a->why);
+}
+
 static const struct answer {
     const char *what;
     enum tl_status (*approve)(const struct answering *a);
@@ -91,6 +100,7 @@ static const struct answer {
                {TL_WAITS_OFFER, settle, decline, "review"},
                {TL_WAITS_PLACEMENT, place, place, NULL},
                {TL_WAITS_RECALL, NULL, place, "keep"},
+               {TL_WAITS_REPORT, answer_report, answer_report, NULL},
                {TL_WAITS_SALE, accept_sale, NULL, "DEBT_SALE_ACCEPT"},
                {TL_WAITS_BUYBACK, accept_sale, NULL, "DEBT_BUYBACK_ACCEPT"}};
 

@@ -45,7 +45,8 @@ TL_MUST_USE enum tl_status tl_consumer_report(struct tl_workspace *ws,
                                               struct tl_sink *sink, struct tl_why *why);
 
 /* ENDED: the consumer withdrew it, the court dismissed it, or it is over.  DISPROVED: the member
- * checked it and found it untrue, whoever reported it. */
+ * checked it and found it untrue, whoever reported it.  It ends nothing on other owners' debts
+ * (rules 16). */
 enum tl_consumer_undo_reason { TL_UNDO_ERROR, TL_UNDO_ENDED, TL_UNDO_DISPROVED };
 extern const struct tl_names tl_consumer_undo_words;
 struct tl_consumer_undo_request {
@@ -57,6 +58,21 @@ struct tl_consumer_undo_request {
 TL_MUST_USE enum tl_status tl_consumer_undo(struct tl_workspace *ws,
                                             const struct tl_consumer_undo_request *request,
                                             struct tl_sink *sink, struct tl_why *why);
+
+/* Another owner's report stops contact until the debt's owner or holder answers it (rules 16). */
+extern const struct tl_shape tl_consumer_waiting_shape;
+TL_MUST_USE enum tl_status tl_consumer_waiting(struct tl_workspace *ws, struct tl_sink *sink,
+                                               struct tl_why *why);
+struct tl_consumer_answer_request {
+    struct tl_consumer_target who; /* one invoice */
+    uint32_t report;               /* its number in the list; 0: the only one on that debt */
+    bool confirmed;
+};
+/* The answer covers all of the owner's debts of that person.  TL_ERR_NOT_FOUND: no such report
+ * waits.  TL_ERR_USAGE: several do. */
+TL_MUST_USE enum tl_status tl_consumer_answer(struct tl_workspace *ws,
+                                              const struct tl_consumer_answer_request *request,
+                                              struct tl_sink *sink, struct tl_why *why);
 
 struct tl_consumer_hours_request {
     struct tl_consumer_target who;

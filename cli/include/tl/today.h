@@ -52,7 +52,7 @@ struct tl_today_part {
 TL_MUST_USE enum tl_status tl_today_work(struct tl_workspace *ws, const struct tl_today_part *part,
                                          struct tl_json **out, struct tl_why *why);
 /* Rows of tl_approvals_shape.  Proposals come first, on the first page.  A row about a debt also
- * has `number`, and for an offer `balance_minor`. */
+ * has `number`, for an offer `balance_minor`, and for a report `report`, `debtor` and `says`. */
 TL_MUST_USE enum tl_status tl_today_approvals(struct tl_workspace *ws,
                                               const struct tl_today_part *part,
                                               struct tl_json **out, struct tl_why *why);
@@ -128,6 +128,8 @@ struct tl_approval_request {
     struct tl_day until;  /* of an offer, the day to pay by; of a suit, the last day to sue */
     const char *approver; /* of a suit; it goes on the ledger, so not a person's name */
     const char *venue;    /* of a suit, such as US-NY */
+    uint32_t report;      /* of a report about a person: its number, and its debtor */
+    uint32_t debtor;
 };
 /* Which answers a row can get here. */
 enum { TL_MAY_APPROVE = 1, TL_MAY_REFUSE = 2 };

@@ -47,6 +47,7 @@ TL_MUST_USE enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink 
 #define TL_WAITS_OFFER     "offer of a debtor"
 #define TL_WAITS_PLACEMENT "offered to you"
 #define TL_WAITS_RECALL    "recall announced"
+#define TL_WAITS_REPORT    "report about a person"
 #define TL_WAITS_SALE      "debt for sale"
 #define TL_WAITS_BUYBACK   "sale to be undone"
 extern const struct tl_shape tl_approvals_shape;

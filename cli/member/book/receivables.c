@@ -223,7 +223,8 @@ uint32_t tl_receivable_holds(const struct tl_case *c)
 
     while (tl_list_next(&disputes, &tl_open_dispute_record, &dispute))
         of_disputes |= UINT32_C(1) << dispute.hold;
-    return (c->holds & ~of_disputes) | (c->holds & (c->manual_holds | c->fact_holds));
+    return (c->holds & ~of_disputes) | (c->holds & (c->manual_holds | c->fact_holds)) |
+           (uint32_t)c->unconfirmed << TL_HOLDS;
 }
 
 bool tl_receivable_promised(const struct tl_case *c)

@@ -68,7 +68,8 @@ void tl_receivable_add(struct tl_receivable_sums *sums, const struct tl_receivab
 /* What the customer may be asked for: past due and undisputed, less credit, and at least 0. */
 int64_t tl_receivable_demand(const struct tl_receivable_sums *sums);
 
-/* The case's holds, as bits of enum tl_hold, without those that only stand for a dispute. */
+/* The case's holds, as bits of enum tl_hold, without those that only stand for a dispute.  Bit
+ * TL_HOLDS is an unconfirmed report. */
 uint32_t tl_receivable_holds(const struct tl_case *c);
 /* It has an open promise to pay, or an accepted plan or settlement. */
 bool tl_receivable_promised(const struct tl_case *c);

@@ -6,6 +6,11 @@
 
 #include <stdio.h>
 
+const char *tl_hold_word(uint32_t hold)
+{
+    return hold == TL_HOLDS ? TL_UNCONFIRMED_WORD : tl_name_of(&tl_hold_names, hold);
+}
+
 static void aside_detail(struct tl_next_words *out, const struct tl_policy *policy,
                          const struct tl_case *c)
 {
@@ -36,8 +41,7 @@ void tl_next_words(struct tl_next_words *out, const struct tl_next_step *next,
     if (next->wait != TL_REASON_NONE)
         out->wait = tl_name_of(&tl_wait_reason_names, next->wait);
     if (next->wait == TL_REASON_HOLD)
-        (void)snprintf(out->detail, sizeof out->detail, "%s",
-                       tl_name_of(&tl_hold_names, next->hold));
+        (void)snprintf(out->detail, sizeof out->detail, "%s", tl_hold_word(next->hold));
     else if (next->wait == TL_REASON_BLOCKED)
         tl_held_reason(&detail, next->law, next->why, c->jurisdiction);
     else if (next->wait == TL_REASON_SET_ASIDE)

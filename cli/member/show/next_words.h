@@ -16,4 +16,7 @@ struct tl_next_words {
 void tl_next_words(struct tl_next_words *out, const struct tl_next_step *next,
                    const struct tl_policy *policy, const struct tl_case *c);
 
+/* The name of an enum tl_hold; TL_HOLDS stands for an unconfirmed report. */
+const char *tl_hold_word(uint32_t hold);
+
 #endif

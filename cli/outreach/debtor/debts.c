@@ -172,7 +172,8 @@ static void set_course(const struct telling *t, struct tl_json *row, const struc
 {
     const struct tl_facets *facets = tl_outlook_of(t->list.outlook, c).facets;
     const uint32_t holds =
-        c->holds | (facets != NULL && facets->used ? facets->debtor[t->debtor].d.holds : 0u);
+        c->holds | (c->unconfirmed ? HOLD(MANUAL) : 0u) |
+        (facets != NULL && facets->used ? facets->debtor[t->debtor].d.holds : 0u);
     const char *quiet = quiet_of(due, holds, due->disputed);
     const int64_t undisputed = tl_undisputed(c, due->sums.owed_minor);
 

@@ -59,7 +59,7 @@ static bool take_standing(void *host, const struct tl_db_row *row)
     }
     s->owed_minor = tl_case_owed(&c, s->book->closed_on);
     s->paid_minor = c.paid_minor;
-    s->marks = c.holds;
+    s->marks = c.holds | (uint32_t)c.unconfirmed << TL_HOLDS;
     facets = tl_mem_new(1, sizeof *facets);
     tl_facets_read(facets, c.facets);
     for (uint32_t i = 0; facets->used && i < tl_facets_debtors(facets); i++)

@@ -1,4 +1,4 @@
-/* Lists the proposals, suits and offers that wait for the member's answer. */
+/* Lists the proposals, suits, offers and reports that wait for the member's answer. */
 #include "tl/worklist.h"
 
 #include "list.h"
@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "book/table.h"
+#include "book/waiting_reports.h"
 #include "client/names.h"
 #include "client/requests.h"
 #include "records/labels.h"
@@ -154,8 +155,9 @@ struct about_case {
     int64_t balance_minor; /* where `minor` is less */
 };
 
-/* Cells: since, number, customer, case_id. */
-static void add_case(struct waiting *w, const struct about_case *about, const struct tl_cell *cell)
+/* Cells: since, number, customer, case_id.  The list owns the row. */
+static struct tl_json *add_case(struct waiting *w, const struct about_case *about,
+                                const struct tl_cell *cell)
 {
     char *since = text_of(&cell[0]);
     char *number = text_of(&cell[1]);
@@ -182,6 +184,7 @@ static void add_case(struct waiting *w, const struct about_case *about, const st
     tl_mem_free(number);
     tl_mem_free(customer);
     tl_mem_free(id);
+    return row;
 }
 
 /* due_on, number, customer, case_id, kind, currency, owed, asked */
@@ -194,7 +197,7 @@ static bool take_step(void *host, const struct tl_db_row *row)
                                      suit ? row->cell[6].number : row->cell[7].number,
                                      row->cell[5].number, suit ? 0 : row->cell[6].number};
 
-    add_case(host, &about, row->cell);
+    (void)add_case(host, &about, row->cell);
     return true;
 }
 
@@ -229,8 +232,33 @@ static bool take_offer(void *host, const struct tl_db_row *row)
         cell[0] = tl_cell_text(since);
     }
     if (about.what != NULL)
-        add_case(w, &about, cell);
+        (void)add_case(w, &about, cell);
     return true;
+}
+
+static void take_report(void *host, const struct tl_waiting_report *one)
+{
+    struct waiting *w = host;
+    char command[64];
+    char since[11];
+    char text[TL_WAITING_TEXT];
+    const struct about_case about = {.what = TL_WAITS_REPORT,
+                                     .command = command,
+                                     .minor = tl_case_owed(one->c, w->book->closed_on),
+                                     .currency = one->c->currency};
+    struct tl_json *row;
+
+    (void)snprintf(command, sizeof command, "person confirm --report %u --debtor %u",
+                   (unsigned)one->report->number, (unsigned)one->debtor);
+    tl_date_text(since, one->report->since_on);
+    row = add_case(
+        w, &about,
+        (const struct tl_cell[]){tl_cell_text(since), one->cell[0], one->cell[1], one->cell[2]});
+    if (!w->more)
+        return;
+    tl_json_set_int(row, "report", one->report->number);
+    tl_json_set_int(row, "debtor", one->debtor);
+    tl_json_set_str(row, "says", tl_waiting_text(text, one->report));
 }
 
 #define STEPS(from)                                                                                \
@@ -251,6 +279,7 @@ static void add_cases(struct waiting *w)
 {
     struct tl_db *db = w->book->db;
 
+    tl_waiting_reports_each(w->book, NULL, &(struct tl_waiting_visitor){take_report, w});
     tl_db_each(db, STEPS("work_today"), NULL, 0, &(struct tl_db_visitor){take_step, w});
     tl_db_each(db, OFFERS " ORDER BY c.owed_minor DESC, c.case_id", NULL, 0,
                &(struct tl_db_visitor){take_offer, w});
@@ -268,6 +297,7 @@ enum tl_status tl_work_approvals_of(struct tl_casebook *book, const struct tl_id
     if (status != TL_OK)
         return status;
     TL_CHECK(snprintf(sql, sizeof sql, STEPS("(%s)"), tl_book_work_of_case) < (int)sizeof sql);
+    tl_waiting_reports_each(book, id, &(struct tl_waiting_visitor){take_report, &w});
     tl_db_few(book->db, sql, (const struct tl_cell[]){cell, cell, cell, cell}, 4,
               &(struct tl_db_visitor){take_step, &w});
     tl_db_few(book->db, OFFERS " AND c.case_id = ?", &cell, 1,

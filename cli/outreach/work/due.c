@@ -265,7 +265,7 @@ static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_
                       ? l->debtor
                       : debtor_of(due, l->facets);
     due->ties = tl_ties_of(&l->facets->debtor[due->debtor]);
-    due->holds = c.holds;
+    due->holds = c.holds | (uint32_t)c.unconfirmed << TL_HOLDS; /* as tl_hold_word counts */
     due->last_leaf = c.last_leaf;
     due->placed_on = due->agency ? c.placed_on : TL_DATE_NONE;
     if (l->facets->used) {

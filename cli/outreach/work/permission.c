@@ -1,6 +1,8 @@
 /* Asks the node for permission to contact a consumer, and finds the hours for calls. */
 #include "permission.h"
 
+#include "show/next_words.h"
+
 #include "tl/check.h"
 #include "tl/law.h"
 
@@ -71,12 +73,12 @@ static void name_holds(char *out, size_t cap, uint32_t holds)
     const char *before = ": ";
 
     (void)snprintf(out, cap, "HO-01: the debt or the debtor is on hold");
-    for (uint8_t hold = 0; hold < TL_HOLDS; hold++) {
+    for (uint8_t hold = 0; hold <= TL_HOLDS; hold++) {
         const size_t len = strlen(out);
 
         if ((holds >> hold & 1u) == 0)
             continue;
-        (void)snprintf(out + len, cap - len, "%s%s", before, tl_name_of(&tl_hold_names, hold));
+        (void)snprintf(out + len, cap - len, "%s%s", before, tl_hold_word(hold));
         before = ", ";
     }
 }

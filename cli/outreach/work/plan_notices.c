@@ -167,7 +167,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
     }
     tl_facets_read(f->facets, c.facets);
     f->debtor = payer_of(f, &c);
-    if (c.holds != 0 || c.disputes.count > 0 ||
+    if (c.holds != 0 || c.unconfirmed || c.disputes.count > 0 ||
         (f->facets->used && f->facets->debtor[f->debtor].d.holds != 0))
         return true;
     if (c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT)

@@ -48,7 +48,8 @@ static int32_t covers_until(const struct tl_case *c, const struct tl_debtor *d, 
     const uint8_t channel = tl_ways[way].channel;
     int32_t until = c->idtheft_on;
 
-    if ((d->holds >> TL_HOLD_DECEASED & 1u) != 0 || (d->closed >> channel & 1u) != 0)
+    if (c->unconfirmed || (d->holds >> TL_HOLD_DECEASED & 1u) != 0 ||
+        (d->closed >> channel & 1u) != 0)
         return TL_DATE_MAX;
     if (d->chapter != 0 || (d->holds >> TL_HOLD_DISCHARGED & 1u) != 0) {
         const int32_t filed_on = c->bankruptcy_on != TL_DATE_NONE ? c->bankruptcy_on : c->floor_on;

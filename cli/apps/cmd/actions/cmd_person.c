@@ -21,6 +21,7 @@ static const struct tl_hint hints[] = {
     {"not_personal", "if it is not personal data, add --not-personal"},
     {"on", "check --date"},
     {"ref", "give each entry a reference of its own with --ref"},
+    {"report", "name one with --report N, and --debtor N if joint; see: tally person waiting"},
     {"since", "check --since"},
     {"until", "check --until"},
     {"when", "add --at, like --at 2026-09-01T10:00-05:00"},
@@ -65,7 +66,8 @@ const struct tl_cmd tl_cmd_person_report = {
     .more =
         "FACT is deceased, bankrupt, military, identity-theft, stop-calling, stop-email, "
         "stop-texts, stop-letters, wrong-number, cease (in writing) or attorney. The first four "
-        "protect the person's debts with every member. The next five count for all that you "
+        "also stop other owners' contact with the person, until they answer. The next five count "
+        "for all that you "
         "collect from the person. For a bankruptcy, --date is the day of filing.",
     .example = "tally person report INV-1001 bankrupt --chapter 13 --date 2026-03-02",
     .hints = hints,
@@ -84,6 +86,40 @@ const struct tl_cmd tl_cmd_person_undo = {
     .hints = hints,
     .operation = &tl_op_consumer_undo,
     .words = "case fact reason"};
+
+/* ---- other owners' reports ---- */
+
+const struct tl_cmd tl_cmd_person_waiting = {
+    .name = "person waiting",
+    .usage = "",
+    .summary = "list other owners' reports that wait for your answer",
+    .more = "A death, bankruptcy, military service or identity theft that was recorded on another "
+            "owner's debt stops contact on yours, and changes nothing else. Check it, then run "
+            "`tally person confirm` or `tally person reject`.",
+    .example = "tally person waiting",
+    .operation = &tl_op_consumer_waiting};
+
+const struct tl_cmd tl_cmd_person_confirm = {
+    .name = "person confirm",
+    .usage = "NUMBER",
+    .summary = "confirm another owner's report about a consumer",
+    .more = "The report then counts as your own, on all of the owner's debts of that person. "
+            "With --report, nothing is confirmed if the report has changed since you listed it.",
+    .example = "tally person confirm INV-1001 --report 1",
+    .hints = hints,
+    .operation = &tl_op_consumer_confirm,
+    .words = "case"};
+
+const struct tl_cmd tl_cmd_person_reject = {
+    .name = "person reject",
+    .usage = "NUMBER",
+    .summary = "reject another owner's report about a consumer",
+    .more = "Contact resumes on all of the owner's debts of that person. The report does not come "
+            "back if it is repeated unchanged.",
+    .example = "tally person reject INV-1001 --report 1",
+    .hints = hints,
+    .operation = &tl_op_consumer_reject,
+    .words = "case"};
 
 /* ---- hours, moves and third parties ---- */
 

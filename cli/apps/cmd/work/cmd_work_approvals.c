@@ -18,9 +18,11 @@ const struct tl_cmd tl_cmd_work_approvals = {
     .name = "work approvals",
     .usage = "",
     .summary = "list proposals, suits and offers that need your approval",
-    .more = "Lists policies, state rule tables and membership changes that other members\n"
-            "proposed; debts that a person may release for suit; consumers' counteroffers; and\n"
-            "debts offered to you.  With --json, each item has the command that answers it.",
+    .more =
+        "Lists policies, state rule tables and membership changes that other members\n"
+        "proposed; debts that a person may release for suit; consumers' counteroffers; debts\n"
+        "offered to you; and other owners' reports about a person.  With --json, each item has\n"
+        "the command that answers it.",
     .example = "tally work approvals",
     .options = options,
     .act = act};

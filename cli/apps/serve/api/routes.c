@@ -75,6 +75,9 @@ static const struct tl_route routes[] = {
     ROUTE(POST, "/v1/hold-releases", compliance, tl_op_hold_release, 0),
     ROUTE(POST, "/v1/consumer-facts", compliance, tl_op_consumer_report, 0),
     ROUTE(POST, "/v1/consumer-fact-withdrawals", compliance, tl_op_consumer_undo, 0),
+    ROUTE(GET, "/v1/waiting-reports", compliance, tl_op_consumer_waiting, PAGED),
+    ROUTE(POST, "/v1/report-confirmations", compliance, tl_op_consumer_confirm, 0),
+    ROUTE(POST, "/v1/report-rejections", compliance, tl_op_consumer_reject, 0),
     ROUTE(POST, "/v1/complaints", compliance, tl_op_complaint, 0),
     ROUTE(POST, "/v1/complaint-answers", compliance, tl_op_complaint_answer, 0),
 

@@ -1,4 +1,4 @@
-/* Suits, offers, placements and sales that wait for an answer. */
+/* Suits, offers, placements, sales and reports that wait for an answer. */
 #include "today.h"
 
 #include "base/date_read.h"
@@ -23,6 +23,8 @@ static const struct sort {
     {TL_WAITS_PLACEMENT, "placement", "Placement of", "inbox",
      "the account is now yours to collect", "the placement is refused"},
     {TL_WAITS_RECALL, "recall", "Recall of", "flag", NULL, "your objection is recorded"},
+    {TL_WAITS_REPORT, "reported", NULL, "alert", "the report is confirmed",
+     "the report is rejected"},
     {TL_WAITS_SALE, "sale", "Sale of", "money", "the purchase is recorded", NULL},
     {TL_WAITS_BUYBACK, "buyback", "Buyback of", "money", "the buyback is recorded", NULL},
     {NULL, "proposal", NULL, "shield", NULL, NULL}};
@@ -55,7 +57,12 @@ static void fill_approval(struct tl_page *page, struct tl_json *to, const struct
                     tl_say("%" PRId64 " of %" PRId64, tl_json_get_int(row, "approvals"),
                            tl_json_get_int(row, "quorum")));
     } else {
-        tl_json_set(to, "title", tl_say("%s %s", sort->title, tl_json_chars(amount)));
+        tl_json_set(to, "title",
+                    sort->title != NULL ? tl_say("%s %s", sort->title, tl_json_chars(amount))
+                                        : tl_say("Reported: %s", tl_json_get_str(row, "says")));
+        tl_json_set(to, "report", tl_say("%" PRId64, tl_json_get_int(row, "report")));
+        tl_json_set(to, "debtor", tl_say("%" PRId64, tl_json_get_int(row, "debtor")));
+        tl_json_set(to, "joint", tl_json_bool(tl_json_get_int(row, "debtor") != 0));
         tl_desk_copy(to, row, "case");
         tl_desk_copy(to, row, "what");
         tl_json_set(to, "minor", tl_say("%" PRId64, tl_json_get_int(row, "owed_minor")));
@@ -151,6 +158,8 @@ void tl_desk_approval_answer(struct tl_page *page)
                                           .ref = tl_page_ref(page),
                                           .amount_minor = tl_page_number(page, "minor", 0),
                                           .approver = approver,
+                                          .report = (uint32_t)tl_page_number(page, "report", 0),
+                                          .debtor = (uint32_t)tl_page_number(page, "debtor", 0),
                                           .venue = tl_page_value(page, "venue")};
     const struct sort *sort = sort_of(request.what);
     struct tl_why why = {0};
