@@ -13,7 +13,7 @@ void people_open(struct people *p, uint32_t per_block)
     const struct tl_body_licence license = {tl_bytes_str("buyer"), tl_bytes_str("US-XX"), 0,
                                             TL_DATE_NONE};
 
-    shipped_open(&p->rig, per_block);
+    shipped_open_by(&p->rig, per_block, p->rules != 0 ? p->rules : TL_RULES_NEWEST);
     p->today = SHIPPED_START;
     rig_send(&p->rig, SOUTH, TL_ENTRY_PLACEMENT_STANDING, 0, p->today, NULL, &standing);
     rig_send(&p->rig, BUYER, TL_ENTRY_LICENCE, 0, p->today, NULL, &license);

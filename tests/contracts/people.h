@@ -10,6 +10,7 @@ struct people {
     struct rig rig;
     struct tl_policy policy;
     int32_t today;
+    uint32_t rules; /* that people_open begins by; 0: the newest */
 };
 
 /* `policy` is loaded; both agencies accept every offer. */

@@ -25,11 +25,17 @@ void shipped_load(struct tl_policy *policy, const char *name)
 
 void shipped_open(struct rig *rig, uint32_t per_block)
 {
+    shipped_open_by(rig, per_block, TL_RULES_NEWEST);
+}
+
+void shipped_open_by(struct rig *rig, uint32_t per_block, uint32_t rules)
+{
     const struct tl_body_standing standing = {.accepts = true, .from_on = SHIPPED_START};
     struct tl_body_licence license = {tl_bytes_str("agency-a"), tl_bytes_str("US-XX"), 0,
                                       TL_DATE_NONE};
 
     rig_open(rig, 0, per_block);
+    rig_rules(rig, rules);
     rig_day(rig, SHIPPED_START - 1);
     rig_send(rig, NORTH, TL_ENTRY_LICENCE, 0, SHIPPED_START, NULL, &license);
     license.member = tl_bytes_str("agency-b");

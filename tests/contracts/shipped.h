@@ -13,6 +13,7 @@ enum { SHIPPED_START = 20094 };
 void shipped_load(struct tl_policy *policy, const char *name);
 /* Both agencies are licensed in US-XX; only agency-a accepts every offer. */
 void shipped_open(struct rig *rig, uint32_t per_block);
+void shipped_open_by(struct rig *rig, uint32_t per_block, uint32_t rules);
 struct tl_hash shipped_hash(const struct tl_policy *policy);
 struct tl_body_agreement shipped_debt(const struct tl_policy *policy, int32_t due_on,
                                       int64_t minor);

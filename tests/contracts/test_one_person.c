@@ -1,5 +1,8 @@
 /* One person across debts and members, by example.  Ann owes the city debts 1 and 2, which are with
- * agency-a, and the buyer debt 3, which is with agency-b.  Debt 4 is Bob's, with agency-a. */
+ * agency-a, and the buyer debt 3, which is with agency-b.  Debt 4 is Bob's, with agency-a.
+ *
+ * Since rules 16 another owner's report waits for an answer (test_rival_reports.c).  The examples
+ * in which it has its full effect show that rules 15 still decide as they did. */
 #include "people.h"
 
 #include <setjmp.h>
@@ -18,9 +21,9 @@ static void place(uint32_t owner, uint32_t case_no, const char *agency)
                 &(struct tl_body_offer){.agency = tl_bytes_str(agency)});
 }
 
-static int begin(void **state)
+static int open_by(uint32_t rules)
 {
-    (void)state;
+    p.rules = rules;
     shipped_load(&p.policy, "us-consumer-third-party");
     people_open(&p, 1);
     people_debt(&p, CITY, 1, ANN, LONG_AGO);
@@ -33,6 +36,18 @@ static int begin(void **state)
     place(CITY, 4, "agency-a");
     people_morning(&p, p.today + 1);
     return 0;
+}
+
+static int begin(void **state)
+{
+    (void)state;
+    return open_by(TL_RULES_NEWEST);
+}
+
+static int begin_by_15(void **state)
+{
+    (void)state;
+    return open_by(15);
 }
 
 static int end(void **state)
@@ -457,26 +472,27 @@ static void a_debt_that_was_not_visited_is_protected_too(void **state)
     assert_in_range(behind, 1, 100);
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name)       cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST_BY_15(name) cmocka_unit_test_setup_teardown(name, begin_by_15, end)
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(a_death_holds_every_debt_in_the_same_block),
-        TEST(a_call_of_that_morning_is_no_violation),
-        TEST(a_death_in_error_is_undone_unless_another_reported_it),
-        TEST(a_stay_covers_debts_from_before_the_filing),
-        TEST(a_dismissal_frees_a_debt_that_only_the_second_report_covered),
-        TEST(a_late_dismissal_leaves_the_stay_of_a_later_petition),
-        TEST(a_discharge_ends_no_other_debt_and_keeps_it_stayed),
-        TEST(service_caps_the_interest_of_another_members_debt),
-        TEST(identity_theft_holds_each_debt_until_it_is_checked),
+        TEST_BY_15(a_death_holds_every_debt_in_the_same_block),
+        TEST_BY_15(a_call_of_that_morning_is_no_violation),
+        TEST_BY_15(a_death_in_error_is_undone_unless_another_reported_it),
+        TEST_BY_15(a_stay_covers_debts_from_before_the_filing),
+        TEST_BY_15(a_dismissal_frees_a_debt_that_only_the_second_report_covered),
+        TEST_BY_15(a_late_dismissal_leaves_the_stay_of_a_later_petition),
+        TEST_BY_15(a_discharge_ends_no_other_debt_and_keeps_it_stayed),
+        TEST_BY_15(service_caps_the_interest_of_another_members_debt),
+        TEST_BY_15(identity_theft_holds_each_debt_until_it_is_checked),
         TEST(an_opt_out_binds_that_collector_on_every_debt),
         TEST(a_wrong_number_stops_calls_until_the_debt_has_a_right_one),
         TEST(a_conversation_pauses_calls_about_the_other_debts),
         TEST(a_cease_is_for_one_debt_and_can_be_withdrawn),
-        TEST(a_match_joins_debts_of_different_salts_both_ways),
-        TEST(a_joint_debtor_is_a_person_of_their_own),
+        TEST_BY_15(a_match_joins_debts_of_different_salts_both_ways),
+        TEST_BY_15(a_joint_debtor_is_a_person_of_their_own),
         TEST(consent_opens_an_hour_to_one_collector),
         TEST(each_third_party_is_asked_once),
         TEST(a_move_brings_the_new_states_law),

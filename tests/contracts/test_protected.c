@@ -1,5 +1,6 @@
 /* No protected person is contacted about a debt that the protection covers: over random histories
- * of one person each, with up to four debts, two owners and two agencies.
+ * of one person each, with up to four debts and two agencies.  Under rules 15 the debts have two
+ * owners.  Since then another owner's word waits (test_rival_reports.c), so they have one.
  *
  * The model knows only what was sent and who holds each debt.  After each event it checks that the
  * holder gets no permission, and all along that the contract asks for no letter or call under a
@@ -50,6 +51,7 @@ static struct {
     uint64_t seed;
     uint64_t random;
     uint32_t histories;
+    uint32_t owner;
     uint64_t denied;
     uint64_t allowed;
     uint64_t asked;
@@ -178,7 +180,7 @@ static void debt_arrives(struct person *who)
     const uint32_t i = who->debts++;
     struct debt *debt = &who->debt[i];
 
-    *debt = (struct debt){.owner = below(2) == 0 ? CITY : BUYER,
+    *debt = (struct debt){.owner = t.p.rules == 15 && below(2) == 0 ? CITY : t.owner,
                           .opened_on = below(4) == 0 ? t.p.today : SHIPPED_START - 100,
                           .tied = below(3) != 0};
     note(who, debt->tied ? "AGREEMENT" : "AGREEMENT of another salt", i, debt->owner);
@@ -319,6 +321,8 @@ static void happen(struct person *who)
 static void play_batch(void)
 {
     t.random = t.seed * 0x9e3779b97f4a7c15u;
+    t.p.rules = t.seed % 3 == 0 ? 15 : TL_RULES_NEWEST;
+    t.owner = t.seed % 3 == 1 ? CITY : BUYER;
     people_open(&t.p, 1);
     t.p.rig.watch = (struct rig_watch){.decision = see_decision};
     memset(t.person, 0, sizeof t.person);
