@@ -5,7 +5,9 @@ import os
 import privacy
 import work
 from consortium import Consortium, expect, wait_until
+from paging import sign_in
 from receivables import same
+from serving import Server
 
 MEMBERS = (("creditor", "creditor,servicer"), ("lender", "creditor"), ("agency-a", "agency"))
 MAPPING = """format: 1
@@ -34,7 +36,7 @@ BO = ("Bo Burns", "3 Pine Lane", "74103", "918-555-0103", "666-44-4444", "1970-0
 DEBTS = {"creditor": (("A1", "C1", *ANN), ("A2", "C1", *ANN), ("F1", "C2", *FATHER), ("S1", "C3", *SON), ("B1", "C4", *BO),
                       ("B2", "C4", *BO)),
          "lender": (("A3", "L1", *ANN[:5], "1/1/1960"), ("F2", "L2", *FATHER))}
-STAY = 1 << 4
+STAY, SERVICE = 1 << 4, 1 << 7
 DAY = "2025-04-20"
 
 
@@ -81,7 +83,7 @@ def listed(agency, *wanted):
 
 
 def person(node, *words, code=0):
-    done = node.run("person", *words, check=False, **({} if words[0] in ("match", "key", "locate") else {"date": DAY}))
+    done = node.run("person", *words, check=False, **({} if words[0] in ("match", "key", "locate", "confirm", "reject") else {"date": DAY}))
     expect(done.returncode == code, f"person {words} ends with {done.returncode}: {done.stdout}{done.stderr}")
     if node.roles != "agency":  # only the creditors read each other's writes at once
         node.consortium.agree()
@@ -185,19 +187,47 @@ def across_members(consortium):
     person(creditor, "key", key)
     for node in (lender, creditor):
         person(node, "match", "--person-key", key)
-    expect(stayed(lender, "A3") and not stayed(lender, "F2"), "after the match")
+    [row] = lender.ask("person", "waiting")
+    same((row["number"], row["says"]), ("A3", f"Chapter 13 bankruptcy, filed {DAY}"), "the report that waits")
+    expect(not stayed(lender, "A3") and not permitted(consortium["agency-a"], "A3"), "before the answer")
+    same([row["what"] for row in consortium["agency-a"].ask("work", "approvals")], ["report about a person"], "the holder's approvals")
+    person(lender, "confirm", "A3", "--report", "2", code=3)
+    for _ in range(2):
+        person(lender, "confirm", "A3", "--report", "1", "--debtor", "0", "--ref", "checked", "--not-personal")
+    expect(stayed(lender, "A3") and not stayed(lender, "F2"), "after the answer")
     history = lender.run("case", "history", "A3").stdout + lender.run("case", "why", "A3").stdout
     expect("bankruptcy was reported" in history, f"the lender cannot see why: {history}")
     dossier = os.path.join(consortium.base, "a3.html")
     wait_until(lambda: lender.run("case", "dossier", "A3", out=dossier, check=False).returncode == 0, 30, "a dossier")
-    person(lender, "undo", "A3", "bankrupt", "error", code=6)
     person(creditor, "undo", "A1", "bankrupt", "ended")
-    expect(not stayed(lender, "A3"), "the dismissal does not reach the other creditor")
+    expect(stayed(lender, "A3") and "has ended" in lender.run("case", "history", "A3").stdout, "another owner's dismissal")
+    person(lender, "undo", "A3", "bankrupt", "ended")
+    expect(not stayed(lender, "A3"), "the owner's own dismissal")
+
+
+def answers(consortium):
+    """By command, route and page."""
+    creditor, lender = consortium["creditor"], consortium["lender"]
+    for fact in ("deceased", "identity-theft", "military"):
+        person(creditor, "report", "F1", fact)
+    expect("3 reports wait" in person(lender, "reject", "F2", code=2), "an answer to no report in particular")
+    expect("waits to be confirmed" in person(lender, "undo", "F2", "deceased", "disproved", code=3), "an undo of a report that waits")
+    person(lender, "reject", "F2", "--report", "1", "--debtor", "0", "--ref", "alive", "--not-personal")
+    with Server(lender) as server:
+        api, manager = server.client(), sign_in(server, "manager")
+        same([row["fact"] for row in api.rows("/v1/waiting-reports")], ["identity-theft", "military"], "the API's list")
+        api.post("/v1/report-confirmations", 404, case="F2", report=1)
+        api.post("/v1/report-rejections", case="F2", report=2)
+        case = lender.ask("person", "waiting")[0]["case"]
+        manager.get(f"/cases/{case}").has("waits under Approvals: Military service")
+        manager.get(f"/approvals/{case}").has("Reported: Military service").submit("Confirm the report").has("report is confirmed")
+    person(creditor, "report", "F1", "deceased")
+    same((lender.ask("person", "waiting"), lender.ask("case", "show", "F2")["holds"]), ([], SERVICE), "after the answers")
 
 
 def one_person(build, _rng):
     """A father and a son share a name, a home and a phone; Ann and the father each owe two creditors."""
-    with Consortium(build, members=MEMBERS, genesis_options=("--first-date", "2025-03-31")) as consortium:
+    with Consortium(build, members=MEMBERS, genesis_options=("--first-date", "2025-03-31"), seats=1) as consortium:
         consortium.start()
         agency = consortium["agency-a"]
         begin(consortium)
@@ -208,3 +238,4 @@ def one_person(build, _rng):
         moves_keep_zones(agency)
         stop_by_text(agency)
         across_members(consortium)
+        answers(consortium)

@@ -148,9 +148,9 @@ class Offers:
         return path
 
     def check_covered(self, steps):
-        """reading() covers the one command that records nothing."""
-        recorded = {self.command(step) for step in steps if not step.refused} | {"note list"}
-        refused = {self.operation(step) for step in steps if step.refused} | {"list_notes"}
+        """reading() covers the notes, and test_one_person.py the reports, which need a second owner."""
+        recorded = {self.command(step) for step in steps if not step.refused} | {"note list", "person waiting", "person confirm", "person reject"}
+        refused = {self.operation(step) for step in steps if step.refused} | {"list_notes", "list_waiting_reports", "confirm_report", "reject_report"}
         same(self.commands.keys() - recorded, set(), "commands without a step that they record")
         same(set(self.commands.values()) - refused, set(), "operations without a step that they refuse")
 
