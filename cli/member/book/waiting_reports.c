@@ -5,6 +5,7 @@
 
 #include "base/date_read.h"
 #include "base/mem.h"
+#include "records/labels.h"
 
 #include "tl/person.h"
 
