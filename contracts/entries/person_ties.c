@@ -98,13 +98,24 @@ static void offer_holds(struct run *r, struct work *w, uint8_t debtor, int32_t t
         offer(r, w, debtor, tl_report_new(r, TL_REPORT_IDENTITY_THEFT, w->c.idtheft_on));
 }
 
+/* A refusal of calls closes recorded ones too, and its end opens both. */
+static bool is_implied(struct run *r, const struct work *w, uint8_t debtor,
+                       const struct tl_person_report *opt_out)
+{
+    struct tl_person_report known;
+
+    return tl_run_has(r, FIX_REPORT_SOURCE) && opt_out->value == TL_CHANNEL_VOICE &&
+           (w->facets.debtor[debtor].d.closed >> TL_CHANNEL_CALL & 1u) != 0 &&
+           !tl_report_find(r, w, debtor, opt_out, 1u << w->c.holder, &known);
+}
+
 static void offer_contact(struct run *r, struct work *w, uint8_t debtor, int32_t today)
 {
     const struct tl_debtor_facts *facts = &w->facets.debtor[debtor];
     struct tl_person_report report = tl_report_new(r, TL_REPORT_OPT_OUT, today);
 
     for (report.value = 0; report.value < TL_CHANNELS; report.value++) {
-        if ((facts->d.closed >> report.value & 1u) != 0)
+        if ((facts->d.closed >> report.value & 1u) != 0 && !is_implied(r, w, debtor, &report))
             offer(r, w, debtor, report);
     }
     if (facts->d.wrong_number)

@@ -100,7 +100,7 @@ static int64_t owed(uint32_t case_no)
 static bool may(uint32_t case_no, enum tl_channel channel)
 {
     return people_ask(&p, rig_case(&p.rig, case_no).holder, case_no, NOON,
-                      (struct tl_body_act){.channel = (uint8_t)channel})
+                      (struct tl_body_act){.channel = (uint8_t)channel, .marks = TL_MARK_DISCLOSED})
         .allowed;
 }
 
@@ -184,7 +184,7 @@ static void a_report_stops_contact_and_nothing_else(void **state)
 
     (void)state;
     citys_debt(4, BOB);
-    assert_true(may_call(1));
+    assert_true(may_call(1) && may(2, TL_CHANNEL_LETTER));
     files(BUYER, RIVALS, p.today - 20);
     serves(BUYER, RIVALS, SHIPPED_START);
     people_send(&p, BUYER, TL_ENTRY_BANKRUPTCY_DISCHARGED, RIVALS,
