@@ -7,7 +7,7 @@ tl_room(tl_contracts PURE
             # a case as it is recorded
             case/aside.c case/case.c case/dealings.c case/facets.c case/index.c case/keys.c case/listing.c case/parties.c case/person_state.c
             case/product.c case/tradeline.c case/vault_state.c case/words.c
-            case/authority.c case/documents_state.c case/plan_parts.c case/statement_line.c
+            case/authority.c case/documents_state.c case/plan_parts.c case/policy_choice.c case/statement_line.c
             # members' rules as data
             policy/explain.c policy/law_rows.c policy/law_table.c policy/policy_check.c policy/policy_wire.c policy/rules.c
             policy/next_step.c policy/scorecard.c policy/steps.c policy/waiting.c
@@ -17,7 +17,7 @@ tl_room(tl_contracts PURE
             law/menu.c law/outlook.c
             law/contact_caps.c law/house_rules.c law/procedure.c
             # one block at work: leaves, postings, the case at hand
-            run/days.c run/decide.c run/double_entry.c run/kpi.c run/law_here.c run/notes.c run/run.c run/versions.c run/work.c
+            run/days.c run/decide.c run/double_entry.c run/kpi.c run/law_here.c run/notes.c run/policy_of.c run/run.c run/versions.c run/work.c
             # one person across debts and members
             person/reports.c person/sources.c
             # what is owed
@@ -56,7 +56,7 @@ tl_room(tl_contracts PURE
             include/tl/authority.h include/tl/authority.def include/tl/engagement.h
             include/tl/next_step.h include/tl/person.h include/tl/zones.def include/tl/zones.h
             include/tl/metro2.h include/tl/metro2_fields.def include/tl/metro2_rules.def
-            include/tl/documents.h include/tl/statement_line.h
+            include/tl/documents.h include/tl/policy_choice.h include/tl/statement_line.h
     LINK tl_ledger)
 # Its own files name each other's headers by folder: "run/run.h".
 target_include_directories(tl_contracts PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})

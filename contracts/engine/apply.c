@@ -3,6 +3,7 @@
 #include "engine.h"
 #include "entries/entries.h"
 #include "lifecycle/lifecycle.h"
+#include "run/policy_of.h"
 #include "timeline.h"
 
 #include "tl/check.h"
@@ -102,17 +103,17 @@ static void case_init(const struct run *r, struct work *w, const struct tl_entry
 static bool open_case(struct run *r, struct work *w, const struct tl_entry *e,
                       const struct tl_body_agreement *b)
 {
-    struct tl_hash policy;
+    struct tl_policy_choice choice;
     const char *fault;
 
-    if (!tl_policy_named(r, b->policy, &policy)) {
+    if (!tl_policy_for_agreement(r, b, &choice)) {
         tl_finding(r, NULL, TL_DECISION_DENIED, e->type, "no policy of that name is published");
         return false;
     }
     case_init(r, w, e, b);
-    w->c.policy = policy;
+    w->c.policy = choice.policy;
     tl_law_here_for(r, w->c.jurisdiction);
-    w->policy = tl_policy_cached(r, &policy);
+    w->policy = tl_policy_cached(r, &choice.policy);
     if (w->policy == NULL)
         return false;
     fault = tl_debt_inherit(r, w, b->principal_minor);
@@ -126,6 +127,7 @@ static bool open_case(struct run *r, struct work *w, const struct tl_entry *e,
     tl_charge_add(r, w, TL_BUCKET_PRINCIPAL, b->principal_minor);
     tl_listed_begin(r, w);
     tl_documents_inherit(r, w);
+    tl_policy_take(r, w, &choice);
     return true;
 }
 
@@ -159,12 +161,13 @@ static void open_again(struct run *r, struct work *w, const struct tl_entry *e,
     const struct tl_case old = w->c;
     const struct tl_policy *policy;
     struct tl_facet blank;
-    struct tl_hash hash;
+    struct tl_policy_choice choice;
 
-    if (!tl_policy_named(r, b->policy, &hash) || (policy = tl_policy_cached(r, &hash)) == NULL)
+    if (!tl_policy_for_agreement(r, b, &choice) ||
+        (policy = tl_policy_cached(r, &choice.policy)) == NULL)
         return;
     case_init_again(r, w, e, b, &old);
-    w->c.policy = hash;
+    w->c.policy = choice.policy;
     w->policy = policy;
     tl_law_here_for(r, w->c.jurisdiction);
     blank = w->facets.f;
@@ -175,6 +178,7 @@ static void open_again(struct run *r, struct work *w, const struct tl_entry *e,
     tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&traces), TL_BYTES_NONE));
     tl_charge_add(r, w, TL_BUCKET_PRINCIPAL, b->principal_minor);
     tl_listed_begin(r, w);
+    tl_policy_take(r, w, &choice);
 }
 
 /* Nothing has come to the case since, no money and no dispute, that a new record would lose. */

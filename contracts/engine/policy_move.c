@@ -3,6 +3,7 @@
  * The case knows rules and commission terms by their place in the policy, so each is looked up
  * again: a rule by its id, terms by their content. */
 #include "engine.h"
+#include "run/policy_of.h"
 
 #include "tl/check.h"
 
@@ -201,16 +202,16 @@ static const char *move_fault(const struct work *w, const struct tl_hash *wanted
 void tl_apply_policy_move(struct run *r, struct work *w, const struct tl_entry *e,
                           const struct tl_body_policy_move *b)
 {
-    struct tl_hash in_force = {{0}};
+    struct tl_policy_choice in_force;
     const struct tl_policy *to = NULL;
     const char *fault;
 
-    if (!tl_policy_named(r, w->c.policy_name, &in_force))
+    if (!tl_policy_of(r, w->c.policy_name, w->c.owner, &in_force))
         return; /* the store failed: the case was opened under that name */
-    fault = move_fault(w, &b->policy, &in_force);
+    fault = move_fault(w, &b->policy, &in_force.policy);
     /* The cache gives up its oldest policy, and the case's own was used last. */
     if (fault == NULL)
-        to = tl_policy_cached(r, &in_force);
+        to = tl_policy_cached(r, &in_force.policy);
     if (to != NULL && terms_lost(w, to, r->clock.closed_on + 1))
         fault = "that version lacks the commission terms agreed with the case's agency; "
                 "keep them in it, under any name";
@@ -218,6 +219,6 @@ void tl_apply_policy_move(struct run *r, struct work *w, const struct tl_entry *
         tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
     } else if (to != NULL) {
         move(r, w, to);
-        w->c.policy = in_force;
+        w->c.policy = in_force.policy;
     }
 }

@@ -36,6 +36,10 @@ enum tl_status tl_author_standing(struct tl_author *author, struct tl_overlay *s
     struct tl_member member;
     enum tl_status status = word_load(&word, state, key);
 
+    /* A plan shows its keys before they write, and a rival could grant one to void it. */
+    if (status == TL_OK && author->roles != 0 && word.member != author->member &&
+        tl_rules_include(genesis->rules, FIX_PUBLISHER))
+        status = TL_ERR_NOT_FOUND;
     if (status == TL_OK && (word.rights == 0 || author->roles != 0))
         return TL_ERR_REVOKED;
     if (status == TL_OK) {
@@ -74,6 +78,17 @@ static void word_put(struct run *r, const struct tl_pubkey *key, uint16_t rights
     tl_run_put(r, &at, &tl_key_word_record, &word);
 }
 
+/* Also after it was revoked: a new word would undo that. */
+static bool named_by_another(struct run *r, const struct tl_pubkey *key)
+{
+    struct tl_key_word word;
+    const enum tl_status status = word_load(&word, r->state, key);
+
+    if (status != TL_ERR_NOT_FOUND)
+        tl_run_fail(r, status);
+    return status == TL_OK && word.member != r->author.member;
+}
+
 static const char *grant_fault(struct run *r, const struct tl_body_key_grant *b)
 {
     struct tl_author owner;
@@ -88,6 +103,8 @@ static const char *grant_fault(struct run *r, const struct tl_body_key_grant *b)
         return "a granted key asks; keys that write come with an epoch";
     if (key_owner(r, &b->key, &owner) &&
         (owner.member != r->author.member || tl_author_find(r->k->author, &b->key, &owner)))
+        return "the key is another member's, or one that writes";
+    if (tl_run_has(r, FIX_PUBLISHER) && named_by_another(r, &b->key))
         return "the key is another member's, or one that writes";
     return NULL;
 }

@@ -1,10 +1,11 @@
 /* Policies on the ledger: published by one member, or adopted by a quorum.
  *
- * What one member publishes is in force at once, for the cases that open under its
- * name.  What is proposed is in force when a quorum has approved it, from a height on
- * that the proposal names and every member can prepare for; from then on nobody
- * publishes that name alone any more.  Old versions stay: a case keeps its own. */
+ * What one member publishes is in force at once, for the cases that open under its name: from rules
+ * 16 on only for its own (tl/policy_choice.h).  What is proposed is in force when a quorum has
+ * approved it, from a height on that the proposal names and every member can prepare for; from then
+ * on nobody publishes that name alone any more.  Old versions stay: a case keeps its own. */
 #include "members.h"
+#include "run/policy_of.h"
 
 #include "tl/check.h"
 #include "tl/hash.h"
@@ -27,61 +28,81 @@ void tl_policy_change_hash(struct tl_hash *out, const struct tl_body_policy_prop
 
 /* ---- what is in force ---- */
 
-static bool name_get(struct run *r, const struct tl_state_key *key, struct tl_bytes *value)
-{
-    enum tl_status status = tl_overlay_get(r->state, tl_state_key_bytes(key), value);
-
-    if (status != TL_OK && status != TL_ERR_NOT_FOUND)
-        tl_run_fail(r, status);
-    return status == TL_OK;
-}
-
-static const struct tl_policy *policy_in_force(struct run *r, const char *name)
-{
-    struct tl_state_key key = tl_key_policy_name(tl_bytes_str(name));
-    struct tl_bytes value;
-    struct tl_hash hash;
-
-    if (!name_get(r, &key, &value))
-        return NULL;
-    if (value.len != sizeof hash.b) {
-        tl_run_fail(r, TL_ERR_CORRUPT);
-        return NULL;
-    }
-    memcpy(hash.b, value.ptr, sizeof hash.b);
-    return tl_policy_cached(r, &hash);
-}
-
-static void put_in_force(struct run *r, const char *name, const struct tl_hash *hash)
-{
-    struct tl_state_key key = tl_key_policy_name(tl_bytes_str(name));
-
-    tl_run_fail(
-        r, tl_overlay_put(r->state, tl_state_key_bytes(&key), tl_bytes(hash->b, sizeof hash->b)));
-}
-
-static void keep(struct run *r, struct tl_bytes bytes, struct tl_hash *hash)
-{
-    struct tl_state_key key;
-
-    tl_policy_hash(hash, bytes);
-    key = tl_key_policy(hash);
-    tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&key), bytes));
-}
-
 static bool is_adopted(struct run *r, const char *name)
 {
-    struct tl_state_key key = tl_key_policy_adopted(tl_bytes_str(name));
     struct tl_bytes value;
 
-    if (!name_get(r, &key, &value))
+    if (!tl_run_get(r, tl_key_policy_adopted(tl_bytes_str(name)), &value))
         return false;
     if (value.len != 8)
         tl_run_fail(r, TL_ERR_CORRUPT);
     return true;
 }
 
-static const char *policy_fault(struct run *r, const struct tl_policy *policy)
+/* For every member's debts, also those of one that has its own policy of that name. */
+static void put_in_force(struct run *r, const char *name, const struct tl_hash *hash)
+{
+    const struct tl_state_key key = tl_key_policy_name(tl_bytes_str(name));
+    const struct tl_state_key head = tl_key_policy_head(tl_bytes_str(name));
+
+    tl_run_fail(
+        r, tl_overlay_put(r->state, tl_state_key_bytes(&key), tl_bytes(hash->b, sizeof hash->b)));
+    if (tl_run_has(r, FIX_PUBLISHER))
+        tl_run_put(r, &head, &tl_policy_head_record,
+                   &(struct tl_policy_head){TL_PUBLISHER_NONE, true});
+}
+
+/* For the author's debts. */
+static void put_own(struct run *r, const char *name, const struct tl_hash *hash)
+{
+    const uint8_t author = (uint8_t)r->author.member;
+    const struct tl_state_key held = tl_key_policy_held(tl_bytes_str(name), author);
+    const struct tl_state_key head = tl_key_policy_head(tl_bytes_str(name));
+    struct tl_policy_head known;
+    struct tl_bytes value;
+
+    tl_run_put(r, &held, &tl_policy_held_record, &(struct tl_policy_held){*hash, author});
+    if (!tl_run_get(r, head, &value))
+        tl_run_put(r, &head, &tl_policy_head_record, &(struct tl_policy_head){author, false});
+    else if (tl_record_decode(&tl_policy_head_record, &known, value) != TL_OK)
+        tl_run_fail(r, TL_ERR_CORRUPT);
+}
+
+static void keep(struct run *r, struct tl_bytes bytes, uint32_t publisher, struct tl_hash *hash)
+{
+    struct tl_state_key key;
+    struct tl_bytes value;
+
+    tl_policy_hash(hash, bytes);
+    if (tl_run_has(r, FIX_PUBLISHER)) {
+        const struct tl_publication publication = {r->entry_leaf,
+                                                   !tl_run_get(r, tl_key_policy(hash), &value)};
+
+        if (!publication.original && !tl_bytes_eq(value, bytes))
+            tl_run_fail(r, TL_ERR_CORRUPT);
+        key = tl_key_publication(hash, publisher);
+        tl_run_put(r, &key, &tl_publication_record, &publication);
+    }
+    key = tl_key_policy(hash);
+    tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&key), bytes));
+}
+
+/* The version that the next one of `publisher` must be newer than, or NULL.  One from older rules
+ * may be a rival's, which must not block a number, unless the ledger has one member. */
+static const struct tl_policy *policy_before(struct run *r, const char *name, uint32_t publisher)
+{
+    const bool shared_counts =
+        !tl_run_has(r, FIX_PUBLISHER) || r->k->member_count == 1 || is_adopted(r, name);
+    struct tl_policy_choice last;
+
+    if (!tl_policy_of(r, tl_bytes_str(name), publisher, &last))
+        return NULL;
+    return last.source == TL_POLICY_OWN || (last.source == TL_POLICY_SHARED && shared_counts)
+               ? tl_policy_cached(r, &last.policy)
+               : NULL;
+}
+
+static const char *policy_fault(struct run *r, const struct tl_policy *policy, uint32_t publisher)
 {
     const struct tl_policy *old;
     uint32_t index;
@@ -90,7 +111,7 @@ static const char *policy_fault(struct run *r, const struct tl_policy *policy)
         if (!tl_member_find(r->k, tl_bytes_str(policy->agency[i].id), &index))
             return "the policy names an agency that is not a member";
     }
-    old = policy_in_force(r, policy->name);
+    old = policy_before(r, policy->name, publisher);
     return old != NULL && old->version >= policy->version ? "a version as new is published" : NULL;
 }
 
@@ -109,13 +130,16 @@ void tl_apply_policy(struct run *r, const struct tl_body_policy *body)
 
     if (policy_read(r, body->policy))
         fault = is_adopted(r, policy->name) ? "the members adopt that policy together; propose it"
-                                            : policy_fault(r, policy);
+                                            : policy_fault(r, policy, r->author.member);
     if (fault != NULL) {
         tl_finding(r, NULL, TL_DECISION_DENIED, TL_ENTRY_POLICY_PUBLISH, fault);
         return;
     }
-    keep(r, body->policy, &hash);
-    put_in_force(r, policy->name, &hash);
+    keep(r, body->policy, r->author.member, &hash);
+    if (tl_run_has(r, FIX_PUBLISHER))
+        put_own(r, policy->name, &hash);
+    else
+        put_in_force(r, policy->name, &hash);
 }
 
 /* ---- adopted, not in force yet ---- */
@@ -214,15 +238,17 @@ static uint64_t from_of(const struct run *r, const struct tl_body_policy_propose
     return body->from_height > next ? body->from_height : next;
 }
 
-/* The policy is in k->published then. */
-static const char *proposal_fault(struct run *r, const struct tl_body_policy_propose *body)
+/* The policy is in k->published then.  `proposer` is TL_PUBLISHER_NONE once votes are counted: what
+ * one member has published meanwhile does not stop a quorum. */
+static const char *proposal_fault(struct run *r, const struct tl_body_policy_propose *body,
+                                  uint32_t proposer)
 {
     struct tl_policy *policy = &r->k->published;
     const char *fault;
 
     if (!policy_read(r, body->policy))
         return "the policy is malformed";
-    fault = policy_fault(r, policy);
+    fault = policy_fault(r, policy, proposer);
     return fault != NULL ? fault : coming_fault(r, policy, from_of(r, body));
 }
 
@@ -241,7 +267,7 @@ static void adopt(struct run *r, const struct tl_motion *motion,
     uint8_t leaf[8];
 
     TL_CHECK(count < TL_COMING_MAX);
-    keep(r, proposal->policy, &body.policy);
+    keep(r, proposal->policy, TL_PUBLISHER_NONE, &body.policy);
     at[count] = (struct tl_coming_policy){body.policy, body.from_height};
     coming_put(r, at, count + 1);
     tl_why_add(&why, motion->leaf);
@@ -265,7 +291,7 @@ static void policy_count(struct run *r, uint32_t slot, const struct tl_motion *m
         tl_run_fail(r, TL_ERR_CORRUPT);
         return;
     }
-    fault = proposal_fault(r, &body);
+    fault = proposal_fault(r, &body, TL_PUBLISHER_NONE);
     if (fault != NULL)
         tl_finding(r, NULL, TL_DECISION_DENIED, (uint16_t)type, fault);
     else
@@ -276,7 +302,7 @@ static void policy_count(struct run *r, uint32_t slot, const struct tl_motion *m
 void tl_apply_policy_propose(struct run *r, const struct tl_entry *e,
                              const struct tl_body_policy_propose *body)
 {
-    const char *fault = proposal_fault(r, body);
+    const char *fault = proposal_fault(r, body, r->author.member);
     struct tl_motion motion = {
         .leaf = r->entry_leaf, .approvals = 1u << r->author.member, .plan = e->body};
     uint32_t slot;

@@ -94,21 +94,6 @@ const struct tl_policy *tl_policy_cached(struct run *r, const struct tl_hash *ha
     return &oldest->policy;
 }
 
-bool tl_policy_named(struct run *r, struct tl_bytes name, struct tl_hash *hash)
-{
-    struct tl_state_key key = tl_key_policy_name(name);
-    struct tl_bytes value;
-    enum tl_status status = tl_overlay_get(r->state, tl_state_key_bytes(&key), &value);
-
-    if (status == TL_OK && value.len == sizeof hash->b) {
-        memcpy(hash->b, value.ptr, sizeof hash->b);
-        return true;
-    }
-    if (status != TL_ERR_NOT_FOUND)
-        tl_run_fail(r, status == TL_OK ? TL_ERR_CORRUPT : status);
-    return false;
-}
-
 void tl_run_put(struct run *r, const struct tl_state_key *key, const struct tl_record *record,
                 const void *value)
 {

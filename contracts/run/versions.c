@@ -8,6 +8,7 @@
 #include "run.h"
 
 #include "tl/law.h"
+#include "tl/policy_choice.h"
 
 _Static_assert(TL_RULES_OLDEST <= TL_RULES_RELEASED && TL_RULES_RELEASED <= TL_RULES_NEWEST,
                "there is a version to begin a ledger by");
@@ -80,6 +81,11 @@ uint32_t tl_law_fixes(uint32_t rules)
            (tl_rules_include(rules, FIX_DEBITS) ? TL_LAW_FIX_DEBITS : 0u) |
            (tl_rules_include(rules, FIX_PERSON_LAW) ? TL_LAW_FIX_PERSON : 0u) |
            (tl_rules_include(rules, FIX_LOCAL_TIME) ? TL_LAW_FIX_TIME : 0u);
+}
+
+bool tl_rules_have_publishers(uint32_t version)
+{
+    return tl_rules_include(version, FIX_PUBLISHER);
 }
 
 bool tl_rules_have_room(uint32_t version)

@@ -148,14 +148,15 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally policy publish* FILE
 	Publish a policy on the ledger.
 
-	New cases under this policy name use its latest version. Existing cases keep the version they were opened
-	under.
+	Your new cases under this policy name use this version. Existing cases keep the version they were opened
+	under. Before rules 16, every member's new cases use it.
 
 *tally policy diff* A B [--about ASPECT] [--ledger PATH] [--height N]
 	List the decisions that would change under another policy.
 
 	A and B are files, policies on the ledger (NAME for the newest version, or NAME@VERSION, which can also be a
-	proposed one), or included policies (us-consumer, us-commercial, conservative, strict).
+	proposed one), or included policies (us-consumer, us-commercial, conservative, strict). Where several members
+	publish one name, it means the policy that your debts get; MEMBER/NAME means that member's.
 	The command replays the whole ledger twice in memory, and does not change it. Cases that use policy A follow A
 	in one run and B in the other, from the day a policy of that name first took effect. It lists the cases that
 	end up different in the aspect chosen with --about, each with the decisions that only one run made. Counts of

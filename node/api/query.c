@@ -605,22 +605,6 @@ static enum tl_status pairs(struct tl_node *node, uint8_t prefix, uint32_t membe
     return st;
 }
 
-/* Policies, then tables of law and which of them are in force. */
-static enum tl_status policies(struct tl_node *node, struct tl_buf *out)
-{
-    static const uint8_t from[] = {TL_STATE_POLICY, TL_STATE_TABLE};
-    static const uint8_t to[] = {TL_STATE_POLICY + 1, TL_STATE_TABLE + 1};
-    struct pairs p = {.member = UINT32_MAX, .buf = query_list(node)};
-    enum tl_status st = TL_OK;
-
-    for (size_t i = 0; i < sizeof from && st == TL_OK; i++)
-        st = tl_overlay_scan(tl_chain_state(node->chain), tl_bytes(&from[i], 1),
-                             tl_bytes(&to[i], 1), visit_pair, &p);
-    if (st == TL_OK)
-        tl_record_write(&tl_pair_list_record, &p.list, out);
-    return st;
-}
-
 static void add_waiting(void *host, struct tl_bytes key, struct tl_bytes body)
 {
     (void)visit_pair(host, key, body);
@@ -724,7 +708,7 @@ static enum tl_status ask(struct tl_node *node, const struct tl_asking *asking, 
     case TL_METHOD_PERMIT:
         return permit(node, asking, out);
     case TL_METHOD_POLICIES:
-        return policies(node, out);
+        return tl_query_policies(node, request->body, out);
     case TL_METHOD_EPOCHS:
         return epochs(node, out);
     case TL_METHOD_MOTIONS:

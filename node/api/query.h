@@ -21,6 +21,8 @@ enum tl_status tl_query_erasures(struct tl_node *node, const struct tl_asking *a
 /* STATEMENTS: months between members, and their payments. */
 enum tl_status tl_query_statements(struct tl_node *node, const struct tl_asking *asking,
                                    struct tl_buf *out);
+/* POLICIES: a page of policies, whose they are, and state rule tables. */
+enum tl_status tl_query_policies(struct tl_node *node, struct tl_bytes body, struct tl_buf *out);
 /* RECORDS and VAULTS (tl/records_place.h). */
 enum tl_status tl_query_records(struct tl_node *node, const struct tl_asking *asking,
                                 struct tl_buf *out);

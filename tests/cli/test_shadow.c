@@ -171,7 +171,8 @@ static void assert_found(uint32_t version, struct tl_bytes text)
 {
     struct tl_bytes found;
 
-    assert_int_equal(tl_shadow_published(&history, tl_bytes_str("joint"), version, &found), TL_OK);
+    assert_int_equal(tl_shadow_published(&history, tl_bytes_str("joint"), version, 0, &found),
+                     TL_OK);
     assert_true(tl_bytes_eq(found, text));
 }
 
@@ -257,7 +258,7 @@ static void a_proposal_alone_is_in_force_nowhere(void **state)
     (void)propose(CW_CREDITOR, text, 0);
     debt(1, "joint");
     gather();
-    assert_int_equal(tl_shadow_published(&history, tl_bytes_str("joint"), 0, &found),
+    assert_int_equal(tl_shadow_published(&history, tl_bytes_str("joint"), 0, 0, &found),
                      TL_ERR_NOT_FOUND);
     play("joint", text);
     assert_int_equal(played.in_force_from, 0);

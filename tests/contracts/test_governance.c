@@ -4,6 +4,7 @@
 #include "tl/epoch.h"
 #include "tl/hash.h"
 #include "tl/law.h"
+#include "tl/policy_choice.h"
 #include "tl/vault.h"
 
 #include "consortium.h"
@@ -546,13 +547,17 @@ static void test_policies_in_turn(void **state)
     assert_int_equal(waiting(t), 0);
 }
 
-/* What was sound when it was proposed may not be when the quorum is there. */
+/* What was sound when it was proposed may not be when the quorum is there: under rules 15, one
+ * member's publication is enough for that. */
 static void test_policy_overtaken(void **state)
 {
     struct town *t = *state;
     struct tl_body_policy_propose slow = policy_of(1, 0);
+    struct tl_genesis old = t->c.genesis;
     struct tl_body_policy body;
 
+    old.rules = 15;
+    t->contract = tl_contract_init(t->memory, &(struct tl_contract_config){.genesis = &old});
     put_policy(t, 0, &slow);
     approve_policy(t, 1, &slow);
     body.policy = policy_of(1, 0).policy;
@@ -569,6 +574,74 @@ static void test_policy_overtaken(void **state)
     slow.policy = tl_bytes_str("no policy");
     put_policy(t, 0, &slow);
     said(t, "the policy is malformed");
+}
+
+static enum tl_status state_get(void *state, struct tl_bytes key, struct tl_bytes *value)
+{
+    return tl_overlay_get(state, key, value);
+}
+
+static uint32_t version_of(struct town *t, uint32_t owner)
+{
+    static struct tl_policy policy;
+    const struct tl_policy_records records = {state_get, t->state};
+    struct tl_policy_choice choice;
+
+    assert_int_equal(
+        tl_policy_choose(&choice, &records, tl_bytes_str("dues"), owner, TL_PUBLISHER_NONE), TL_OK);
+    assert_int_equal(tl_policy_load(&policy, t->state, &choice.policy), TL_OK);
+    return policy.version;
+}
+
+/* A high version of one member stops no quorum, and gives way when the adopted one is in force. */
+static void test_adoption_outranks_own(void **state)
+{
+    struct town *t = *state;
+    const struct tl_body_policy own = {policy_of(900, 0).policy};
+    struct tl_body_policy_propose joint;
+
+    assert_int_equal(send(t, 3, TL_ENTRY_POLICY_PUBLISH, &own), TL_OK);
+    joint = policy_of(1, 9);
+    put_policy(t, 3, &joint);
+    said(t, "a version as new is published");
+    put_policy(t, 0, &joint);
+    approve_policy(t, 1, &joint);
+    approve_policy(t, 2, &joint);
+    assert_int_equal(t->last_decision, TL_DECISION_POLICY_ADOPTED);
+    while (t->height < 8)
+        pass(t);
+    assert_int_equal(version_of(t, 3), 900);
+    pass(t);
+    assert_int_equal(version_of(t, 3), 1);
+    assert_int_equal(version_of(t, 0), 1);
+}
+
+/* The key is in a plan for all to see before it writes. */
+static void test_no_member_voids_a_rivals_new_key(void **state)
+{
+    struct town *t = *state;
+    const struct tl_body_approve nothing = {{{1}}};
+    struct tl_body_key_grant grant = {.rights = TL_RIGHT_READ};
+    struct tl_body_key_revoke revoke;
+
+    consortium_draft(&t->next, &t->c, MEMBERS + 1);
+    t->next.genesis.quorum = 4;
+    draw_up(t, (struct tl_epoch_plan){.number = 1});
+    propose(t, 0);
+    grant.key = revoke.key = t->c.author_key[MEMBERS];
+    assert_int_equal(send(t, 3, TL_ENTRY_KEY_GRANT, &grant), TL_OK);
+    assert_int_equal(t->last_decision, 0);
+    assert_int_equal(send(t, 3, TL_ENTRY_KEY_REVOKE, &revoke), TL_OK);
+    assert_int_equal(send(t, 2, TL_ENTRY_KEY_GRANT, &grant), TL_OK);
+    said(t, "the key is another member's, or one that writes");
+    approve(t, 1);
+    approve(t, 2);
+    assert_int_equal(epoch_of(t), 1);
+    assert_int_equal(send(t, MEMBERS, TL_ENTRY_POLICY_APPROVE, &nothing), TL_OK);
+    said(t, "no policy is proposed under that hash");
+    assert_int_equal(send(t, MEMBERS, TL_ENTRY_KEY_REVOKE, &revoke), TL_OK);
+    assert_int_equal(send(t, MEMBERS, TL_ENTRY_POLICY_APPROVE, &nothing), TL_OK);
+    said(t, "the key was revoked");
 }
 
 /* 32 may wait, and as many motions of both kinds stand beside each other. */
@@ -994,6 +1067,9 @@ int main(void)
         cmocka_unit_test_setup_teardown(test_policy_next_block, open_town, close_town),
         cmocka_unit_test_setup_teardown(test_policies_in_turn, open_town, close_town),
         cmocka_unit_test_setup_teardown(test_policy_overtaken, open_town, close_town),
+        cmocka_unit_test_setup_teardown(test_adoption_outranks_own, open_town, close_town),
+        cmocka_unit_test_setup_teardown(test_no_member_voids_a_rivals_new_key, open_town,
+                                        close_town),
         cmocka_unit_test_setup_teardown(test_policies_bounded, open_town, close_town),
         cmocka_unit_test_setup_teardown(test_policies_and_epochs, open_town, close_town),
         cmocka_unit_test_setup_teardown(test_policies_of_older_rules, open_town, close_town),

@@ -218,7 +218,8 @@ static void what_is_over_is_not_handed_on(void **state)
     rig_send(&rig, BUYER, TL_ENTRY_AGREEMENT, 9, 10006, NULL, &bought);
     assert_int_equal(rig_case(&rig, last).holds, 1u << TL_HOLD_HARDSHIP);
     assert_int_equal(rig_case(&rig, 9).holds, 0);
-    assert_int_equal(rig_count(&rig, TL_DECISION_ALERT, 9), 0); /* nor does one end there */
+    /* Nor does one end there: the only alert says that the buyer copied the policy. */
+    assert_int_equal(rig_count(&rig, TL_DECISION_ALERT, 9), 1);
     rig_close(&rig);
 }
 

@@ -20,6 +20,7 @@
 #include "tl/law_table.h"
 #include "tl/net.h"
 #include "tl/person.h"
+#include "tl/policy_choice.h"
 #include "tl/position.h"
 #include "tl/receipt.h"
 #include "tl/records_place.h"

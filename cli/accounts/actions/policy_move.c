@@ -1,13 +1,14 @@
-/* Moves a member's open cases to the newest version of their policy. */
+/* Moves a member's open cases to the version of their policy that its new debts get. */
 #include "act.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
-#include "client/requests.h"
+#include "client/catalog.h"
 #include "result/emit.h"
 
 #include "tl/policy.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 static const struct tl_column version_columns[] = {
@@ -31,55 +32,57 @@ const struct tl_shape tl_policy_move_shape = {
      {.key = "denials", .list = true, .columns = denial_columns}}};
 
 struct version {
-    struct tl_hash hash;
-    struct tl_policy *policy;
-    size_t newest; /* of its name */
+    const struct tl_catalog_version *listed;
+    const struct tl_catalog_version *target; /* once a case is found to have this version */
     int64_t cases;
     int64_t moved;
 };
 
 struct moving {
     struct tl_action_session a;
-    struct version *version;
+    struct tl_catalog catalog;
+    struct version *version; /* as in the catalog */
     size_t count;
-    size_t cap;
 };
 
 static void read_versions(struct moving *m)
 {
-    struct tl_pair_list list;
-    struct tl_pair pair;
-
     if (m->a.status == TL_OK)
-        m->a.status = tl_ask_policies(m->a.ws->client, &list, m->a.why);
-    while (m->a.status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
-        struct version *v;
-
-        if (pair.key.len == 0 || pair.key.ptr[0] != TL_STATE_POLICY)
-            continue;
-        m->version = tl_mem_grow(m->version, &m->cap, m->count + 1u, sizeof *m->version);
-        v = &m->version[m->count];
-        *v = (struct version){.policy = tl_mem_new(1, sizeof *v->policy), .newest = m->count++};
-        tl_policy_hash(&v->hash, pair.value);
-        if (tl_policy_decode(v->policy, pair.value) != TL_OK)
-            tl_act_fail(&m->a, TL_ERR_ENCODING, NULL,
-                        "cannot decode a policy: check that client and node versions match");
-    }
+        m->a.status = tl_catalog_read(&m->catalog, m->a.ws->client, m->a.ws->key.member, m->a.why);
+    m->count = m->catalog.count;
+    m->version = tl_mem_new(m->count + 1u, sizeof *m->version);
     for (size_t i = 0; i < m->count; i++)
-        for (size_t k = 0; k < m->count; k++)
-            if (strcmp(m->version[k].policy->name, m->version[i].policy->name) == 0 &&
-                m->version[k].policy->version > m->version[m->version[i].newest].policy->version)
-                m->version[i].newest = k;
+        m->version[i].listed = &m->catalog.at[i];
 }
 
 static struct version *version_of(struct moving *m, const struct tl_act_debt *debt)
 {
     for (size_t i = 0; i < m->count; i++)
-        if (tl_hash_eq(&m->version[i].hash, &debt->c.policy))
+        if (tl_hash_eq(&m->version[i].listed->hash, &debt->c.policy))
             return &m->version[i];
     tl_act_fail(&m->a, TL_ERR_NOT_FOUND, NULL, "the node does not list the policy of '%s'",
                 debt->number);
     return NULL;
+}
+
+/* A copy does not follow its publisher, which whoever asks for a move may not expect. */
+static void warn_of_copies(const struct moving *m, const char *name)
+{
+    for (size_t i = 0; i + 1u < m->count; i++) {
+        const struct tl_catalog_version *copy = &m->catalog.at[i];
+        uint32_t newest = 0;
+
+        if (copy->source != TL_POLICY_COPIED || (name != NULL && strcmp(copy->name, name) != 0))
+            continue;
+        for (size_t k = i + 1u; k < m->count && strcmp(m->catalog.at[k].name, copy->name) == 0; k++)
+            if ((m->catalog.at[k].publishers & copy->publishers) != 0)
+                newest = m->catalog.at[k].version;
+        if (newest > copy->version)
+            tl_warn(tl_workspace_listener(m->a.ws), "policy",
+                    "your debts follow a copy of version %" PRIu32 " of another member's '%s'; to "
+                    "follow its version %" PRIu32 ", publish that yourself",
+                    copy->version, copy->name, newest);
+    }
 }
 
 static void plan(struct moving *m, const char *name)
@@ -87,19 +90,23 @@ static void plan(struct moving *m, const char *name)
     bool known = name == NULL;
 
     for (size_t i = 0; i < m->count && !known; i++)
-        known = strcmp(m->version[i].policy->name, name) == 0;
+        known = strcmp(m->version[i].listed->name, name) == 0;
     if (!known)
         tl_act_fail(&m->a, TL_ERR_NOT_FOUND, "policy", "the ledger has no policy '%.64s'", name);
+    warn_of_copies(m, name);
     tl_act_name(&m->a, "move", 0);
     for (size_t i = 0; i < m->a.debts && m->a.status == TL_OK; i++) {
         struct version *v = version_of(m, &m->a.debt[i]);
 
-        if (v == NULL || v == &m->version[v->newest] ||
-            (name != NULL && strcmp(v->policy->name, name) != 0))
+        if (v == NULL || (name != NULL && strcmp(v->listed->name, name) != 0))
+            continue;
+        if (v->target == NULL)
+            v->target = tl_catalog_current(&m->catalog, v->listed->name);
+        if (v->target == NULL || v->target == v->listed)
             continue;
         v->cases++;
         tl_act_add(&m->a, (struct tl_act_step){.debt = i, .type = TL_ENTRY_POLICY_MOVE},
-                   &(struct tl_body_policy_move){m->version[v->newest].hash});
+                   &(struct tl_body_policy_move){v->target->hash});
     }
 }
 
@@ -173,6 +180,7 @@ static struct tl_json *changes(const struct tl_policy *from, const struct tl_pol
 
 static struct tl_json *version_rows(const struct moving *m)
 {
+    struct tl_policy *policy = tl_mem_new(2, sizeof *policy);
     struct tl_json *rows = tl_json_array();
 
     for (size_t i = 0; i < m->count; i++) {
@@ -181,15 +189,18 @@ static struct tl_json *version_rows(const struct moving *m)
 
         if (v->cases == 0)
             continue;
+        tl_catalog_decode(v->listed, &policy[0]);
+        tl_catalog_decode(v->target, &policy[1]);
         row = tl_json_object();
-        tl_json_set_str(row, "policy", v->policy->name);
-        tl_json_set_int(row, "from", v->policy->version);
-        tl_json_set_int(row, "to", m->version[v->newest].policy->version);
+        tl_json_set_str(row, "policy", v->listed->name);
+        tl_json_set_int(row, "from", v->listed->version);
+        tl_json_set_int(row, "to", v->target->version);
         tl_json_set_int(row, "cases", v->cases);
         tl_json_set_int(row, "moved", v->moved);
-        tl_json_set(row, "changes", changes(v->policy, m->version[v->newest].policy));
+        tl_json_set(row, "changes", changes(&policy[0], &policy[1]));
         tl_json_add(rows, row);
     }
+    tl_mem_free(policy);
     return rows;
 }
 
@@ -264,8 +275,7 @@ enum tl_status tl_policy_move(struct tl_workspace *ws, const struct tl_policy_mo
     plan(&m, request->policy);
     if (m.a.status == TL_OK)
         carry_out(&m, request, sink);
-    for (size_t i = 0; i < m.count; i++)
-        tl_mem_free(m.version[i].policy);
+    tl_catalog_free(&m.catalog);
     tl_mem_free(m.version);
     return tl_act_free(&m.a);
 }

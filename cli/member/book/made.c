@@ -148,6 +148,14 @@ static bool take_policy(void *host, struct tl_bytes key, struct tl_bytes value)
     return true;
 }
 
+static bool take_publication(void *host, struct tl_bytes key, struct tl_bytes value)
+{
+    struct made *made = host;
+
+    tl_book_policies_publication(made->book, key, value);
+    return true;
+}
+
 static enum tl_status scan(struct tl_overlay *state, uint8_t prefix, tl_overlay_visit *visit,
                            struct made *made)
 {
@@ -169,6 +177,8 @@ static enum tl_status arrive(void *host, const struct tl_past_point *point,
     book->height = point->height;
     book->closed_on = point->closed_on;
     status = scan(state, TL_STATE_POLICY, take_policy, made);
+    if (status == TL_OK)
+        status = scan(state, TL_STATE_PUBLISHER, take_publication, made);
     if (status == TL_OK)
         status = scan(state, TL_STATE_CASE, take_case, made);
     made->whole = true;

@@ -8,6 +8,14 @@
 
 /* tl_book_policies_add keeps one. */
 void tl_book_policies_add(struct tl_casebook *book, struct tl_bytes policy);
+/* tl_book_policies_publication notes who published a kept one, if the state's pair says so. */
+void tl_book_policies_publication(struct tl_casebook *book, struct tl_bytes key,
+                                  struct tl_bytes value);
+/* tl_book_policy_namesake: an earlier policy has the same name and version, so this one needs its
+ * publisher to tell them apart.  The answer never changes.  For the member's `own` debts, what a
+ * rival published does not count. */
+bool tl_book_policy_namesake(const struct tl_casebook *book, const struct tl_hash *hash, bool own,
+                             uint32_t *publisher);
 /* tl_book_policy_known: it is kept, or the hash is zero. */
 bool tl_book_policy_known(const struct tl_casebook *book, const struct tl_hash *hash);
 /* tl_book_policies_read keeps all that the node has. */

@@ -26,18 +26,46 @@ static int64_t days_late(const struct tl_case *c, int32_t closed_on)
 }
 
 struct strategy {
-    char name[TL_POLICY_NAME_MAX + 16];
+    char name[TL_POLICY_NAME_MAX + TL_MEMBER_ID_MAX + 20];
     char segment[24];
 };
+
+/* The epoch does not list a granted key, which asks its own member's node. */
+static bool is_own(struct tl_casebook *book, const struct tl_case *c)
+{
+    struct tl_author author;
+
+    if (tl_genesis_author(book->names, &book->owner, &author))
+        return author.member == c->owner;
+    return book->client != NULL && tl_bytes_eq(tl_book_member(book, c->owner).bytes,
+                                               tl_bytes_str(tl_client_member(book->client)));
+}
+
+/* Who published the case's policy, if its name and version do not tell; else empty. */
+static struct tl_bytes publisher_of(struct tl_casebook *book, const struct tl_case *c)
+{
+    uint32_t publisher;
+
+    if (!tl_book_policy_namesake(book, &c->policy, false, &publisher) ||
+        !tl_book_policy_namesake(book, &c->policy, is_own(book, c), &publisher))
+        return TL_BYTES_NONE;
+    return publisher < TL_MEMBERS_MAX ? tl_book_member(book, publisher).bytes
+                                      : tl_bytes_str("adopted");
+}
 
 /* The policy and its version; and the band of the score, if the case has one. */
 static struct strategy strategy_of(struct tl_casebook *book, const struct tl_case *c)
 {
     const struct tl_policy *policy = tl_book_policy(book, &c->policy);
+    const struct tl_bytes publisher = publisher_of(book, c);
     struct strategy out;
+    const int len =
+        snprintf(out.name, sizeof out.name, "%.*s@%u", (int)c->policy_name.len,
+                 (const char *)c->policy_name.ptr, policy != NULL ? policy->version : 0);
 
-    (void)snprintf(out.name, sizeof out.name, "%.*s@%u", (int)c->policy_name.len,
-                   (const char *)c->policy_name.ptr, policy != NULL ? policy->version : 0);
+    if (publisher.len > 0)
+        (void)snprintf(out.name + len, sizeof out.name - (size_t)len, " (%.*s)", (int)publisher.len,
+                       (const char *)publisher.ptr);
     if (c->scored_on == TL_DATE_NONE)
         (void)snprintf(out.segment, sizeof out.segment, "not scored");
     else

@@ -1,6 +1,7 @@
 /* Opens the socket to a node, signs requests, matches answers to them, and repeats what is worth
  * repeating. */
 #include "client.h"
+#include "joined.h"
 
 #include "tl/check.h"
 #include "tl/tls_pin.h"
@@ -59,7 +60,15 @@ struct tl_client {
     struct tl_epoch epoch;
     struct tl_client_names names;
     nng_msg *aside; /* the reply to the last tl_client_call_aside */
+    uint8_t *joined;
+    size_t joined_cap;
 };
+
+uint8_t *tl_client_joined(struct tl_client *client, size_t bytes)
+{
+    client->joined = tl_mem_grow(client->joined, &client->joined_cap, bytes, 1);
+    return client->joined;
+}
 
 struct tl_client_names *tl_client_names(struct tl_client *client)
 {
@@ -509,6 +518,7 @@ void tl_client_close(struct tl_client *client)
     tl_mem_free(client->scratch);
     tl_mem_free(client->frame);
     tl_mem_free(client->epochs);
+    tl_mem_free(client->joined);
     tl_mem_free(client);
 }
 

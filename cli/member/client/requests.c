@@ -1,6 +1,10 @@
 /* Pairs each request with its method and records. */
 #include "requests.h"
 
+#include "joined.h"
+
+#include <string.h>
+
 enum tl_status tl_ask_status(struct tl_client *client, struct tl_node_status *reply,
                              struct tl_why *why)
 {
@@ -132,12 +136,57 @@ enum tl_status tl_ask_totals(struct tl_client *client, struct tl_pair_list *repl
         why);
 }
 
+/* Takes off the last pair if it says where the next page begins; *next is empty if it does not. */
+static struct tl_list page_body(struct tl_list page, struct tl_bytes *next)
+{
+    struct tl_list rest = page;
+    struct tl_pair pair;
+
+    *next = TL_BYTES_NONE;
+    while (rest.count > 1 && tl_list_next(&rest, &tl_pair_record, &pair))
+        continue;
+    const size_t last_bytes = rest.raw.len;
+
+    if (!tl_list_next(&rest, &tl_pair_record, &pair) || pair.key.len != 1 ||
+        pair.key.ptr[0] != 0xff)
+        return page;
+    *next = pair.value;
+    return (struct tl_list){tl_bytes(page.raw.ptr, page.raw.len - last_bytes), page.count - 1u};
+}
+
 enum tl_status tl_ask_policies(struct tl_client *client, struct tl_pair_list *reply,
                                struct tl_why *why)
 {
-    return tl_client_call(
-        client, &(struct tl_exchange){TL_METHOD_POLICIES, NULL, NULL, &tl_pair_list_record, reply},
-        why);
+    uint8_t key[TL_STATE_KEY_MAX];
+    struct tl_blob from = {TL_BYTES_NONE};
+    struct tl_list all = {TL_BYTES_NONE, 0};
+
+    do {
+        const struct tl_exchange exchange = {TL_METHOD_POLICIES,
+                                             from.bytes.len > 0 ? &tl_blob_record : NULL, &from,
+                                             &tl_pair_list_record, reply};
+        const enum tl_status status = tl_client_call(client, &exchange, why);
+        struct tl_bytes next;
+        struct tl_list page;
+        uint8_t *joined;
+
+        if (status != TL_OK)
+            return status;
+        page = page_body(reply->pairs, &next);
+        if (all.count == 0 && next.len == 0)
+            return TL_OK;
+        if (page.count == 0 || next.len > sizeof key || tl_bytes_eq(next, from.bytes))
+            return tl_undecodable("POLICIES", why);
+        joined = tl_client_joined(client, all.raw.len + page.raw.len);
+        memcpy(joined + all.raw.len, page.raw.ptr, page.raw.len);
+        all =
+            (struct tl_list){tl_bytes(joined, all.raw.len + page.raw.len), all.count + page.count};
+        if (next.len > 0)
+            memcpy(key, next.ptr, next.len);
+        from.bytes = tl_bytes(key, next.len);
+    } while (from.bytes.len > 0);
+    reply->pairs = all;
+    return TL_OK;
 }
 
 enum tl_status tl_ask_permit(struct tl_client *client, const struct tl_permit_query *query,

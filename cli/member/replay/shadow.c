@@ -3,6 +3,7 @@
 
 #include "tl/contract.h"
 #include "tl/days.h"
+#include "tl/policy_choice.h"
 #include "tl/store.h"
 #include "tl/store_mem.h"
 
@@ -21,15 +22,17 @@
 struct gathering {
     struct tl_shadow_history *history;
     struct tl_why *why;
+    const struct tl_genesis *epoch; /* that the walk is in */
 };
 
 static enum tl_status gather_begin(void *host, const struct tl_genesis_file *genesis)
 {
-    const struct gathering *gathering = host;
+    struct gathering *gathering = host;
     struct tl_genesis_file *own = &gathering->history->genesis;
     const char *rule = "";
     enum tl_status status;
 
+    gathering->epoch = &genesis->genesis;
     own->bytes.text = tl_mem_copy(genesis->bytes.text, genesis->bytes.len);
     own->bytes.len = genesis->bytes.len;
     own->chain_id = genesis->chain_id;
@@ -39,8 +42,11 @@ static enum tl_status gather_begin(void *host, const struct tl_genesis_file *gen
     return TL_OK;
 }
 
-static void gather_entry(struct tl_shadow_history *history, const struct tl_past_leaf *leaf)
+static void gather_entry(const struct gathering *gathering, const struct tl_past_leaf *leaf)
 {
+    struct tl_shadow_history *history = gathering->history;
+    const bool own = leaf->entry.type == TL_ENTRY_POLICY_PUBLISH && leaf->member < TL_MEMBERS_MAX &&
+                     tl_rules_have_publishers(gathering->epoch->rules);
     struct tl_bytes entry = leaf->leaf.bytes;
 
     history->item =
@@ -51,6 +57,7 @@ static void gather_entry(struct tl_shadow_history *history, const struct tl_past
         .time_ms = leaf->time_ms,
         .author = leaf->author,
         .type = leaf->entry.type,
+        .publisher = own ? 1u << leaf->member : 0,
         .in_force_from = leaf->entry.type == TL_ENTRY_POLICY_PUBLISH ? leaf->height : 0,
         .at = history->used,
         .len = entry.len};
@@ -119,7 +126,7 @@ static enum tl_status gather_leaf(void *host, const struct tl_past_leaf *leaf)
     const struct gathering *gathering = host;
 
     if (leaf->leaf.kind == TL_LEAF_ENTRY)
-        gather_entry(gathering->history, leaf);
+        gather_entry(gathering, leaf);
     else
         gather_decision(gathering->history, leaf);
     return TL_OK;
@@ -142,7 +149,7 @@ static enum tl_status gather_end(void *host, const struct tl_past_point *point,
 enum tl_status tl_shadow_gather(struct tl_shadow_history *history,
                                 const struct tl_past_source *source, struct tl_why *why)
 {
-    struct gathering gathering = {history, why};
+    struct gathering gathering = {history, why, NULL};
     const struct tl_past_visitor visitor = {gather_begin, gather_leaf, gather_end, &gathering,
                                             NULL};
     enum tl_status status;
@@ -193,26 +200,48 @@ static bool about_policy(const struct tl_shadow_history *history, size_t index,
 }
 
 enum tl_status tl_shadow_published(const struct tl_shadow_history *history, struct tl_bytes name,
-                                   uint32_t version, struct tl_bytes *policy)
+                                   uint32_t version, uint32_t others, struct tl_bytes *policy)
 {
     struct tl_policy *found = tl_mem_new(1, sizeof *found);
     struct tl_bytes text;
-    uint32_t best = 0;
-    bool in_force = false;
+    uint64_t latest = 0;
 
     *policy = TL_BYTES_NONE;
     for (size_t i = 0; i < history->count; i++) {
-        bool was = history->item[i].in_force_from != 0;
+        const struct tl_shadow_item *item = &history->item[i];
 
-        if (!about_policy(history, i, name, found, &text) || (in_force && !was) ||
-            (version != 0 ? found->version != version : !was || found->version < best))
+        if ((item->publisher & others) != 0 || item->in_force_from < latest ||
+            !about_policy(history, i, name, found, &text) ||
+            (version != 0 ? found->version != version : item->in_force_from == 0))
             continue;
-        best = found->version;
-        in_force = was;
+        latest = item->in_force_from;
         *policy = text;
     }
     tl_mem_free(found);
     return policy->len > 0 ? TL_OK : TL_ERR_NOT_FOUND;
+}
+
+struct tl_shadow_publishers tl_shadow_publishers(const struct tl_shadow_history *history,
+                                                 struct tl_bytes name)
+{
+    struct tl_policy *found = tl_mem_new(1, sizeof *found);
+    struct tl_shadow_publishers publishers = {0};
+    struct tl_bytes text;
+    bool any = false;
+
+    for (size_t i = 0; i < history->count; i++) {
+        const struct tl_shadow_item *item = &history->item[i];
+
+        if (item->in_force_from == 0 || !about_policy(history, i, name, found, &text))
+            continue;
+        if (!any)
+            publishers.first = item->publisher;
+        any = true;
+        publishers.all |= item->publisher;
+        publishers.adopted = publishers.adopted || item->type == TL_ENTRY_POLICY_PROPOSE;
+    }
+    tl_mem_free(found);
+    return publishers;
 }
 
 /* ---- the run ----------------------------------------------------------- */
@@ -348,6 +377,7 @@ static bool left_out(struct player *player, size_t index)
     struct tl_bytes text;
 
     return player->plan->name.len > 0 &&
+           (player->history->item[index].publisher & player->plan->others) == 0 &&
            about_policy(player->history, index, player->plan->name, player->scratch, &text);
 }
 
@@ -369,12 +399,41 @@ static size_t turn_find(struct player *player)
     return history->count;
 }
 
+static enum tl_status put_record(struct tl_overlay *state, struct tl_state_key key,
+                                 const struct tl_record *record, const void *value)
+{
+    uint8_t bytes[64];
+    struct tl_buf out = tl_buf(bytes, sizeof bytes);
+
+    tl_record_write(record, value, &out);
+    return tl_overlay_put(state, tl_state_key_bytes(&key), tl_buf_bytes(&out));
+}
+
+/* As one member's own policy, beside those of the plan's others. */
+static enum tl_status put_own(struct tl_overlay *state, struct tl_bytes name,
+                              const struct tl_hash *hash, uint32_t publisher_bit)
+{
+    const uint8_t member = (uint8_t)tl_popcount32(publisher_bit - 1u);
+    const struct tl_state_key head = tl_key_policy_head(name);
+    struct tl_bytes value;
+    enum tl_status status = tl_overlay_get(state, tl_state_key_bytes(&head), &value);
+
+    if (status == TL_ERR_NOT_FOUND)
+        status = put_record(state, head, &tl_policy_head_record,
+                            &(struct tl_policy_head){member, false});
+    if (status != TL_OK)
+        return status;
+    return put_record(state, tl_key_policy_held(name, member), &tl_policy_held_record,
+                      &(struct tl_policy_held){*hash, member});
+}
+
 /* What the contract does with a publication it accepts, or at the height of one that
  * was adopted: the text is kept, and cases that open under the name follow it. */
 static enum tl_status policy_turn(struct player *player)
 {
     const struct tl_shadow_plan *plan = player->plan;
     struct tl_overlay *state = state_of(player);
+    const uint32_t publisher = player->history->item[player->turn].publisher;
     struct tl_state_key name = tl_key_policy_name(plan->name);
     struct tl_state_key key;
     struct tl_hash hash;
@@ -385,7 +444,9 @@ static enum tl_status policy_turn(struct player *player)
     tl_policy_hash(&hash, plan->policy);
     key = tl_key_policy(&hash);
     status = tl_overlay_put(state, tl_state_key_bytes(&key), plan->policy);
-    if (status == TL_OK)
+    if (status == TL_OK && publisher != 0 && plan->others != 0)
+        status = put_own(state, plan->name, &hash, publisher);
+    else if (status == TL_OK)
         status = tl_overlay_put(state, tl_state_key_bytes(&name), tl_bytes(hash.b, sizeof hash.b));
     player->run->in_force_from = player->history->item[player->turn].height;
     return status == TL_OK ? state_keep(player, state) : status;

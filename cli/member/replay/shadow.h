@@ -7,7 +7,8 @@
  * The one is in force from where on the ledger first had a policy of its name in
  * force: where a member published one, or at the height from which one was adopted
  * by a quorum.  It stands for all versions; whatever else was published, proposed or
- * approved under the name does nothing.
+ * approved under the name does nothing.  From rules 16 on, members can have policies of their own
+ * under one name: a plan says whose stay as they are.
  *
  * Every entry travels alone in an envelope of its own: what the rules do to a
  * case does not depend on where envelopes and blocks were cut (contract.h), and
@@ -31,6 +32,7 @@ struct tl_shadow_item {
     struct tl_pubkey author;
     uint16_t type;
     bool denied;
+    uint32_t publisher;     /* of a policy that is its publisher's own, as a bit; else 0 */
     uint64_t in_force_from; /* height; of a policy published or adopted, 0: it never was */
     size_t at;              /* in `bytes` of the history */
     size_t len;
@@ -64,10 +66,19 @@ void tl_shadow_add(struct tl_shadow_history *history, const struct tl_pubkey *au
                    uint64_t time_ms, uint16_t type, struct tl_bytes entry);
 /* tl_shadow_published gives the bytes of the policy `name`: the newest version that
  * was published or adopted (0), or the one wanted, which may also be one that is only
- * proposed.  TL_ERR_NOT_FOUND. */
+ * proposed.  It passes over the own policies of `others`, one bit for each member.
+ * TL_ERR_NOT_FOUND. */
 TL_MUST_USE enum tl_status tl_shadow_published(const struct tl_shadow_history *history,
                                                struct tl_bytes name, uint32_t version,
-                                               struct tl_bytes *policy);
+                                               uint32_t others, struct tl_bytes *policy);
+/* Who has a policy of its own under a name, one bit for each member. */
+struct tl_shadow_publishers {
+    uint32_t all;
+    uint32_t first; /* whose other members copy; 0: they have one from older rules */
+    bool adopted;   /* a version came to bind everybody */
+};
+struct tl_shadow_publishers tl_shadow_publishers(const struct tl_shadow_history *history,
+                                                 struct tl_bytes name);
 
 /* One decision of a run, and how a case ended up. */
 struct tl_shadow_decision {
@@ -117,6 +128,7 @@ int32_t tl_shadow_first_day(const struct tl_shadow_history *history);
 struct tl_shadow_plan {
     struct tl_bytes name;   /* whose versions are replaced; empty: none */
     struct tl_bytes policy; /* canonical bytes, under that very name */
+    uint32_t others;        /* members whose own policies of that name stay, one bit each */
     const struct tl_shadow_watch *watch;
     size_t watches; /* in order of day */
 };

@@ -7,8 +7,8 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "client/catalog.h"
 #include "client/names.h"
-#include "client/requests.h"
 #include "workspace/inside.h"
 
 #include "tl/policy_yaml.h"
@@ -20,31 +20,15 @@
 #define SAMPLE_DUE_DAYS 30
 #define OWNERS          (TL_ROLE_CREDITOR | TL_ROLE_DEBT_BUYER)
 
-/* Shows each version on the ledger; the policy is lent for the call. */
-static enum tl_status each_policy(struct tl_workspace *ws,
-                                  void (*visit)(void *host, const struct tl_policy *policy),
-                                  void *host, struct tl_why *why)
+/* Free the catalog whether or not this fails. */
+static enum tl_status catalog_read(struct tl_workspace *ws, struct tl_catalog *catalog,
+                                   struct tl_why *why)
 {
-    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     struct tl_client *client;
-    struct tl_pair_list list;
-    struct tl_pair pair;
-    enum tl_status status = tl_workspace_client(ws, &client, why);
+    const enum tl_status status = tl_workspace_client(ws, &client, why);
 
-    if (status == TL_OK)
-        status = tl_ask_policies(client, &list, why);
-    while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
-        if (pair.key.len == 0 || pair.key.ptr[0] != TL_STATE_POLICY)
-            continue;
-        if (tl_policy_decode(policy, pair.value) == TL_OK)
-            visit(host, policy);
-        else
-            status =
-                tl_why_set(why, TL_ERR_ENCODING,
-                           "cannot decode a policy: check that client and node versions match");
-    }
-    tl_mem_free(policy);
-    return status;
+    *catalog = (struct tl_catalog){.count = 0};
+    return status == TL_OK ? tl_catalog_read(catalog, client, ws->key.member, why) : status;
 }
 
 static struct tl_json *head_of(const struct tl_policy *policy)
@@ -57,43 +41,22 @@ static struct tl_json *head_of(const struct tl_policy *policy)
     return row;
 }
 
-static void newest_keep(void *by_name, const struct tl_policy *policy)
-{
-    int64_t version = 0;
-
-    (void)tl_json_number(tl_json_get(tl_json_get(by_name, policy->name), "version"), &version);
-    if (policy->version > version)
-        tl_json_set(by_name, policy->name, head_of(policy));
-}
-
-static void row_add(void *rows, const char *key, const struct tl_json *row)
-{
-    (void)key;
-    tl_json_add(rows, tl_json_keep(row));
-}
-
-/* The node lists policies by hash, so the order would change with each new version. */
-static struct tl_json *sorted(const struct tl_json *by_name)
-{
-    char *text = tl_json_dump_sorted(by_name);
-    char ignored[80];
-    struct tl_json *in_order = tl_json_parse(tl_bytes_str(text), ignored, sizeof ignored);
-    struct tl_json *rows = tl_json_array();
-
-    tl_json_each(in_order, row_add, rows);
-    tl_json_free(in_order);
-    tl_mem_free(text);
-    return rows;
-}
-
 enum tl_status tl_schedules_list(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
 {
-    struct tl_json *by_name = tl_json_object();
-    const enum tl_status status = each_policy(ws, newest_keep, by_name, why);
+    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
+    struct tl_catalog catalog;
+    const enum tl_status status = catalog_read(ws, &catalog, why);
 
     if (status == TL_OK)
-        *out = sorted(by_name);
-    tl_json_free(by_name);
+        *out = tl_json_array();
+    for (size_t i = 0; i < catalog.count && status == TL_OK; i++) {
+        if (!tl_catalog_offers(&catalog, &catalog.at[i]))
+            continue;
+        tl_catalog_decode(&catalog.at[i], policy);
+        tl_json_add(*out, head_of(policy));
+    }
+    tl_catalog_free(&catalog);
+    tl_mem_free(policy);
     return status;
 }
 
@@ -102,28 +65,27 @@ enum tl_status tl_schedules_list(struct tl_workspace *ws, struct tl_json **out, 
 struct versions {
     const char *name;
     uint32_t wanted;
-    struct tl_policy newest; /* version 0: none */
-    struct tl_policy base;   /* the wanted one */
+    bool together;           /* the members adopted it */
+    struct tl_policy newest; /* what the member's new debts get */
+    struct tl_policy base;   /* the wanted one; version 0: none */
 };
-
-static void version_keep(void *host, const struct tl_policy *policy)
-{
-    struct versions *v = host;
-
-    if (strcmp(policy->name, v->name) != 0)
-        return;
-    if (policy->version > v->newest.version)
-        v->newest = *policy;
-    if (policy->version == v->wanted)
-        v->base = *policy;
-}
 
 static enum tl_status versions_read(struct tl_workspace *ws, struct versions *v, struct tl_why *why)
 {
-    const enum tl_status status = each_policy(ws, version_keep, v, why);
+    struct tl_catalog catalog;
+    enum tl_status status = catalog_read(ws, &catalog, why);
+    const struct tl_catalog_version *newest = tl_catalog_current(&catalog, v->name);
+    const struct tl_catalog_version *base = tl_catalog_numbered(&catalog, v->name, v->wanted);
 
-    if (status == TL_OK && v->newest.version == 0)
-        return tl_why_field(why, TL_ERR_NOT_FOUND, "policy", "there is no such schedule");
+    if (newest != NULL) {
+        tl_catalog_decode(newest, &v->newest);
+        v->together = newest->together;
+    } else if (status == TL_OK) {
+        status = tl_why_field(why, TL_ERR_NOT_FOUND, "policy", "there is no such schedule");
+    }
+    if (base != NULL)
+        tl_catalog_decode(base, &v->base);
+    tl_catalog_free(&catalog);
     return status;
 }
 
@@ -132,9 +94,9 @@ static bool is_self(const struct tl_workspace *ws, const struct tl_member *membe
     return tl_bytes_eq(member->id, tl_bytes_str(ws->key.member));
 }
 
-/* A policy's name is the ledger's, so a new version binds every member's new debts.  NULL: nothing
- * but this member's debts can follow it. */
-static const char *others_concerned(struct tl_workspace *ws)
+/* Before rules 16 a policy's name is the ledger's, so a new version binds every member's new debts.
+ * NULL: nothing but this member's debts would follow it. */
+static const char *others_concerned(struct tl_workspace *ws, const struct versions *v)
 {
     struct tl_member member;
     bool owns = false;
@@ -144,7 +106,9 @@ static const char *others_concerned(struct tl_workspace *ws)
         owns = owns || ((member.roles & OWNERS) != 0 && is_self(ws, &member));
         shared = shared || ((member.roles & OWNERS) != 0 && !is_self(ws, &member));
     }
-    if (!shared)
+    if (v->together)
+        return "the members adopted this schedule, so they change it together";
+    if (!shared || (owns && tl_rules_have_publishers(tl_names(ws->client)->rules)))
         return NULL;
     return owns ? "other creditors on this ledger can follow this schedule too, so the members "
                   "change it together"
@@ -199,7 +163,7 @@ enum tl_status tl_schedule_show(struct tl_workspace *ws, const char *policy, str
     v->name = policy;
     status = versions_read(ws, v, why);
     if (status == TL_OK) {
-        const char *fixed = others_concerned(ws);
+        const char *fixed = others_concerned(ws, v);
         struct tl_json *values = fixed == NULL ? tl_schedule_values(&v->newest) : NULL;
 
         *out = head_of(&v->newest);
@@ -275,8 +239,8 @@ static enum tl_status draft(struct tl_workspace *ws, const struct tl_json *value
     status = versions_read(ws, &d->v, why);
     if (status != TL_OK)
         return status;
-    if (others_concerned(ws) != NULL)
-        return tl_why_set(why, TL_ERR_USAGE, "%s", others_concerned(ws));
+    if (others_concerned(ws, &d->v) != NULL)
+        return tl_why_set(why, TL_ERR_USAGE, "%s", others_concerned(ws, &d->v));
     if (d->v.base.version == 0)
         return tl_why_set(why, TL_ERR_USAGE, overtaken);
     old_values = tl_schedule_values(&d->v.base);

@@ -5,7 +5,7 @@
 #include "base/currency.h"
 #include "base/mem.h"
 #include "base/words.h"
-#include "client/requests.h"
+#include "client/catalog.h"
 
 #include "tl/policy.h"
 
@@ -66,29 +66,21 @@ static enum tl_status ask(struct tl_reconcile *r, struct tl_reconcile_question q
     return tl_why_field(why, TL_ERR_USAGE, question.field, "%s", question.text);
 }
 
-/* The question offers the published policies; *found: `wanted` is among them. */
+/* The question offers the member's policies; *found: its debts can follow `wanted`. */
 static enum tl_status policies_read(struct tl_reconcile *r, const char *wanted, bool *found,
                                     struct tl_reconcile_question *question, struct tl_why *why)
 {
-    struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
-    struct tl_pair_list list;
-    struct tl_pair pair;
-    enum tl_status status = tl_ask_policies(r->ws->client, &list, why);
+    struct tl_catalog catalog;
+    const enum tl_status status = tl_catalog_read(&catalog, r->ws->client, r->ws->key.member, why);
 
-    while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
-        if (pair.key.len == 0 || pair.key.ptr[0] != TL_STATE_POLICY)
+    *found = tl_catalog_current(&catalog, wanted) != NULL;
+    for (size_t i = 0; i < catalog.count && question->count < TL_RECONCILE_CHOICES_MAX; i++) {
+        if (!tl_catalog_offers(&catalog, &catalog.at[i]))
             continue;
-        if (tl_policy_decode(policy, pair.value) != TL_OK) {
-            status = tl_undecodable("POLICIES", why);
-            break;
-        }
-        *found = *found || strcmp(policy->name, wanted) == 0;
-        if (question->count < TL_RECONCILE_CHOICES_MAX) {
-            (void)memcpy(r->policies[question->count], policy->name, sizeof policy->name);
-            offer(question, r->policies[question->count]);
-        }
+        (void)memcpy(r->policies[question->count], catalog.at[i].name, sizeof catalog.at[i].name);
+        offer(question, r->policies[question->count]);
     }
-    tl_mem_free(policy);
+    tl_catalog_free(&catalog);
     return status;
 }
 

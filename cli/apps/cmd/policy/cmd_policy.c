@@ -1,12 +1,14 @@
 /* Policies: the rules of a consortium, as data. */
 #include "base/mem.h"
-#include "client/requests.h"
+#include "client/catalog.h"
+#include "client/names.h"
 #include "commands.h"
 #include "policy_send.h"
 #include "workspace/inside.h"
 
 #include "tl/policy_yaml.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
@@ -20,6 +22,19 @@ static const struct tl_column columns[] = {TL_COLUMN("name", "policy", TEXT),
                                            TL_COLUMN("hash", "hash", TEXT),
                                            TL_COLUMN("rule_list", "rules", TREE),
                                            TL_COLUMN_END};
+
+static const struct tl_column show_columns[] = {
+    TL_COLUMN("name", "policy", TEXT, .rank = 1),
+    TL_COLUMN("version", "version", NUMBER, .rank = 1),
+    TL_COLUMN("title", "title", TEXT),
+    TL_COLUMN("rules", "rules", NUMBER),
+    TL_COLUMN("law_rows", "compliance rules", NUMBER),
+    TL_COLUMN("unreviewed", "unreviewed", NUMBER),
+    TL_COLUMN("hash", "hash", TEXT),
+    TL_COLUMN("rule_list", "rules", TREE),
+    TL_COLUMN("publisher", "publisher", TEXT, .rank = 1, .sparse = true),
+    TL_COLUMN("new_debts", "your new debts", TEXT, .rank = 1),
+    TL_COLUMN_END};
 
 static const struct tl_column rule_columns[] = {TL_COLUMN("id", "rule", TEXT),
                                                 TL_COLUMN("action", "action", WORD),
@@ -126,45 +141,101 @@ static enum tl_status run_check(struct tl_call *call, struct tl_why *why)
     return status;
 }
 
-static enum tl_status show_all(struct tl_call *call, struct tl_client *client, struct tl_why *why)
+/* Empty for a version from before rules 16, whose publisher the state does not have. */
+static struct tl_json *publishers(const struct tl_catalog_version *v,
+                                  const struct tl_genesis *names)
 {
-    struct tl_pair_list list;
-    struct tl_pair pair;
+    char memory[(TL_MEMBERS_MAX + 1u) * (TL_MEMBER_ID_MAX + 2u)];
+    struct tl_buf text = tl_buf(memory, sizeof memory);
+    struct tl_member member;
+
+    if (v->adopted)
+        tl_buf_put(&text, "(adopted)", 9);
+    for (uint32_t i = 0; tl_genesis_member(names, i, &member); i++) {
+        if ((v->publishers >> i & 1u) == 0)
+            continue;
+        if (text.len > 0)
+            tl_buf_put(&text, ", ", 2);
+        tl_buf_put(&text, member.id.ptr, member.id.len);
+    }
+    return tl_json_text(tl_buf_bytes(&text));
+}
+
+static void show_all(struct tl_call *call, const struct tl_catalog *catalog)
+{
+    static const char *const sources[] = {[TL_POLICY_MISSING] = "",
+                                          [TL_POLICY_SHARED] = "shared",
+                                          [TL_POLICY_OWN] = "own",
+                                          [TL_POLICY_COPIED] = "copied",
+                                          [TL_POLICY_TO_COPY] = "would copy"};
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     struct tl_json *rows = tl_json_array();
-    enum tl_status status =
-        tl_why_wrap(why, tl_ask_policies(client, &list, why), "cannot get the policies");
 
-    while (status == TL_OK && tl_list_next(&list.pairs, &tl_pair_record, &pair)) {
-        struct tl_hash hash;
+    for (size_t i = 0; i < catalog->count; i++) {
+        const struct tl_catalog_version *v = &catalog->at[i];
+        struct tl_json *row;
 
-        if (pair.key.len == 0 || pair.key.ptr[0] != TL_STATE_POLICY)
-            continue;
-        if (tl_policy_decode(policy, pair.value) != TL_OK) {
-            status =
-                tl_why_set(why, TL_ERR_ENCODING,
-                           "cannot decode a policy: check that client and node versions match");
-            break;
-        }
-        tl_policy_hash(&hash, pair.value);
-        tl_json_add(rows, policy_json(policy, &hash));
+        tl_catalog_decode(v, policy);
+        row = policy_json(policy, &v->hash);
+        tl_json_set(row, "publisher", publishers(v, tl_names(call->ws->client)));
+        tl_json_set_str(row, "new_debts", sources[v->source]);
+        tl_json_add(rows, row);
     }
-    if (status == TL_OK)
-        tl_out_rows(&call->out, columns, rows);
+    tl_out_rows(&call->out, show_columns, rows);
     tl_json_free(rows);
     tl_mem_free(policy);
-    return status;
 }
 
 static enum tl_status run_show(struct tl_call *call, struct tl_why *why)
 {
+    struct tl_catalog catalog;
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     if (status == TL_OK)
         status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
-    status = show_all(call, call->ws->client, why);
+    status = tl_catalog_read(&catalog, call->ws->client, call->ws->key.member, why);
+    if (status == TL_OK)
+        show_all(call, &catalog);
+    tl_catalog_free(&catalog);
+    return tl_why_wrap(why, status, "cannot get the policies");
+}
+
+/* The ledger lets a member's first version have any number, so an old file would pass unnoticed. */
+static void warn_if_older(struct tl_call *call, const struct tl_catalog *before)
+{
+    struct tl_catalog now;
+    struct tl_why ignored = {0};
+
+    if (tl_catalog_read(&now, call->ws->client, call->ws->key.member, &ignored) == TL_OK)
+        for (size_t i = 0; i < now.count; i++) {
+            const struct tl_catalog_version *own = &now.at[i];
+            const struct tl_catalog_version *old =
+                own->source == TL_POLICY_OWN ? tl_catalog_current(before, own->name) : NULL;
+
+            if (old != NULL && old->source != TL_POLICY_TO_COPY && old->version >= own->version &&
+                !tl_hash_eq(&old->hash, &own->hash))
+                tl_warning("your new debts under '%s' now get this version %" PRIu32
+                           " instead of version %" PRIu32 ", which they got until now",
+                           own->name, own->version, old->version);
+        }
+    tl_catalog_free(&now);
+}
+
+static enum tl_status publish(struct tl_call *call, struct tl_submitted_counts *done,
+                              struct tl_why *why)
+{
+    struct tl_catalog before;
+    struct tl_why ignored = {0}; /* a key that publishes need not be able to read */
+    const bool known =
+        tl_catalog_read(&before, call->ws->client, call->ws->key.member, &ignored) == TL_OK;
+    const enum tl_status status =
+        tl_policy_publish(call->ws->client, call->args.word[0], done, why);
+
+    if (status == TL_OK && known)
+        warn_if_older(call, &before);
+    tl_catalog_free(&before);
     return status;
 }
 
@@ -181,7 +252,7 @@ static enum tl_status run_publish(struct tl_call *call, struct tl_why *why)
         status = tl_workspace_connect(call->ws, why);
     if (status != TL_OK)
         return status;
-    status = tl_policy_publish(call->ws->client, call->args.word[0], &done, why);
+    status = publish(call, &done, why);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot publish policy '%s'", call->args.word[0]);
     row = tl_json_object();
@@ -210,8 +281,8 @@ const struct tl_cmd tl_cmd_policy_publish = {
     .name = "policy publish",
     .usage = "FILE",
     .summary = "publish a policy on the ledger",
-    .more = "New cases under this policy name use its latest version. Existing cases keep the "
-            "version they were opened under.",
+    .more = "Your new cases under this policy name use this version. Existing cases keep the "
+            "version they were opened under. Before rules 16, every member's new cases use it.",
     .example = "tally policy publish strict.yaml",
     .options = options,
     .act = run_publish};

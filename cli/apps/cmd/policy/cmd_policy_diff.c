@@ -1,9 +1,11 @@
 /* What another policy would have decided: a shadow run beside a shadow run. */
 #include "base/mem.h"
 #include "call/examples.h"
+#include "client/genesis_file.h"
 #include "commands.h"
 #include "policy_diff.h"
 #include "policy_send.h"
+#include "workspace/inside.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -18,24 +20,52 @@ static const struct tl_opt options[] = {
 /* One of the two policies: its bytes, under the name of the first. */
 struct side {
     const char *word;
+    uint32_t asker; /* a member's bit, or 0 */
+    uint32_t named; /* likewise: the publisher that the word names */
     struct tl_policy *policy;
     uint8_t *memory;
     struct tl_bytes bytes;
     struct tl_shadow_run run;
 };
 
-/* NAME or NAME@VERSION as it stands on this ledger. */
+static uint32_t member_bit(const struct tl_shadow_history *history, struct tl_bytes id)
+{
+    struct tl_member member;
+    const int place = tl_genesis_find(&history->names, id, &member);
+
+    return place >= 0 ? 1u << place : 0;
+}
+
+/* The members whose own policies of that name are not meant.  Unless the word names a publisher,
+ * it means the policy that the asker's debts get. */
+static uint32_t others_of(const struct side *side, const struct tl_shadow_publishers *publishers)
+{
+    if (side->named != 0)
+        return publishers->all & ~side->named;
+    return publishers->all &
+           ~((publishers->all & side->asker) != 0 ? side->asker : publishers->first);
+}
+
+/* [MEMBER/]NAME[@VERSION] as it stands on this ledger. */
 static enum tl_status from_ledger(struct side *side, const struct tl_shadow_history *history)
 {
-    const char *at = strchr(side->word, '@');
-    struct tl_bytes name =
-        tl_bytes(side->word, at != NULL ? (size_t)(at - side->word) : strlen(side->word));
+    const char *slash = strchr(side->word, '/');
+    const uint32_t named =
+        slash != NULL ? member_bit(history, tl_bytes(side->word, (size_t)(slash - side->word))) : 0;
+    const char *word = named != 0 ? slash + 1 : side->word;
+    const char *at = strchr(word, '@');
+    const struct tl_bytes name = tl_bytes(word, at != NULL ? (size_t)(at - word) : strlen(word));
+    const struct tl_shadow_publishers publishers = tl_shadow_publishers(history, name);
     char *end = NULL;
     unsigned long version = at != NULL ? strtoul(at + 1, &end, 10) : 0;
 
     if (at != NULL && (at[1] == '\0' || *end != '\0' || version == 0 || version > UINT32_MAX))
         return TL_ERR_NOT_FOUND;
-    return tl_shadow_published(history, name, (uint32_t)version, &side->bytes);
+    if (named != 0 && (publishers.all & named) == 0)
+        return TL_ERR_NOT_FOUND;
+    side->named = named;
+    return tl_shadow_published(history, name, (uint32_t)version, others_of(side, &publishers),
+                               &side->bytes);
 }
 
 static enum tl_status side_load(struct side *side, const struct tl_shadow_history *history,
@@ -94,9 +124,10 @@ static enum tl_status side_rename(struct side *side, const char *name)
 }
 
 static enum tl_status side_play(struct side *side, const struct tl_shadow_history *history,
-                                const char *name, struct tl_why *why)
+                                const char *name, uint32_t others, struct tl_why *why)
 {
-    const struct tl_shadow_plan plan = {.name = tl_bytes_str(name), .policy = side->bytes};
+    const struct tl_shadow_plan plan = {
+        .name = tl_bytes_str(name), .policy = side->bytes, .others = others};
     enum tl_status status = tl_shadow_play(&side->run, history, &plan, why);
 
     if (status != TL_OK)
@@ -110,6 +141,21 @@ static enum tl_status side_play(struct side *side, const struct tl_shadow_histor
                         name);
     }
     return status;
+}
+
+/* Whose policies stay in both runs.  An adopted version has replaced them all. */
+static uint32_t untouched(const struct side *first, const struct tl_shadow_history *history)
+{
+    const struct tl_shadow_publishers publishers =
+        tl_shadow_publishers(history, tl_bytes_str(first->policy->name));
+    const uint32_t others = publishers.adopted ? 0 : others_of(first, &publishers);
+    struct tl_member member;
+
+    for (uint32_t i = 0; tl_genesis_member(&history->names, i, &member); i++)
+        if ((others >> i & 1u) != 0)
+            tl_note("left as it is: the policy %.*s/%s", (int)member.id.len,
+                    (const char *)member.id.ptr, first->policy->name);
+    return others;
 }
 
 static enum tl_status aspect_read(const struct tl_args *args, enum tl_diff_aspect *aspect)
@@ -164,6 +210,7 @@ static enum tl_status compare(struct side side[2], const struct tl_call *call,
     struct tl_shadow_history history;
     struct tl_past_source past;
     char name[TL_POLICY_NAME_MAX + 1];
+    uint32_t others = 0;
     enum tl_status status = tl_call_past(call, &past, why);
 
     if (status == TL_OK)
@@ -171,16 +218,18 @@ static enum tl_status compare(struct side side[2], const struct tl_call *call,
     if (status != TL_OK)
         return status;
     for (int i = 0; i < 2 && status == TL_OK; i++) {
+        side[i].asker = member_bit(&history, tl_bytes_str(call->ws->key.member));
         status = side_load(&side[i], &history, why);
         if (status == TL_OK)
             status = side_agencies(&side[i], &history.names);
     }
     if (status == TL_OK) {
         memcpy(name, side[0].policy->name, sizeof name);
+        others = untouched(&side[0], &history);
         status = side_rename(&side[1], name);
     }
     for (int i = 0; i < 2 && status == TL_OK; i++)
-        status = side_play(&side[i], &history, name, why);
+        status = side_play(&side[i], &history, name, others, why);
     if (status == TL_OK) {
         struct tl_policy_diff diff = {
             .genesis = &history.names, .a = &side[0].run, .b = &side[1].run};
@@ -222,7 +271,9 @@ const struct tl_cmd tl_cmd_policy_diff = {
     .more =
         "A and B are files, policies on the ledger (NAME for the newest version, or "
         "NAME@VERSION, which can also be a proposed one), or included policies (us-consumer, "
-        "us-commercial, conservative, strict).\n\nThe command replays the whole ledger twice "
+        "us-commercial, conservative, strict). Where several members publish one name, it means "
+        "the policy that your debts get; MEMBER/NAME means that member's.\n\nThe command replays "
+        "the whole ledger twice "
         "in memory, and does not change it. Cases that use policy A follow A in one run and B in "
         "the other, from the day a policy of that name first took effect. It lists the cases "
         "that end up different in the aspect chosen with --about, each with the decisions that "

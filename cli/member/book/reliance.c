@@ -1,0 +1,135 @@
+/* Matches open debts with the log's publications: before rules 16 the state names no publisher. */
+#include "reliance.h"
+
+#include "table.h"
+
+#include "base/mem.h"
+
+#include "tl/policy.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define HEX_BYTES (2u * TL_HASH_BYTES + 1u)
+
+struct finding {
+    struct tl_casebook *book;
+    struct tl_json *versions; /* by hash: policy, version and the first publisher */
+    struct tl_json *own;      /* by hash and member: it published that version too */
+    struct tl_json *places;   /* by hash and owner: the row */
+    struct tl_json *rows;
+    struct tl_policy *policy;
+    uint8_t *bytes;
+};
+
+/* False: the body is not a sound policy's. */
+static bool body_read(struct finding *f, struct tl_bytes text, char hash_hex[HEX_BYTES])
+{
+    char ignored[80];
+    struct tl_json *body = tl_json_parse(text, ignored, sizeof ignored);
+    const char *hex = tl_json_get_str(body, "policy");
+    const struct tl_bytes bytes = tl_bytes(f->bytes, strlen(hex) / 2u);
+    const bool sound = bytes.len <= TL_POLICY_BYTES_MAX && tl_unhex(f->bytes, bytes.len, hex) &&
+                       tl_policy_decode(f->policy, bytes) == TL_OK;
+    struct tl_hash hash;
+
+    if (sound) {
+        tl_policy_hash(&hash, bytes);
+        tl_hex(hash_hex, tl_bytes(hash.b, sizeof hash.b));
+    }
+    tl_json_free(body);
+    return sound;
+}
+
+static bool publication_take(void *host, const struct tl_db_row *row)
+{
+    struct finding *f = host;
+    char author[TL_MEMBER_ID_MAX + 1];
+    char key[HEX_BYTES + sizeof author];
+
+    if (!body_read(f, row->cell[1].bytes, key)) {
+        tl_book_unreadable(f->book, "a", "publication");
+        return false;
+    }
+    (void)snprintf(author, sizeof author, "%.*s", (int)row->cell[0].bytes.len,
+                   (const char *)row->cell[0].bytes.ptr);
+    if (tl_json_get(f->versions, key) == NULL) {
+        struct tl_json *version = tl_json_object();
+
+        tl_json_set_str(version, "policy", f->policy->name);
+        tl_json_set_int(version, "version", f->policy->version);
+        tl_json_set_str(version, "publisher", author);
+        tl_json_set(f->versions, key, version);
+    }
+    (void)snprintf(key + HEX_BYTES - 1u, sizeof author, "%s", author);
+    tl_json_set(f->own, key, tl_json_bool(true));
+    return true;
+}
+
+static struct tl_json *row_new(struct tl_bytes owner, const struct tl_json *version)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set(row, "owner", tl_json_text(owner));
+    tl_json_set_str(row, "policy", tl_json_get_str(version, "policy"));
+    tl_json_set_int(row, "version", tl_json_get_int(version, "version"));
+    tl_json_set_str(row, "publisher", tl_json_get_str(version, "publisher"));
+    tl_json_set_int(row, "debts", 0);
+    return row;
+}
+
+static bool debt_take(void *host, const struct tl_db_row *from)
+{
+    struct finding *f = host;
+    const struct tl_bytes owner = from->cell[0].bytes;
+    char key[HEX_BYTES + TL_MEMBER_ID_MAX + 1];
+    const struct tl_json *version;
+    struct tl_json *row;
+    struct tl_case c;
+
+    if (tl_case_decode(&c, from->cell[1].bytes) != TL_OK) {
+        tl_book_unreadable(f->book, "a", "case");
+        return false;
+    }
+    tl_hex(key, tl_bytes(c.policy.b, sizeof c.policy.b));
+    version = tl_json_get(f->versions, key);
+    (void)snprintf(key + HEX_BYTES - 1u, TL_MEMBER_ID_MAX + 1, "%.*s", (int)owner.len,
+                   (const char *)owner.ptr);
+    if (version == NULL || tl_json_get(f->own, key) != NULL)
+        return true;
+    if (tl_json_get(f->places, key) == NULL) {
+        row = row_new(owner, version);
+        tl_json_add(f->rows, tl_json_keep(row));
+        tl_json_set(f->places, key, row);
+    }
+    row = tl_json_keep(tl_json_get(f->places, key));
+    tl_json_set_int(row, "debts", tl_json_get_int(row, "debts") + 1);
+    tl_json_free(row);
+    return true;
+}
+
+struct tl_json *tl_book_reliance(struct tl_casebook *book)
+{
+    struct finding f = {.book = book,
+                        .versions = tl_json_object(),
+                        .own = tl_json_object(),
+                        .places = tl_json_object(),
+                        .rows = tl_json_array(),
+                        .policy = tl_mem_new(1, sizeof *f.policy),
+                        .bytes = tl_mem_new(TL_POLICY_BYTES_MAX, 1)};
+
+    tl_db_each(book->db,
+               "SELECT author, body FROM leaf WHERE case_id IS NULL AND type = 'POLICY_PUBLISH'"
+               " AND void = 0 AND author IS NOT NULL ORDER BY leaf",
+               NULL, 0, &(struct tl_db_visitor){publication_take, &f});
+    tl_db_each(book->db,
+               "SELECT owner, record FROM case_now WHERE party <> 0 AND ended = 0"
+               " ORDER BY owner, strategy",
+               NULL, 0, &(struct tl_db_visitor){debt_take, &f});
+    tl_json_free(f.versions);
+    tl_json_free(f.own);
+    tl_json_free(f.places);
+    tl_mem_free(f.policy);
+    tl_mem_free(f.bytes);
+    return f.rows;
+}
