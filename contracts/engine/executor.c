@@ -135,12 +135,12 @@ static enum tl_status defer_entry(struct run *r, uint16_t type, struct tl_bytes 
     return r->status;
 }
 
-/* What a key or its member may not say is on record, in no case's history, and does nothing. */
+/* What a key may no longer say is on record, and does nothing. */
 static enum tl_status void_entry(struct run *r, const struct tl_entry *entry, struct tl_bytes bytes,
-                                 uint32_t position, const char *fault)
+                                 uint32_t position)
 {
     tl_leaf_emit(r, NULL, position, bytes);
-    tl_finding(r, NULL, TL_DECISION_DENIED, entry->type, fault);
+    tl_finding(r, NULL, TL_DECISION_DENIED, entry->type, r->author_fault);
     return r->status;
 }
 
@@ -194,7 +194,7 @@ static enum tl_status run_entry(struct run *r, struct tl_bytes bytes, uint32_t p
     TL_INVARIANT(tl_run_ok(r));
     r->decisions = 0; /* what time does now is counted by itself */
     if (r->author_fault != NULL)
-        return void_entry(r, &entry, bytes, position, r->author_fault);
+        return void_entry(r, &entry, bytes, position);
     if (status != TL_OK)
         return status;
     if (tl_envelope_spent(r))
@@ -203,9 +203,11 @@ static enum tl_status run_entry(struct run *r, struct tl_bytes bytes, uint32_t p
     fault = info->about_case ? case_prepare(r, w, &entry, &body, &found) : NULL;
     if (r->status != TL_OK)
         return r->status;
-    if (fault != NULL)
-        return void_entry(r, &entry, bytes, position, fault);
-    tl_leaf_emit(r, found ? w : NULL, position, bytes);
+    tl_leaf_emit(r, found && fault == NULL ? w : NULL, position, bytes);
+    if (fault != NULL) {
+        tl_entry_turn_away(r, &entry, fault);
+        return r->status;
+    }
     r->third_party =
         found && tl_run_has(r, FIX_AUTHORITY) && !tl_related(r, w, TL_OF_OWNER_OR_HOLDER);
     if (info->about_case)

@@ -1,6 +1,7 @@
 /* Leaves: entries as they came, decisions with their reasons. */
 #include "run.h"
 
+#include "tl/authority.h"
 #include "tl/check.h"
 #include "tl/genesis_schema.h"
 #include "tl/law.h"
@@ -115,13 +116,13 @@ static struct tl_bytes citation_of(const struct run *r, const struct why *why, s
     return tl_buf_bytes(out);
 }
 
-uint64_t tl_decide(struct run *r, struct work *w, enum tl_type type, const struct why *why,
-                   const void *body)
+/* The decision names the case `id`, and goes into the history of `w`, if any. */
+static uint64_t decide(struct run *r, struct work *w, const struct tl_id *id, enum tl_type type,
+                       const struct why *why, const void *body)
 {
     const struct tl_type_info *info = tl_type_find((uint16_t)type);
     struct tl_buf out = tl_buf_by(r->rules, r->k->decision, sizeof r->k->decision);
     const struct tl_hash none = {{0}};
-    struct tl_id nobody = {{0}};
     struct tl_leaf leaf = {.kind = TL_LEAF_DECISION};
     uint8_t room[TL_CITATION_MAX];
     struct tl_buf citation = tl_buf(room, sizeof room);
@@ -138,7 +139,7 @@ uint64_t tl_decide(struct run *r, struct work *w, enum tl_type type, const struc
     TL_CHECK(why->rule != NULL && why->citation != NULL && why->date != TL_DATE_NONE);
     tl_write_array(&out, (uint32_t)tl_decision_record.count);
     tl_write_uint(&out, (uint64_t)type);
-    tl_write_bin(&out, tl_bytes(w != NULL ? w->c.id.b : nobody.b, TL_ID_BYTES));
+    tl_write_bin(&out, tl_bytes(id->b, TL_ID_BYTES));
     tl_write_int(&out, why->date);
     tl_write_str(&out, tl_bytes_str(why->rule));
     tl_write_str(&out, citation_of(r, why, &citation));
@@ -152,6 +153,22 @@ uint64_t tl_decide(struct run *r, struct work *w, enum tl_type type, const struc
     if (w != NULL)
         tl_leaf_note(r, w, index, &hash);
     return index;
+}
+
+uint64_t tl_decide(struct run *r, struct work *w, enum tl_type type, const struct why *why,
+                   const void *body)
+{
+    const struct tl_id nobody = {{0}};
+
+    return decide(r, w, w != NULL ? &w->c.id : &nobody, type, why, body);
+}
+
+void tl_entry_turn_away(struct run *r, const struct tl_entry *e, const char *text)
+{
+    const struct why why = tl_why_entry(r, r->clock.closed_on + 1, TL_AUTHORITY_RULE, "");
+    const struct tl_body_finding body = {e->type, tl_bytes_str(text)};
+
+    (void)decide(r, NULL, &e->case_id, TL_DECISION_DENIED, &why, &body);
 }
 
 void tl_why_add(struct why *why, uint64_t leaf)

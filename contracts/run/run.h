@@ -330,6 +330,8 @@ void tl_leaf_note(struct run *r, struct work *w, uint64_t leaf, const struct tl_
 void tl_why_add(struct why *why, uint64_t leaf);
 struct why tl_why_entry(const struct run *r, int32_t date, const char *rule, const char *citation);
 void tl_finding(struct run *r, struct work *w, enum tl_type type, uint16_t about, const char *text);
+/* Denies an entry that is in no case's history.  The decision names the case as the entry did. */
+void tl_entry_turn_away(struct run *r, const struct tl_entry *e, const char *text);
 /* Records a violation of a duty of `member`.  `about`: the type of entry; 0: a deadline passed. */
 void tl_violation(struct run *r, struct work *w, const struct why *why, uint16_t about,
                   struct tl_bytes text, uint32_t member);

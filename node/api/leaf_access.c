@@ -3,6 +3,7 @@
 
 #include "node.h"
 
+#include "tl/authority.h"
 #include "tl/block.h"
 #include "tl/entry.h"
 #include "tl/law.h"
@@ -242,7 +243,8 @@ struct seen {
     union tl_body body;
     uint16_t type;
     struct tl_id case_id;
-    uint64_t cause; /* of a decision: the first leaf it followed from */
+    uint64_t cause;       /* of a decision: the first leaf it followed from */
+    struct tl_bytes rule; /* of a decision */
 };
 
 static enum tl_status look(struct tl_node *node, uint64_t index, struct seen *out)
@@ -269,6 +271,7 @@ static enum tl_status look(struct tl_node *node, uint64_t index, struct seen *ou
             input.leaf = TL_LEAF_NONE;
     }
     out->cause = input.leaf;
+    out->rule = decision.rule;
     return st;
 }
 
@@ -390,7 +393,8 @@ enum tl_status tl_leaf_refuses_own(struct tl_node *node, const struct tl_author 
         return st;
     if ((seen.type != TL_DECISION_DENIED && seen.type != TL_DECISION_VIOLATION) ||
         seen.cause == TL_LEAF_NONE ||
-        !tl_bytes_eq(seen.body.finding.why, tl_bytes_str(TL_STRANGER_SAYS)))
+        (!tl_bytes_eq(seen.rule, tl_bytes_str(TL_AUTHORITY_RULE)) &&
+         !tl_bytes_eq(seen.body.finding.why, tl_bytes_str(TL_STRANGER_SAYS))))
         return TL_ERR_DENIED;
     return tl_leaf_is_own(node, author, seen.cause);
 }

@@ -42,7 +42,7 @@ target_include_directories(tl_metro2_rig PUBLIC .)
 target_link_libraries(tl_metro2_rig PUBLIC tl_contracts tl_test_support PRIVATE tl_flags PkgConfig::CMOCKA)
 
 tl_suites(contracts_tests LABELS contracts
-    HELPERS naive_money.c naive_parts.c naive_permit.c naive_person.c naive_reach.c
+    HELPERS naive_money.c naive_parts.c naive_permit.c naive_person.c naive_reach.c valid_entries.c
     LINK tl_test_script tl_test_shipped tl_test_vector tl_metro2_rig tl_test_case_world tl_commands PkgConfig::ZLIB)
 
 # docs/reference/rules.md is what the table, the policies and the tests say.
@@ -71,6 +71,7 @@ function(tl_long_histories suite count per_seed)
 endfunction()
 tl_long_histories(protected 100000 50 histories)
 tl_long_histories(rival_reports 10000 1 histories)
+tl_long_histories(strangers 100000 200 histories)
 tl_long_histories(next_step 100000 200 histories)
 tl_long_histories(verdict 100000 10 histories)
 tl_long_histories(any_order 100000 50 any-order-1 any-order-2)

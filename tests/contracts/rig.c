@@ -28,6 +28,8 @@ static void add_member(struct rig *rig, uint32_t i, const char *id, uint16_t rol
     struct tl_member member = {.id = tl_bytes_str(id), .roles = roles};
     struct tl_member_key key = {.name = tl_bytes_str("main"), .rights = TL_RIGHT_ALL};
 
+    rig->id[i] = id;
+    rig->roles[i] = roles;
     tl_keypair(&rig->pub[i], &rig->sec[i], seed);
     member.address = tl_bytes_str("localhost:1");
     key.key = rig->pub[i];
@@ -62,6 +64,37 @@ void rig_open(struct rig *rig, uint32_t slice_steps, uint32_t per_block)
     assert_non_null(rig->state);
     rig->decision = room_new(DECISIONS_MAX * sizeof *rig->decision);
     rig->per_block = per_block;
+    rig->slice_steps = slice_steps;
+}
+
+static void members_load(struct rig *rig, uint32_t count)
+{
+    const struct tl_contract_config config = {.genesis = &rig->genesis,
+                                              .slice_steps = rig->slice_steps};
+    struct tl_buf buf = tl_buf(rig->genesis_bytes, 8192);
+
+    assert_true(count <= RIG_PLACES);
+    rig->genesis.members = (struct tl_list){TL_BYTES_NONE, 0};
+    for (uint32_t i = 0; i < count; i++)
+        add_member(rig, i, rig->id[i], rig->roles[i], &buf);
+    rig->contract = tl_contract_init(rig->memory, &config);
+}
+
+uint32_t rig_member(struct rig *rig, const char *id, uint16_t roles)
+{
+    const uint32_t place = rig->genesis.members.count;
+
+    assert_true(place < RIG_PLACES);
+    rig->id[place] = id;
+    rig->roles[place] = roles;
+    members_load(rig, place + 1);
+    return place;
+}
+
+void rig_roles(struct rig *rig, uint32_t member, uint16_t roles)
+{
+    rig->roles[member] = roles;
+    members_load(rig, rig->genesis.members.count);
 }
 
 void rig_rules(struct rig *rig, uint32_t rules)

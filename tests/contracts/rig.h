@@ -10,6 +10,7 @@
 #include "tl/law_table.h"
 
 enum { CITY, NORTH, SOUTH, BUREAU, BUYER, RIG_MEMBERS };
+enum { RIG_PLACES = RIG_MEMBERS + 3 }; /* with those that rig_member adds */
 
 struct rig_decision {
     uint16_t type;
@@ -34,13 +35,16 @@ struct rig {
     void *memory;
     void *genesis_bytes;
     struct tl_genesis genesis;
-    struct tl_pubkey pub[RIG_MEMBERS];
-    struct tl_seckey sec[RIG_MEMBERS];
+    const char *id[RIG_PLACES];
+    uint16_t roles[RIG_PLACES];
+    uint32_t slice_steps;
+    struct tl_pubkey pub[RIG_PLACES];
+    struct tl_seckey sec[RIG_PLACES];
     struct tl_hash chain_id;
     struct tl_contract *contract;
     struct tl_overlay *state;
     struct tl_arena arena;
-    uint64_t sequence[RIG_MEMBERS];
+    uint64_t sequence[RIG_PLACES];
     uint64_t height;
     uint64_t time_ms; /* of the next block */
     uint64_t leaves;
@@ -65,6 +69,10 @@ void rig_open(struct rig *rig, uint32_t slice_steps, uint32_t per_block);
 void rig_close(struct rig *rig);
 /* Before the first block: which version of the rules the ledger begins by. */
 void rig_rules(struct rig *rig, uint32_t rules);
+/* Between blocks, as if the genesis file had said so: one more member, whose place it gives; other
+ * roles for a member.  `id` is static. */
+uint32_t rig_member(struct rig *rig, const char *id, uint16_t roles);
+void rig_roles(struct rig *rig, uint32_t member, uint16_t roles);
 /* One entry in an envelope of its own; `ref` may be NULL. */
 void rig_send(struct rig *rig, uint32_t member, enum tl_type type, uint32_t case_no, int32_t date,
               const char *ref, const void *body);

@@ -33,7 +33,7 @@ static void some_payment(struct script_op *op, uint64_t *seed, uint32_t number)
 {
     (void)snprintf(op->name, sizeof op->name, "p%u", (unsigned)number);
     op->type = TL_ENTRY_PAYMENT;
-    op->member = ROLL(3) == 0 ? NORTH : CITY;
+    op->member = ROLL(3) == 0 ? SCRIPT_PROCESSOR : CITY;
     op->body.payment = (struct tl_body_payment){tl_bytes_str(op->name), amount_roll(seed), 0};
 }
 
@@ -151,7 +151,6 @@ static void some_hold(struct script_op *op, uint64_t *seed)
                                          TL_ENTRY_BANKRUPTCY_DISMISSED, TL_ENTRY_IDTHEFT_REPORT,
                                          TL_ENTRY_IDTHEFT_BLOCK,        TL_ENTRY_IDTHEFT_RESCIND};
 
-    op->member = BUREAU;
     switch (ROLL(5)) {
     case 0:
         op->type = TL_ENTRY_BANKRUPTCY_FILED;
@@ -159,19 +158,14 @@ static void some_hold(struct script_op *op, uint64_t *seed)
         break;
     case 1:
         op->type = plain[ROLL(6)];
-        op->member =
-            op->type == TL_ENTRY_ATTORNEY_REPRESENTED || op->type == TL_ENTRY_ATTORNEY_ENDED
-                ? CITY
-                : BUREAU;
+        op->member = op->type == TL_ENTRY_IDTHEFT_RESCIND ? BUREAU : CITY;
         break;
     case 2:
         op->type = TL_ENTRY_CEASE_COMMUNICATION;
-        op->member = CITY;
         op->body.cease = (struct tl_body_cease){.written = ROLL(3) != 0};
         break;
     default:
         op->type = ROLL(2) == 0 ? TL_ENTRY_HOLD_SET : TL_ENTRY_HOLD_RELEASE;
-        op->member = CITY;
         op->body.hold = (struct tl_body_hold){(uint8_t)ROLL(TL_HOLDS), TL_BYTES_NONE};
         break;
     }
@@ -389,7 +383,6 @@ static void some_end(struct script_op *op, uint64_t *seed)
         break;
     case 1:
         op->type = TL_ENTRY_BANKRUPTCY_DISCHARGED;
-        op->member = BUREAU;
         op->body.discharge = (struct tl_body_discharge){.in_scope = ROLL(3) == 0};
         break;
     case 2:
@@ -437,7 +430,7 @@ static void some_undo(struct script_op *op, uint64_t *seed, uint32_t number)
 
         if (before->case_no != op->case_no || ROLL(3) == 0)
             continue;
-        op->member = before->member == NORTH ? NORTH : CITY;
+        op->member = before->type == TL_ENTRY_PAYMENT ? before->member : CITY;
         op->body.undo = (struct tl_body_undo){.about = (uint16_t)before->type,
                                               .entry_on = before->date,
                                               .payment = tl_bytes_str(before->name),
@@ -561,6 +554,10 @@ void script_init(struct script *script, enum script_kind kind, uint64_t seed, ui
             some_money(op, &state, i);
         else
             some_undoable(op, &state, i);
+        /* Where debts are placed, an agency takes money too, whether or not it ever had custody. */
+        if ((kind == SCRIPT_LAW || kind == SCRIPT_LISTS) && op->type == TL_ENTRY_PAYMENT &&
+            op->member == SCRIPT_PROCESSOR && i % 3 != 0)
+            op->member = i % 3 == 1 ? NORTH : SOUTH;
         /* An offer stands as it was made, so naive_money.c could not take it in date order. */
         if (kind == SCRIPT_MONEY && in_parts(op->case_no))
             op->date = script->day[op->round] + 1;
@@ -650,8 +647,13 @@ static void open_cases(const struct script *script, struct rig *rig)
 
     assert_non_null(policy);
     script_policy(policy, script->kind);
+    assert_int_equal(rig->pending, 0);
+    (void)rig_member(rig, "processor", TL_ROLE_PROCESSOR);
     rig_publish(rig, policy);
     free(policy);
+    if (tl_rules_have_type(rig->genesis.rules, TL_ENTRY_ENGAGEMENT))
+        rig_send(rig, CITY, TL_ENTRY_ENGAGEMENT, 0, SCRIPT_START, NULL,
+                 &(struct tl_body_engagement){tl_bytes_str("processor"), true});
     rig_send(rig, SOUTH, TL_ENTRY_PLACEMENT_STANDING, 0, SCRIPT_START, NULL, &standing);
     rig_day(rig, SCRIPT_START);
     for (uint32_t no = 0; no < script->cases; no++) {
@@ -676,8 +678,9 @@ static void play_op(const struct script *script, struct rig *rig, uint32_t at, u
 
     if (op->type == (enum tl_type)without)
         return;
-    rig_send(rig, op->member, op->type, op->case_no, op->date,
-             op->type == TL_ENTRY_PAYMENT ? op->name : NULL, &op->body);
+    rig_send(rig, op->member == SCRIPT_PROCESSOR ? rig->genesis.members.count - 1 : op->member,
+             op->type, op->case_no, op->date, op->type == TL_ENTRY_PAYMENT ? op->name : NULL,
+             &op->body);
 }
 
 struct place {

@@ -11,6 +11,9 @@
 
 enum { SCRIPT_START = 10000, SCRIPT_ROUNDS = 8, SCRIPT_DAYS = 400, SCRIPT_PARTS_MAX = 4 };
 
+/* In place of a member: the owner's processor, which script_play adds to the rig. */
+enum { SCRIPT_PROCESSOR = RIG_PLACES };
+
 enum script_kind {
     SCRIPT_LAW,      /* everything a case can meet */
     SCRIPT_LISTS,    /* the same, with lists of open items, new due dates and undone entries */

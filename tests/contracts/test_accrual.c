@@ -759,7 +759,7 @@ static void a_debt_that_ended_earns_nothing(void **state)
     (void)state;
     open_case(&rig, 100000, 3650);
     rig_day(&rig, START + 9);
-    rig_send(&rig, BUREAU, TL_ENTRY_BANKRUPTCY_DISCHARGED, 1, START + 10, NULL, &discharge);
+    rig_send(&rig, CITY, TL_ENTRY_BANKRUPTCY_DISCHARGED, 1, START + 10, NULL, &discharge);
     c = rig_case(&rig, 1);
     assert_true(tl_case_ended(&c));
     assert_true(tl_case_feature(&c, TL_FEATURE_RATE, START + 50, &value));

@@ -395,7 +395,7 @@ static void leave_of_whom_and_about_what(void **state)
     assert_true(judged.stranger && !judged.allowed); /* it does not hold the case */
     plan.act = TL_ACT_DEBIT;
     assert_int_equal(tl_contract_permit(rig.contract, rig.state, &asked, &act, &judged), TL_OK);
-    assert_true(!judged.stranger && judged.allowed); /* but money may come to it */
+    assert_true(judged.stranger && !judged.allowed);
     asked.member = RIG_MEMBERS;
     assert_int_equal(tl_contract_permit(rig.contract, rig.state, &asked, &act, &judged),
                      TL_ERR_DENIED);

@@ -71,7 +71,7 @@ static void random_fact(struct rig *rig, uint64_t *seed, uint32_t no, int32_t da
         rig_send(rig, CITY, TL_ENTRY_DISPUTE_RESOLVED, no, date, NULL, &closed);
         break;
     case 3:
-        rig_send(rig, BUREAU, TL_ENTRY_HOLD_SET, no, date, NULL, &hold);
+        rig_send(rig, CITY, TL_ENTRY_HOLD_SET, no, date, NULL, &hold);
         break;
     case 4:
         rig_send(rig, CITY, TL_ENTRY_HOLD_RELEASE, no, date, NULL, &hold);
@@ -199,12 +199,15 @@ static void random_law(struct rig *rig, uint64_t *seed, uint32_t no, int32_t dat
     uint64_t what = roll(seed, 8);
 
     if (what == 0)
-        rig_send(rig, BUREAU, TL_ENTRY_BANKRUPTCY_FILED, no, date, NULL, &filed);
+        rig_send(rig, CITY, TL_ENTRY_BANKRUPTCY_FILED, no, date, NULL, &filed);
     else if (what == 1)
-        rig_send(rig, BUREAU, TL_ENTRY_BANKRUPTCY_DISCHARGED, no, date, NULL, &discharge);
-    else if (what < 5)
-        rig_send(rig, BUREAU, plain[roll(seed, 5)], no, date, NULL, &whom);
-    else
+        rig_send(rig, CITY, TL_ENTRY_BANKRUPTCY_DISCHARGED, no, date, NULL, &discharge);
+    else if (what < 5) {
+        const enum tl_type type = plain[roll(seed, 5)];
+
+        rig_send(rig, type == TL_ENTRY_IDTHEFT_RESCIND ? BUREAU : CITY, type, no, date, NULL,
+                 &whom);
+    } else
         random_suit(rig, seed, no, date);
 }
 

@@ -13,6 +13,7 @@
  *   force DAY yes|no            some row of the rule is in force that day
  *   on DAY[..DAY] WHO TYPE FIELD=VALUE ...   an entry; @N is a day, at=HH:MM its time,
  *                               at=none one that nobody stated
+ *   reported DAY                the creditor furnishes the debt and deletes it: bureaus are parties
  *   day N                       that day is over
  *   sold DAY FIELD=VALUE ...    the buyer, licensed too, has bought the debt and opened its own
  *                               case, of which all lines from there on are
@@ -697,6 +698,12 @@ static void judged(char *const *word)
     findings(first, clean);
 }
 
+static void reported(int32_t day)
+{
+    send_line(day, CITY, "FURNISHED", "cycle=202406 account_status=11 balance_minor=150000");
+    send_line(day, CITY, "FURNISH_DELETE", "reason=error");
+}
+
 static void in_force(char *const *word)
 {
     struct tl_case c = rig_case(&s.rig, 1);
@@ -799,6 +806,8 @@ static void play(char **word)
         in_force(word);
     else if (strcmp(word[0], "sold") == 0)
         sold(atoi(word[1]), &word[2]);
+    else if (strcmp(word[0], "reported") == 0)
+        reported(atoi(word[1]));
     else if (strcmp(word[0], "day") == 0)
         rig_day(&s.rig, DAY_0 + atoi(word[1]));
     else if (strcmp(word[0], "missed") == 0 || strcmp(word[0], "kept") == 0) {

@@ -125,18 +125,19 @@ static void a_suit_is_announced(void **state)
     (void)state;
     open_suit(&rig, 150000);
     announce(&rig, 10101, 10115); /* nobody released it; and the agency has no say */
-    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 2);
+    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 1);
+    assert_int_equal(rig_count(&rig, TL_DECISION_DENIED, 1), 1);
     scra(&rig, 10101, TL_SCRA_NOT_ON_DUTY);
     release(&rig, 10101, 11000);
     assert_int_equal(rig_count(&rig, TL_DECISION_ACTION_DUE, 1), 1);
     announce(&rig, 10101, 10101); /* no time to pay */
-    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 4);
+    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 2);
     announce(&rig, 10101, 10102);
     announce(&rig, 10101, TL_DATE_NONE);
-    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 7);
+    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 3);
     assert_int_equal(rig_case(&rig, 1).notices, 4);
     file_suit(&rig, 10102); /* its last day */
-    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 8);
+    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 4);
     rig_close(&rig);
     open_suit(&rig, 150000);
     scra(&rig, 10101, TL_SCRA_NOT_ON_DUTY);
@@ -150,7 +151,7 @@ static void a_suit_is_announced(void **state)
     announce(&rig, 10101, 10102);
     file_suit(&rig, 10103); /* the day after is lawful */
     assert_int_equal(rig_case(&rig, 1).legal, TL_LEGAL_FILED);
-    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 1); /* the agency's */
+    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 0);
     rig_close(&rig);
 }
 
@@ -199,7 +200,7 @@ static void holds_forbid_suits(void **state)
     rig_send(&rig, CITY, TL_ENTRY_HOLD_RELEASE, 1, 10101, NULL, &duty);
     release(&rig, 10101, 11000);
     assert_int_equal(rig_case(&rig, 1).legal, TL_LEGAL_RELEASED);
-    rig_send(&rig, BUREAU, TL_ENTRY_DISPUTE_OPENED, 1, 10102, NULL, &open);
+    rig_send(&rig, CITY, TL_ENTRY_DISPUTE_OPENED, 1, 10102, NULL, &open);
     file_suit(&rig, 10103);
     assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 1);
     assert_int_equal(rig_case(&rig, 1).stage, TL_STAGE_RESOLUTION);

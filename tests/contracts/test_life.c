@@ -220,14 +220,14 @@ static void acts_are_denied_facts_are_not(void **state)
     rig_send(&rig, CITY, TL_ENTRY_FURNISHED, 1, 10011, NULL, &told);
     assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 1);
     assert_int_equal(rig_case(&rig, 1).reporting, TL_REPORTING_FURNISHED);
-    rig_send(&rig, BUREAU, TL_ENTRY_HOLD_SET, 1, 10012, NULL, &hold);
+    rig_send(&rig, CITY, TL_ENTRY_HOLD_SET, 1, 10012, NULL, &hold);
     rig_send(&rig, CITY, TL_ENTRY_PLACEMENT_OFFER, 1, 10013, NULL, &offer);
     assert_int_equal(rig_count(&rig, TL_DECISION_DENIED, 1), 3);
     rig_send(&rig, CITY, TL_ENTRY_HOLD_RELEASE, 1, 10014, NULL, &hold);
     rig_send(&rig, CITY, TL_ENTRY_PLACEMENT_OFFER, 1, 10015, NULL, &offer);
     assert_int_equal(rig_case(&rig, 1).holder, NORTH);
     rig_pay(&rig, 99, 10016, "x", 5); /* no such case */
-    assert_int_equal(rig_find(&rig, TL_DECISION_VIOLATION, 1)->type, TL_DECISION_VIOLATION);
+    assert_int_equal(rig_count(&rig, TL_DECISION_DENIED, 99), 1);
     rig_agreement(&rig, 1, 10017, 100); /* the same reference again */
     assert_int_equal(rig_count(&rig, TL_DECISION_DUPLICATE, 1), 1);
     assert_int_equal(rig_case(&rig, 1).principal_charged_minor, 3600);

@@ -3,6 +3,7 @@
 #include "rig.h"
 #include "turns.h"
 
+#include "tl/authority.h"
 #include "tl/keys.h"
 #include "tl/notes.h"
 
@@ -21,7 +22,8 @@ struct leaf {
     uint32_t case_no; /* CASES: none of ours */
     uint16_t type;
     bool decision;
-    uint32_t named; /* whom a decision about custody names, one bit */
+    uint32_t named;   /* whom a decision about custody names, one bit */
+    bool turned_away; /* an entry that its author may not record, or its denial */
 };
 
 struct history {
@@ -92,7 +94,7 @@ static void see_entry(void *host, const struct tl_entry *entry, const union tl_b
 
     (void)body;
     assert_true(h->leaves < BLOCK_LEAVES);
-    h->leaf[h->leaves++] = (struct leaf){number_of(&entry->case_id), entry->type, false, 0};
+    h->leaf[h->leaves++] = (struct leaf){number_of(&entry->case_id), entry->type, false, 0, false};
 }
 
 static void see_decision(void *host, const struct tl_decision *decision, const union tl_body *body)
@@ -104,7 +106,9 @@ static void see_decision(void *host, const struct tl_decision *decision, const u
 
     assert_true(h->leaves < BLOCK_LEAVES);
     h->leaf[h->leaves++] = (struct leaf){number_of(&decision->case_id), decision->type, true,
-                                         custody ? 1u << body->placement.agency : 0};
+                                         custody ? 1u << body->placement.agency : 0, false};
+    if (tl_bytes_eq(decision->rule, tl_bytes_str(TL_AUTHORITY_RULE)))
+        h->leaf[h->leaves - 2].turned_away = h->leaf[h->leaves - 1].turned_away = true;
 }
 
 /* All whom decisions of this block name for the case: they may have come and gone within it. */
@@ -124,7 +128,7 @@ static void check_leaf(struct history *h, uint32_t i, const struct tl_leaf_note 
     uint32_t after;
 
     assert_int_equal(note->author, leaf->decision ? TL_NOTE_NOBODY : h->author);
-    if (no == CASES || !h->there[no]) {
+    if (no == CASES || !h->there[no] || leaf->turned_away) {
         assert_int_equal(note->parties, 0);
         return;
     }

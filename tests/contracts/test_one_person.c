@@ -243,6 +243,7 @@ static void service_caps_the_interest_of_another_members_debt(void **state)
 static void identity_theft_holds_each_debt_until_it_is_checked(void **state)
 {
     (void)state;
+    people_send(&p, CITY, TL_ENTRY_FURNISHED, 1, &(struct tl_body_furnished){.account_status = 11});
     people_send(&p, BUREAU, TL_ENTRY_IDTHEFT_BLOCK, 1, &(struct tl_body_person){0});
     assert_true(held(2, TL_HOLD_FRAUD_INVESTIGATION) && held(3, TL_HOLD_FRAUD_INVESTIGATION));
     assert_false(held(3, TL_HOLD_IDTHEFT_BLOCK));

@@ -250,11 +250,7 @@ static uint16_t person_event(struct world *w, struct naive_entry *e)
         e->body.service.until_on = e->body.service.from_on = TL_DATE_NONE;
     if (type == TL_ENTRY_DECEASED)
         e->body.deceased.died_on = w->today;
-    e->who = type == TL_ENTRY_ATTORNEY_REPRESENTED || type == TL_ENTRY_ATTORNEY_ENDED ||
-                     type == TL_ENTRY_ACCOUNT_CLOSED || type == TL_ENTRY_HARDSHIP ||
-                     type == TL_ENTRY_FORBEARANCE_ENDED || type == TL_ENTRY_CEASE_COMMUNICATION
-                 ? (uint32_t)CITY
-                 : (uint32_t)BUREAU;
+    e->who = tl_type_find(type)->roles == TL_ROLE_BUREAU ? (uint32_t)BUREAU : (uint32_t)CITY;
     return type;
 }
 

@@ -109,15 +109,15 @@ static void a_block_is_absolute(void **state)
 
     (void)state;
     open_placed(&rig);
-    rig_send(&rig, BUREAU, TL_ENTRY_IDTHEFT_REPORT, 1, 10301, NULL, &whom);
+    rig_send(&rig, NORTH, TL_ENTRY_IDTHEFT_REPORT, 1, 10301, NULL, &whom);
     assert_int_equal(rig_case(&rig, 1).holds, 1u << TL_HOLD_FRAUD_INVESTIGATION);
     assert_int_equal(rig_case(&rig, 1).placement, TL_PLACEMENT_PLACED);
-    rig_send(&rig, BUREAU, TL_ENTRY_IDTHEFT_BLOCK, 1, 10302, NULL, &whom);
+    rig_send(&rig, NORTH, TL_ENTRY_IDTHEFT_BLOCK, 1, 10302, NULL, &whom);
     assert_int_equal(rig_case(&rig, 1).placement, TL_PLACEMENT_NONE);
     rig_send(&rig, CITY, TL_ENTRY_FURNISHED, 1, 10303, NULL, &told);
     assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 2); /* not eligible, and blocked */
     rig_send(&rig, BUREAU, TL_ENTRY_IDTHEFT_RESCIND, 1, 10304, NULL, &whom);
-    assert_int_equal(rig_case(&rig, 1).holds, 0);
+    assert_int_equal(rig_case(&rig, 1).holds, 1u << TL_HOLD_FRAUD_INVESTIGATION); /* not its own */
     rig_close(&rig);
     tl_policy_init(&policy);
     strcpy(policy.name, "p");
@@ -148,7 +148,7 @@ static void cease_attorney_death(void **state)
     rig_send(&rig, NORTH, TL_ENTRY_ATTORNEY_REPRESENTED, 1, 10303, NULL, &whom);
     assert_int_equal(rig_case(&rig, 1).holds, 1u << TL_HOLD_CEASE | 1u << TL_HOLD_ATTORNEY);
     rig_send(&rig, NORTH, TL_ENTRY_ATTORNEY_ENDED, 1, 10304, NULL, &whom);
-    rig_send(&rig, BUREAU, TL_ENTRY_DECEASED, 1, 10305, NULL, &dead);
+    rig_send(&rig, CITY, TL_ENTRY_DECEASED, 1, 10305, NULL, &dead);
     assert_int_equal(rig_case(&rig, 1).holds, 1u << TL_HOLD_CEASE | 1u << TL_HOLD_DECEASED);
     assert_int_equal(rig_case(&rig, 1).deceased_on, 10290);
     assert_int_equal(rig_case(&rig, 1).placement, TL_PLACEMENT_PLACED);

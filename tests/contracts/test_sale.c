@@ -94,7 +94,7 @@ static void what_may_not_be_sold(void **state)
     assert_int_equal(rig_count(&rig, TL_DECISION_DENIED, 1), 3);
     sell(&rig, "buyer");
     /* Stolen identity comes to light before the buyer accepts. */
-    rig_send(&rig, BUREAU, TL_ENTRY_IDTHEFT_BLOCK, 1, 10101, NULL, &whom);
+    rig_send(&rig, CITY, TL_ENTRY_IDTHEFT_BLOCK, 1, 10101, NULL, &whom);
     rig_send(&rig, BUYER, TL_ENTRY_DEBT_SALE_ACCEPT, 1, 10102, NULL, &plain);
     sell(&rig, "buyer");
     assert_int_equal(rig_count(&rig, TL_DECISION_DENIED, 1), 5);
@@ -116,7 +116,7 @@ static void contacts_are_counted_and_judged(void **state)
     (void)state;
     open_overdue(&rig);
     rig_send(&rig, CITY, TL_ENTRY_CONTACT_ATTEMPT, 1, 10101, NULL, &call);
-    rig_send(&rig, NORTH, TL_ENTRY_CONTACT_INBOUND, 1, 10102, NULL, &call);
+    rig_send(&rig, CITY, TL_ENTRY_CONTACT_INBOUND, 1, 10102, NULL, &call);
     rig_send(&rig, CITY, TL_ENTRY_CEASE_COMMUNICATION, 1, 10103, NULL, &wrote);
     assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 0);
     call.outcome = TL_CONTACT_NO_ANSWER;

@@ -71,6 +71,17 @@ static void place(struct rig *rig, const char *terms)
     assert_int_equal(rig_case(rig, 1).placement, TL_PLACEMENT_PLACED);
 }
 
+/* Case 1, on which agency-a takes money as a processor: it earns nothing. */
+static void engage(struct rig *rig, int64_t principal_minor)
+{
+    rig_open(rig, 0, 1);
+    rig_roles(rig, NORTH, TL_ROLE_AGENCY | TL_ROLE_PROCESSOR);
+    publish(rig);
+    rig_send(rig, CITY, TL_ENTRY_ENGAGEMENT, 0, START, NULL,
+             &(struct tl_body_engagement){tl_bytes_str("agency-a"), true});
+    rig_agreement(rig, 1, START, principal_minor);
+}
+
 static void pay_to(struct rig *rig, uint32_t member, int32_t date, const char *name, int64_t minor)
 {
     struct tl_body_payment body = {tl_bytes_str(name), minor, TL_PAY_TRANSFER};
@@ -97,9 +108,7 @@ static void money_of_another_is_held_in_trust(void **state)
     struct rig rig;
 
     (void)state;
-    rig_open(&rig, 0, 1);
-    publish(&rig);
-    rig_agreement(&rig, 1, START, 100000);
+    engage(&rig, 100000);
     pay_to(&rig, NORTH, START, "a", 3000); /* not placed: nothing is earned */
     assert_int_equal(rig_count(&rig, TL_DECISION_COMMISSION_DUE, 1), 0);
     assert_int_equal(rig_account(&rig, TL_ACCOUNT_CASH, NORTH), 3000);
@@ -124,9 +133,7 @@ static void what_is_over_goes_back(void **state)
     struct rig rig;
 
     (void)state;
-    rig_open(&rig, 0, 1);
-    publish(&rig);
-    rig_agreement(&rig, 1, START, 1000);
+    engage(&rig, 1000);
     pay_to(&rig, NORTH, START, "a", 3000);
     assert_int_equal(rig_case(&rig, 1).unapplied_minor, 2000);
     rig_send(&rig, NORTH, TL_ENTRY_REFUND_PAID, 1, START, NULL, &back);
@@ -201,9 +208,7 @@ static void what_earns_nothing_is_one_line(void **state)
     struct rig rig;
 
     (void)state;
-    rig_open(&rig, 0, 1);
-    publish(&rig);
-    rig_agreement(&rig, 1, START, 100000);
+    engage(&rig, 100000);
     pay_to(&rig, CITY, START, "a", 1000);
     assert_false(has_statement(&rig, CITY));
     pay_to(&rig, NORTH, START, "b", 1000);
@@ -755,7 +760,7 @@ static void a_debt_goes_back_whatever_holds_it(void **state)
 
     (void)state;
     sell_case(&rig);
-    rig_send(&rig, BUREAU, TL_ENTRY_IDTHEFT_BLOCK, 2, START, NULL,
+    rig_send(&rig, BUYER, TL_ENTRY_IDTHEFT_BLOCK, 2, START, NULL,
              &(struct tl_body_person){.debtor = 0});
     rig_send(&rig, BUYER, TL_ENTRY_DEBT_SALE, 2, START, NULL, &sale);
     assert_int_equal(rig_count(&rig, TL_DECISION_DENIED, 2), 1); /* not sold, though */

@@ -105,7 +105,7 @@ static void payment_leaves_access_until_it_is_reported(void **state)
 static void a_recall_leaves_the_person_until_the_deletion(void **state)
 {
     struct rig rig;
-    size_t violations;
+    size_t denials;
 
     (void)state;
     open_furnished(&rig);
@@ -113,9 +113,9 @@ static void a_recall_leaves_the_person_until_the_deletion(void **state)
     assert_int_equal(north_has(&rig), THE_PERSON);
     place(&rig, SOUTH, "agency-b");
     assert_int_equal(north_has(&rig), THE_PERSON);
-    violations = rig_count(&rig, TL_DECISION_VIOLATION, 1);
+    denials = rig_count(&rig, TL_DECISION_DENIED, 1);
     furnish(&rig, 93); /* it may only delete */
-    assert_true(rig_count(&rig, TL_DECISION_VIOLATION, 1) > violations);
+    assert_true(rig_count(&rig, TL_DECISION_DENIED, 1) > denials);
     send(&rig, NORTH, TL_ENTRY_FURNISH_DELETE, &(struct tl_body_furnish_delete){0});
     assert_int_equal(north_has(&rig), NOTHING);
     rig_close(&rig);

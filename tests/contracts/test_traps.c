@@ -126,15 +126,15 @@ static void joint_debtors_one_by_one(void **state)
     open_overdue(&rig);
     rig_send(&rig, CITY, TL_ENTRY_JOINT_DEBTOR, 1, 10100, NULL, &other);
     place(&rig, 10101);
-    rig_send(&rig, BUREAU, TL_ENTRY_BANKRUPTCY_FILED, 1, 10102, NULL, &filed);
+    rig_send(&rig, CITY, TL_ENTRY_BANKRUPTCY_FILED, 1, 10102, NULL, &filed);
     assert_int_equal(rig_case(&rig, 1).holds, 0);
     assert_int_equal(rig_case(&rig, 1).holder, NORTH);
-    rig_send(&rig, BUREAU, TL_ENTRY_BANKRUPTCY_DISCHARGED, 1, 10103, NULL, &freed);
+    rig_send(&rig, CITY, TL_ENTRY_BANKRUPTCY_DISCHARGED, 1, 10103, NULL, &freed);
     assert_int_equal(rig_case(&rig, 1).stage, TL_STAGE_PLACED);
     filed.debtor = freed.debtor = 0;
-    rig_send(&rig, BUREAU, TL_ENTRY_BANKRUPTCY_FILED, 1, 10104, NULL, &filed);
+    rig_send(&rig, CITY, TL_ENTRY_BANKRUPTCY_FILED, 1, 10104, NULL, &filed);
     assert_int_equal(rig_case(&rig, 1).holder, CITY);
-    rig_send(&rig, BUREAU, TL_ENTRY_BANKRUPTCY_DISCHARGED, 1, 10105, NULL, &freed);
+    rig_send(&rig, CITY, TL_ENTRY_BANKRUPTCY_DISCHARGED, 1, 10105, NULL, &freed);
     assert_int_equal(rig_case(&rig, 1).stage, TL_STAGE_DISCHARGED);
     rig_close(&rig);
 }

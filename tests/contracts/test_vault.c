@@ -183,10 +183,11 @@ static void every_holder_attests(void **state)
     attest(&rig, SOUTH, 1, 2); /* never had it */
     attest(&rig, CITY, 9, 2);  /* another version */
     attest(&rig, CITY, 1, 0);  /* nothing overwritten */
-    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 4);
+    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 3);
+    assert_int_equal(rig_count(&rig, TL_DECISION_DENIED, 1), 2);
     attest(&rig, CITY, 1, 2);
     attest(&rig, CITY, 1, 2); /* once is enough */
-    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 5);
+    assert_int_equal(rig_count(&rig, TL_DECISION_VIOLATION, 1), 4);
     assert_int_equal(rig_count(&rig, TL_DECISION_ERASED, 1), 0);
     vault = vault_of(&rig, 1);
     assert_int_equal(tl_vault_missing(&vault), 1u << NORTH);

@@ -59,8 +59,8 @@ def imports(consortium, **options):
     fault(answer, "AGREEMENT", "denied", [3, 4])
     rows = [f"{name}1,p1,2000-01-02,4.00,", f"{name}9,p2,2000-01-02,4.00,"]
     answer = imported(consortium, name + "-payments", "PAYMENT", PAYMENT, rows, 8, **options)
-    expect((answer["sent"], answer["violations"]) == (1, 1), f"a payment of no case: {answer}")
-    fault(answer, "PAYMENT", "found at fault", [3])
+    expect((answer["sent"], answer["denied"]) == (1, 1), f"a payment of no case: {answer}")
+    fault(answer, "PAYMENT", "denied", [3])
     answer = imported(consortium, name + "-payments", "PAYMENT", PAYMENT, rows[:1], 0, **options)
     expect(answer["known"] == 1 and "faults" not in answer, f"a second import of what was taken: {answer}")
 
@@ -108,7 +108,6 @@ def others(consortium):
 
 
 def unknown_case(creditor):
-    """The contract flags such an entry instead of denying it."""
     for command, action, *more in (("erasure", "request", "--ground", "consent"), ("vault", "put", "--field", "name=Ann Able")):
         done = creditor.run(command, action, "0" * 31 + "2", *more, check=False)
         expect(done.returncode == 6 and "no such case" in done.stderr and not done.stdout, f"{command} {action} of no case: {done}")
@@ -120,7 +119,7 @@ def anothers_case(consortium):
     case = consortium["creditor"].ask("query")[0]["case"]
     for _ in range(2):
         done = rival.run("submit", "VERIFICATION_SENT", "--set", "dispute=d1", case=case, date="2000-01-06", ref="early", check=False)
-        expect(done.returncode == 8 and "violation" in done.stderr, f"a fact about another member's case: {done}")
+        expect(done.returncode == 6 and "not this member's" in done.stderr, f"a fact about another member's case: {done}")
     done = rival.run("erasure", "request", case, ground="consent", key=os.path.join(rival.dir, "keys", "author-clerk.key"), check=False)
     expect(done.returncode == 6 and "not this member's" in done.stderr, f"an erasure of another member's case: {done}")
 
@@ -143,6 +142,8 @@ def other_roles(consortium):
     buyer.run("dispute", case, "--written", date="2000-01-06")
     regimes = [row["body"]["regime"] for row in buyer.ask("case", "history", case) if row["type"] == "DISPUTE_OPENED"]
     expect(regimes == ["fdcpa"], f"the regimes of a buyer's disputes: {regimes}")
+    buyer.run("engage", "bureau")
+    consortium.agree()
     consortium["bureau"].run("submit", "PAYMENT", *one_member.fields(payment="p", amount_minor=700), case=case, date="2000-01-06")
     consortium.agree()
     weeks = buyer.ask("report", "portfolio", by="week", since="2000-01-01", until="2000-01-06")

@@ -151,6 +151,8 @@ class Offers:
         """reading() covers the notes, and test_one_person.py the reports, which need a second owner."""
         recorded = {self.command(step) for step in steps if not step.refused} | {"note list", "person waiting", "person confirm", "person reject"}
         refused = {self.operation(step) for step in steps if step.refused} | {"list_notes", "list_waiting_reports", "confirm_report", "reject_report"}
+        recorded |= {"engage", "engagements"}  # they have no form: test_parties.py
+        refused |= {"change_engagement", "list_engagements"}
         same(self.commands.keys() - recorded, set(), "commands without a step that they record")
         same(set(self.commands.values()) - refused, set(), "operations without a step that they refuse")
 

@@ -31,4 +31,4 @@ def posting(build, rng):
         consortium.agree()
         done = agency.run("submit", "PLACEMENT_ACCEPT", case=privacy.CASE, date="2000-01-03", check=False,
                           key=privacy.clerk(agency))
-        expect(done.returncode == 6 and "not a party" in done.stderr, f"an outsider: {done.returncode}, {done.stderr}")
+        expect(done.returncode == 6 and "not this member's" in done.stderr, f"an outsider: {done.returncode}, {done.stderr}")

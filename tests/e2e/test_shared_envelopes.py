@@ -211,7 +211,7 @@ def deferred(program, node):
     check_paid(node, {cases[-1]: 10})
 
 
-def outsider(build, consortium, paid):
+def outsider(build, consortium):
     """An agency's entries on cases that it cannot see do not disturb the results of their neighbors."""
     creditor, agency = consortium["creditor"], consortium["agency"]
     theirs = creditor.ask("case", "show", "INV-0")["case"]
@@ -219,14 +219,12 @@ def outsider(build, consortium, paid):
     entries[4] = {"type": "PLACEMENT_ACCEPT", "case": theirs, "date": DAY}
     with Program(build, agency, key=clerk(agency)) as program:
         (results,) = program.run([[entries]])
-    paid["INV-0"] += 2
     consortium.agree()
     ledger = records(creditor, results[0]["answer"]["leaf"])
     for entry, result in zip(entries, results, strict=True):
         if entry["case"] == theirs:
-            status, text = ("OK", "may have been denied") if entry["type"] == "PAYMENT" else ("ERR_REFUSED", "not a party")
-            expect(result["status"] == status and text in result["said"][0], f"{entry}: {result}")
-            expect(not result["answer"]["decisions"], f"an outsider is told {result}")
+            expect(result["status"] == "ERR_REFUSED" and "not this member's" in result["said"][0], f"{entry}: {result}")
+            expect([one["type"] for one in result["answer"]["decisions"]] == ["DENIED"], f"an outsider is told {result}")
         else:
             check_own(entry, result, ledger)
 
@@ -241,7 +239,7 @@ def shared_envelopes(build, rng):
         with Program(build, node) as program:
             mixed(program, node, rng, paid)
             one_customer(program, node)
-        outsider(build, consortium, paid)
+        outsider(build, consortium)
         killed(build, node, rng, paid)
         check_paid(node, paid)
         if sized(False, True):  # 40,000 timers

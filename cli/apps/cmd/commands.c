@@ -138,6 +138,8 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_placement_reject,
          &tl_cmd_placement_keep,
          &tl_cmd_placement_return,
+         &tl_cmd_engage,
+         &tl_cmd_engagements,
      }},
     {"debits from bank accounts",
      "money",

@@ -73,6 +73,8 @@ extern const struct tl_cmd tl_cmd_placement_accept;
 extern const struct tl_cmd tl_cmd_placement_reject;
 extern const struct tl_cmd tl_cmd_placement_keep;
 extern const struct tl_cmd tl_cmd_placement_return;
+extern const struct tl_cmd tl_cmd_engage;
+extern const struct tl_cmd tl_cmd_engagements;
 extern const struct tl_cmd tl_cmd_letterhead;
 extern const struct tl_cmd tl_cmd_portal;
 extern const struct tl_cmd tl_cmd_portal_link;

@@ -195,15 +195,25 @@ static bool mark_void(struct tl_casebook *book, struct leaves *leaves, uint64_t 
            1;
 }
 
+static bool add_anew(void *host, const struct tl_db_row *row)
+{
+    struct tl_book_anew *anew = host;
+    char hex[2 * TL_ID_BYTES + 1];
+
+    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
+    anew->count += tl_unhex(anew->id[anew->count].b, TL_ID_BYTES, hex);
+    return false;
+}
+
+/* The entry names the case: a deferral, or the denial of a revoked key, does not. */
 static void find_voids(struct tl_casebook *book, struct leaves *leaves, struct tl_book_anew *anew)
 {
     for (size_t i = 0; i < leaves->count; i++) {
         const struct tl_book_leaf *leaf = &leaves->leaf[i];
 
-        if (voids(leaf) && mark_void(book, leaves, (uint64_t)leaf->cause.number) &&
-            leaf->case_id.kind == TL_CELL_TEXT)
-            anew->count += tl_unhex(anew->id[anew->count].b, TL_ID_BYTES,
-                                    (const char *)leaf->case_id.bytes.ptr);
+        if (voids(leaf) && mark_void(book, leaves, (uint64_t)leaf->cause.number))
+            tl_db_few(book->db, "SELECT case_id FROM leaf WHERE leaf = ? AND case_id IS NOT NULL",
+                      &leaf->cause, 1, &(struct tl_db_visitor){add_anew, anew});
     }
 }
 

@@ -3,11 +3,15 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "client/names.h"
 #include "client/repeats.h"
 #include "result/emit.h"
 #include "show/case_law.h"
 
+#include "tl/authority.h"
 #include "tl/check.h"
+#include "tl/contract.h"
+#include "tl/law.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -43,7 +47,25 @@ static void keep_message(void *host, const struct tl_message *message)
     tl_json_add(write->messages, kept);
 }
 
-static enum tl_status judge_seen(const struct reading *r)
+static bool has_table(const struct reading *r)
+{
+    return tl_rules_have_type(tl_names(r->client)->rules, TL_ENTRY_ENGAGEMENT);
+}
+
+/* The denial cannot say what the author lacks, but the table can say who may. */
+static void tell_who_may(const struct reading *r, const struct tl_type_info *type)
+{
+    char text[400] = "";
+    size_t len = 0;
+
+    for (uint32_t party = 0; party < TL_PARTIES && len < sizeof text; party++)
+        if (tl_authority_cell(type->code, (enum tl_party)party) != TL_MAY_NO)
+            len += (size_t)snprintf(text + len, sizeof text - len, "%s%s", len > 0 ? ", " : "",
+                                    tl_party_words((enum tl_party)party));
+    tl_inform(&r->listener, NULL, "who can record %s on a debt: %s", type->name, text);
+}
+
+static enum tl_status judge_seen(const struct reading *r, const struct tl_type_info *type)
 {
     static const struct {
         const char *type;
@@ -62,19 +84,21 @@ static enum tl_status judge_seen(const struct reading *r)
             if (strcmp(tl_json_chars(tl_json_get(leaf, "type")), faults[k].type) != 0)
                 continue;
             tl_inform(&r->listener, NULL, "%s: %s", faults[k].words, reason != NULL ? reason : "");
+            if (reason != NULL && strstr(reason, TL_STRANGER_SAYS) != NULL && has_table(r))
+                tell_who_may(r, type);
             verdict = verdict == TL_ERR_REFUSED ? verdict : faults[k].verdict;
         }
     }
     return verdict;
 }
 
-/* An entry that needs a relation to its case has no effect from an outsider: the contract denies an
- * action and flags a fact. */
+/* Before rules 16, an entry that needs a relation to its case has no effect from an outsider: the
+ * contract denies an action and flags a fact.  Later rules show the author such a denial. */
 static enum tl_status judge_hidden(const struct reading *r, const struct tl_type_info *type)
 {
     const struct tl_listener *listener = &r->listener;
 
-    if (!r->outsider || type->relation == TL_OF_ANY) {
+    if (!r->outsider || type->relation == TL_OF_ANY || has_table(r)) {
         tl_warn(listener, NULL,
                 "the entry is recorded, but this key may not read all decisions about it: it may "
                 "have been denied");
@@ -156,7 +180,7 @@ static void judge(struct tl_client *client, struct tl_write *write)
 
     TL_CHECK(tl_entry_decode(&entry, &body, &type, write->entry) == TL_OK);
     found->decisions = NULL;
-    write->verdict = judge_seen(&r);
+    write->verdict = judge_seen(&r, type);
     if (write->verdict == TL_OK && found->unseen && !found->complete)
         write->verdict = judge_hidden(&r, type);
     write->row = tl_json_object();

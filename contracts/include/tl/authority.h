@@ -14,6 +14,8 @@
 
 /* The one denial for a stranger and for a missing case, so that it tells neither apart. */
 #define TL_NO_PARTY_SAYS "there is no such case, or the case is not this member's to act on"
+/* The rule that such a DENIED decision names. */
+#define TL_AUTHORITY_RULE "engine.authority"
 
 /* The columns of the table, in its order. */
 enum tl_party {

@@ -62,6 +62,8 @@ static const struct tl_route routes[] = {
     ROUTE(POST, "/v1/plans", terms, tl_op_plan, 0),
     ROUTE(POST, "/v1/settlements", terms, tl_op_settle, 0),
     ROUTE(POST, "/v1/placements", terms, tl_op_placement, 0),
+    ROUTE(GET, "/v1/engagements", terms, tl_op_engagements, 0),
+    ROUTE(POST, "/v1/engagements", terms, tl_op_engagement, 0),
 
     ROUTE(POST, "/v1/entries", entries, tl_op_entries, TL_ROUTE_OWN_BODY,
           .handle = tl_entries_handle, .describe = tl_entries_describe),

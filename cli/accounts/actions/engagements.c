@@ -1,0 +1,175 @@
+/* Starts, ends and lists engagements. */
+#include "tl/engagements.h"
+
+#include "base/date_read.h"
+#include "base/today.h"
+#include "book/table.h"
+#include "client/names.h"
+#include "post/checked.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include "tl/contract.h"
+#include "tl/engagement.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* TL_MEMBERS_MAX: no member has that id. */
+static uint32_t place_of(const struct tl_genesis *names, const char *id)
+{
+    struct tl_member member;
+
+    for (uint32_t place = 0; id != NULL && tl_genesis_member(names, place, &member); place++)
+        if (tl_bytes_eq(member.id, tl_bytes_str(id)))
+            return place;
+    return TL_MEMBERS_MAX;
+}
+
+enum tl_status tl_engagement_change(struct tl_workspace *ws,
+                                    const struct tl_engagement_request *request,
+                                    struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_body_engagement body = {.active = !request->end};
+    const struct tl_typed_entry typed = {
+        .entry = {.type = TL_ENTRY_ENGAGEMENT, .value_date = tl_today()},
+        .body = &body,
+        .given = UINT64_MAX,
+        .not_personal = true}; /* the id of a member */
+    struct tl_client *client;
+    enum tl_status status = tl_workspace_client(ws, &client, why);
+
+    if (status == TL_OK)
+        status = tl_names_renew(client, why);
+    if (status != TL_OK)
+        return status;
+    if (place_of(tl_names(client), request->member) == TL_MEMBERS_MAX)
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "member", "no member has that id");
+    if (!tl_rules_have_type(tl_names(client)->rules, TL_ENTRY_ENGAGEMENT))
+        return tl_why_set(why, TL_ERR_REFUSED,
+                          "engagements begin with rules 16; until the ledger adopts them, a "
+                          "processor or gateway can record on any debt");
+    body.member = tl_bytes_str(request->member);
+    return tl_post_typed(ws, &typed, sink, why);
+}
+
+/* ---- the list ---- */
+
+static const struct tl_column columns[] = {TL_COLUMN("client", "client", MEMBER, .rank = 2),
+                                           TL_COLUMN("service", "service", MEMBER, .rank = 1),
+                                           TL_COLUMN("engaged", "engaged", FLAG, .rank = 1),
+                                           TL_COLUMN("since_on", "since", DATE),
+                                           TL_COLUMN("entries", "entries on your debts", NUMBER),
+                                           TL_COLUMN("needed", "needs one", FLAG, .rank = 3),
+                                           TL_COLUMN_END};
+const struct tl_shape tl_engagements_shape = {
+    "engagement.list",
+    "Engagements",
+    {{.list = true,
+      .empty = "No other member is a processor, gateway or administrator.",
+      .columns = columns}}};
+
+struct listing {
+    struct tl_casebook *book;
+    const struct tl_genesis *names;
+    uint32_t self;
+    /* by client and service; empty: not engaged */
+    char since[TL_MEMBERS_MAX][TL_MEMBERS_MAX][TL_DATE_TEXT];
+};
+
+/* author, date, body, leaf */
+static bool see_engagement(void *host, const struct tl_db_row *row)
+{
+    struct listing *l = host;
+    struct tl_json *body = tl_book_body(l->book, &row->cell[2], row->cell[3].number);
+    const uint32_t service = place_of(l->names, tl_json_chars(tl_json_get(body, "member")));
+    char author[TL_MEMBER_ID_MAX + 1];
+    uint32_t client;
+
+    tl_cell_copy(author, sizeof author, &row->cell[0]);
+    client = place_of(l->names, author);
+    if (client < TL_MEMBERS_MAX && service < TL_MEMBERS_MAX) {
+        l->since[client][service][0] = '\0';
+        if (tl_json_get_bool(body, "active"))
+            tl_cell_copy(l->since[client][service], TL_DATE_TEXT, &row->cell[1]);
+    }
+    tl_json_free(body);
+    return body != NULL;
+}
+
+/* What the service recorded as neither owner nor holder. */
+static int64_t entries_of(const struct listing *l, struct tl_bytes self, struct tl_bytes service)
+{
+    const struct tl_cell cells[] = {tl_cell_bytes(service), tl_cell_bytes(self),
+                                    tl_cell_bytes(self)};
+
+    return tl_db_number(l->book->db,
+                        "SELECT count(*) FROM leaf l JOIN case_now c ON c.case_id = l.case_id WHERE"
+                        " l.kind = 'entry' AND l.void = 0 AND l.author = ? AND (c.owner = ? OR"
+                        " c.holder = ?) AND l.author NOT IN (c.owner, c.holder)",
+                        cells, sizeof cells / sizeof cells[0], 0);
+}
+
+/* NULL: there is nothing to say of that pair. */
+static struct tl_json *row_of(const struct listing *l, uint32_t client, uint32_t service)
+{
+    const char *since = l->since[client][service];
+    struct tl_member giver;
+    struct tl_member taker;
+    struct tl_json *row;
+
+    if (client == service || !tl_genesis_member(l->names, client, &giver) ||
+        !tl_genesis_member(l->names, service, &taker) ||
+        (since[0] == '\0' && (client != l->self || (taker.roles & TL_ROLES_ENGAGED) == 0)))
+        return NULL;
+    row = tl_json_object();
+    tl_json_set(row, "client", tl_json_text(giver.id));
+    tl_json_set(row, "service", tl_json_text(taker.id));
+    tl_json_set(row, "engaged", tl_json_bool(since[0] != '\0'));
+    if (since[0] != '\0')
+        tl_json_set_str(row, "since_on", since);
+    if (client == l->self) {
+        const int64_t entries = entries_of(l, giver.id, taker.id);
+
+        tl_json_set_int(row, "entries", entries);
+        tl_json_set(row, "needed", tl_json_bool(entries > 0 && since[0] == '\0'));
+    }
+    return row;
+}
+
+static void row_add(struct tl_json *rows, struct tl_json *row)
+{
+    if (row != NULL)
+        tl_json_add(rows, row);
+}
+
+enum tl_status tl_engagements(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
+{
+    struct listing l = {0};
+    struct tl_client *client;
+    struct tl_json *rows;
+    enum tl_status status = tl_workspace_client(ws, &client, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &l.book, why);
+    if (status != TL_OK)
+        return status;
+    l.names = tl_names(client);
+    l.self = place_of(l.names, ws->key.member);
+    if (l.self == TL_MEMBERS_MAX)
+        return tl_why_set(why, TL_ERR_DENIED, "the key is not that of a member");
+    tl_db_each(l.book->db,
+               "SELECT author, date, body, leaf FROM leaf WHERE case_id IS NULL AND"
+               " type = 'ENGAGEMENT' AND void = 0 ORDER BY leaf",
+               NULL, 0, &(struct tl_db_visitor){see_engagement, &l});
+    rows = tl_json_array();
+    for (uint32_t other = 0; other < TL_MEMBERS_MAX; other++) {
+        row_add(rows, row_of(&l, l.self, other));
+        row_add(rows, row_of(&l, other, l.self));
+    }
+    status = tl_casebook_status(l.book, why);
+    if (status == TL_OK)
+        return tl_emit(sink, &tl_engagements_shape, &rows, why);
+    tl_json_free(rows);
+    return status;
+}

@@ -1,0 +1,60 @@
+#!/usr/bin/env python3
+"""Writes docs/reference/authority.md from the table that the contract reads."""
+import pathlib
+import re
+import sys
+
+import generated_page
+
+# In the order of enum tl_party.
+PARTIES = {
+    "owner": "owns the debt",
+    "holder": "is the agency or law firm that has custody",
+    "offered": "is the agency that is offered the placement",
+    "buyer": "is offered the debt, or has bought it",
+    "former": "had custody, or is engaged by a member that had",
+    "bureau": "is a bureau, and the debt was furnished or is blocked",
+    "processor": "is a processor that the owner or holder has engaged",
+    "gateway": "is a gateway that the owner or holder has engaged",
+    "admin": "is an administrator that the owner or holder has engaged",
+    "payee": "has received a payment on the debt",
+    "keeper": "has had the personal data",
+}
+
+
+def word(cell: str) -> str:
+    return cell.lower().replace("_", " ")
+
+
+def conditions(root: pathlib.Path) -> dict[str, str]:
+    text = re.sub(r'"\s+"', "", generated_page.source(root / "contracts/case/authority.c"))
+    return dict(re.findall(r'case TL_MAY_(\w+):\s*return "([^"]+)";', text))
+
+
+def who(cells: list[str]) -> str:
+    return ", ".join(party if cell == "YES" else f"{party} ({word(cell)})"
+                     for party, cell in zip(PARTIES, cells, strict=True) if cell != "NO")
+
+
+def page(root: pathlib.Path) -> list[str]:
+    header = generated_page.source(root / "contracts/include/tl/authority.h")
+    if [name.lower() for name in dict.fromkeys(re.findall(r"TL_PARTY_(\w+)", header))] != list(PARTIES):
+        raise generated_page.Fault("PARTIES differs from enum tl_party")
+    text = generated_page.source(root / "contracts/include/tl/authority.def")
+    rows = generated_page.rows(re.sub(r"LEDGER\(\w+\)", "", text), "CASE")
+    return [
+        "# Who may record what",
+        ("Under rules 16, an entry about a debt takes effect only if its author has one of the listed relations to that debt.\n"
+         "The author also needs the type's [role and right](records.md). Any member with those can open a new case by an AGREEMENT.\n"
+         "[Who can change a debt](../concepts/parties.md) has a summary."),
+        "## Relations",
+        generated_page.table(("relation", "the author"), PARTIES.items()),
+        "## Conditions",
+        generated_page.table(("condition", "meaning"), ((word(cell), says) for cell, says in conditions(root).items())),
+        "## Entries",
+        generated_page.table(("type", "who may record it"), ((row[0], who(row[1:])) for row in rows)),
+    ]
+
+
+if __name__ == "__main__":
+    sys.exit(generated_page.main("docs/reference/authority.md", page))
