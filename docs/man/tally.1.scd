@@ -83,9 +83,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Create a genesis file from the members' public files.
 
 	MEMBER is a member's directory or its member.txt. Members are numbered in the order given. The YAML file can
-	set name, quorum, accept\_weak\_quorum, time (block or calendar), first\_date, state\_bits, block\_bytes, delta\_ms,
-	heartbeat\_ms, drift\_ms, member\_day\_mib and rules (the rules version to start with; default: the newest
-	released one).
+	set name, quorum, accept\_weak\_quorum, time (block or calendar), first\_date, utc\_offset, state\_bits,
+	block\_bytes, delta\_ms, heartbeat\_ms, drift\_ms, member\_day\_mib and rules (the rules version to start with;
+	default: the newest released one).
 
 *tally genesis show* [FILE]
 	Show a genesis file: members, quorum and fault tolerance.
@@ -274,7 +274,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Close a business day and run its timers.
 
 	A closed day cannot be reopened. The command waits until all timers have run. Without an option, it closes the
-	next open day. If that is today, it warns.
+	next open day. If that is today, it warns. On a ledger of several members, a day can be closed only once it is
+	over: --until refuses a later day, and the other forms say when it will be.
 
 ## MONEY FROM THE BANK
 
@@ -543,6 +544,18 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	REASON is uncollectible, skip (the consumer cannot be found), cease, dispute, fraud, bankruptcy, deceased,
 	paid or request. It sets no hold: record a death or a cease request first.
+
+*tally engage* MEMBER [--end]
+	Let a processor, gateway or administrator record on your debts.
+
+	This covers every debt that you own or hold, and gives no right to read one. After --end, the member can still
+	correct the payments that it received.
+
+*tally engagements*
+	List the members that you have engaged, or that need an engagement.
+
+	A member needs one if it has recorded on your debts and is not engaged. Check this before the ledger adopts
+	rules 16.
 
 ## DEBITS FROM BANK ACCOUNTS
 

@@ -56,6 +56,7 @@ static void policy_make(void)
     for (size_t i = 0; i < sizeof gates / sizeof gates[0]; i++)
         rig_rule(&policy, ids[i], gates[i])->trigger = TL_TRIGGER_ASKED;
     policy.rule[0].from_stages = tl_stage_bit(TL_STAGE_INTERNAL) | tl_stage_bit(TL_STAGE_PLACED);
+    policy.has_menu = true;
     policy.menu = (struct tl_menu){.installments = {2, 3},
                                    .installment_count = 2,
                                    .steps = 1u << TL_STEP_MONTH,
