@@ -168,7 +168,7 @@ static void law_says(struct naive_case *c, const struct tl_entry *e, const union
         c->by_law[TL_HOLD_IDTHEFT_BLOCK] = true;
         break;
     case TL_ENTRY_IDTHEFT_RESCIND:
-        c->by_law[TL_HOLD_IDTHEFT_BLOCK] = c->by_law[TL_HOLD_FRAUD_INVESTIGATION] = false;
+        c->by_law[TL_HOLD_IDTHEFT_BLOCK] = false; /* the reports are the owner's, and stand */
         break;
     }
 }

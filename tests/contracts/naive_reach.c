@@ -154,12 +154,15 @@ static bool ceased(const struct ask *a)
     return false;
 }
 
+/* The bureau rescinds a block and its own report, but not the owner's report. */
 static bool idtheft(const struct ask *a, uint16_t by)
 {
     bool set = false;
 
     EACH(a, e)
     {
+        if (e->type == by && by == TL_ENTRY_IDTHEFT_REPORT && e->who != BUREAU)
+            return true;
         if (e->type == by)
             set = true;
         else if (e->type == TL_ENTRY_IDTHEFT_RESCIND)

@@ -250,7 +250,10 @@ static uint16_t person_event(struct world *w, struct naive_entry *e)
         e->body.service.until_on = e->body.service.from_on = TL_DATE_NONE;
     if (type == TL_ENTRY_DECEASED)
         e->body.deceased.died_on = w->today;
-    e->who = tl_type_find(type)->roles == TL_ROLE_BUREAU ? (uint32_t)BUREAU : (uint32_t)CITY;
+    e->who = tl_type_find(type)->roles == TL_ROLE_BUREAU ||
+                     (type == TL_ENTRY_IDTHEFT_REPORT && w->today % 4 != 0)
+                 ? (uint32_t)BUREAU
+                 : (uint32_t)CITY;
     return type;
 }
 
