@@ -28,12 +28,13 @@ tl_room(tl_contracts PURE
             lifecycle/personal_data.c lifecycle/placement.c lifecycle/promises.c lifecycle/relief.c
             lifecycle/returned.c lifecycle/score.c lifecycle/stages.c lifecycle/tradelines.c
             lifecycle/choices.c lifecycle/offers.c lifecycle/shifts.c
-            lifecycle/documents.c
+            lifecycle/documents.c lifecycle/known_since.c lifecycle/protections.c
             # what each kind of entry does
             entries/agreement.c entries/blocks.c entries/debits.c entries/disputes.c entries/given.c entries/inherit.c
             entries/law_effects.c entries/legal.c entries/payments.c entries/person.c entries/reach.c
             entries/sale.c entries/spoken.c entries/taken_over.c entries/open_items.c entries/undo.c
             entries/person_effects.c entries/person_ties.c entries/report_answer.c
+            entries/overrule.c entries/overrule_protection.c entries/review.c
             # epochs, keys, adopted policies, remittances
             members/authors.c members/portal_key.c members/daily.c members/governance.c members/guilt.c members/inventory.c
             members/engagements.c members/law_tables.c members/motions.c members/policies.c members/remittances.c
@@ -41,7 +42,7 @@ tl_room(tl_contracts PURE
             engine/apply.c engine/restatement.c engine/day.c engine/removed_holders.c engine/executor.c engine/late_facts.c engine/held.c
             engine/permit.c engine/policy_move.c engine/relay.c engine/tasks.c engine/timers.c engine/work_bound.c
             engine/unconfirmed.c
-            engine/correction.c engine/correction_deals.c engine/correction_stage.c
+            engine/late_review.c engine/correction.c engine/correction_deals.c engine/correction_stage.c
             engine/authorize.c engine/recalculation.c engine/rerun.c engine/timeline.c
             # evidence for outsiders
             proof/books_audit.c proof/case_receipt.c proof/inclusion.c

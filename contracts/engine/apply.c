@@ -2,6 +2,8 @@
 #include "balance/balance.h"
 #include "engine.h"
 #include "entries/entries.h"
+#include "entries/review.h"
+#include "lifecycle/known_since.h"
 #include "lifecycle/lifecycle.h"
 #include "run/policy_of.h"
 #include "timeline.h"
@@ -225,7 +227,7 @@ static bool moves_money(uint16_t type)
     return type == TL_ENTRY_CHARGE || type == TL_ENTRY_ADJUSTMENT || type == TL_ENTRY_PAYMENT ||
            type == TL_ENTRY_PAYMENT_SHARE || type == TL_ENTRY_PAYMENT_REVERSAL ||
            type == TL_ENTRY_REFUND_PAID || type == TL_ENTRY_LISTED ||
-           type == TL_ENTRY_CREDIT_MOVED || type == TL_ENTRY_UNDO;
+           type == TL_ENTRY_CREDIT_MOVED || type == TL_ENTRY_UNDO || type == TL_ENTRY_OVERRULE;
 }
 
 static bool states_terms(uint16_t type)
@@ -279,6 +281,8 @@ static void apply_money(struct run *r, struct work *w, const struct tl_entry *e,
         tl_apply_credit_moved(r, w, e, &b->credit_moved);
     else if (e->type == TL_ENTRY_UNDO)
         tl_apply_undo(r, w, e, &b->undo);
+    else if (e->type == TL_ENTRY_OVERRULE)
+        tl_apply_overrule(r, w, e, &b->overrule);
     else
         TL_UNREACHABLE();
 }
@@ -518,7 +522,17 @@ void tl_entry_effect(struct run *r, struct work *w, const struct tl_entry *e,
                      const union tl_body *body)
 {
     struct values before;
+    struct review_before review;
+    struct known_before known;
 
+    if (e->type == TL_ENTRY_REVIEWED) {
+        tl_apply_reviewed(r, w, &body->reviewed);
+        return;
+    }
+    if (e->type == TL_ENTRY_OVERRULE)
+        tl_review_recover(r, w, &body->overrule);
+    tl_review_begin(r, w, e, body, &review);
+    tl_known_begin(r, w, &known);
     /* keeping records is no collection activity */
     if (!tl_vault_entry(e->type) && e->type != TL_ENTRY_PERSON_MATCH)
         floor_raise(r, w, e->value_date);
@@ -532,6 +546,8 @@ void tl_entry_effect(struct run *r, struct work *w, const struct tl_entry *e,
     TL_INVARIANT(tl_work_ok(w));
     if (!tl_type_find(e->type)->act)
         tl_backdate_note(r, w, e, &before);
+    tl_known_end(r, w, e, body, &known);
+    tl_review_end(r, w, e, body, &review);
 }
 
 static void take_effect(struct run *r, struct work *w, const struct tl_entry *e,
@@ -564,6 +580,8 @@ static struct tl_bytes payment_meant(const struct tl_entry *e, const union tl_bo
         return b->reversal.payment;
     if (e->type == TL_ENTRY_RETURN_CODE)
         return b->return_code.payment;
+    if (e->type == TL_ENTRY_OVERRULE)
+        return b->overrule.payment;
     return e->type == TL_ENTRY_UNDO ? b->undo.payment : TL_BYTES_NONE;
 }
 
@@ -593,6 +611,11 @@ static void tell_receiver(struct run *r, struct work *w, const struct tl_entry *
     }
     if ((r->k->member[paid.receiver].roles & TL_ROLE_AGENCY) == 0)
         return;
+    /* Only the last agency learns that the debt which it saw paid is open again. */
+    if (tl_run_has(r, FIX_OWNER_UNDOES) && (payment.len == 0 || paid.receiver != w->c.agency)) {
+        tl_notes_witness(r, paid.receiver);
+        return;
+    }
     w->parties |= UINT32_C(1) << paid.receiver;
     tl_notes_case_leaf(r, w, r->entry_leaf);
 }
@@ -632,6 +655,7 @@ void tl_entry_apply(struct run *r, struct work *w, const struct tl_entry *e,
         tl_work_drop_ref(w, r->author.member, e->type, e->ext_ref);
     tl_timers_run(r, w);
     tl_held_wake(w, r->clock.closed_on + 1); /* by what is known now */
+    r->witnesses = 0;
     TL_INVARIANT(tl_work_ok(w));
     tl_case_keep(r, w);
 }

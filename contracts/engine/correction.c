@@ -187,6 +187,10 @@ static void amounts_take(struct tl_case *c, struct tl_case *to)
     c->adjusted_minor = to->adjusted_minor;
     c->credits = to->credits;
     c->voided = to->voided;
+    if (to->voided_by_fact && !c->voided_by_fact && c->stage == to->stage) {
+        c->voided_by_fact = true;
+        c->reopen_stage = to->reopen_stage;
+    }
     c->instalments_due = to->instalments_due;
     c->instalment_on = to->instalment_on;
     c->advance_minor = to->advance_minor;

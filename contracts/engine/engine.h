@@ -50,6 +50,10 @@ void tl_entry_rerun(struct run *r, struct work *w, const struct tl_entry *e,
 /* Whether entries of that type bear on money by themselves. */
 bool tl_entry_weighs(uint16_t type);
 
+/* late_review.c */
+/* Before an OVERRULE has any effect: keeps a review of its entry, if the timeline allows it. */
+void tl_review_recover(struct run *r, struct work *w, const struct tl_body_overrule *b);
+
 /* policy_move.c */
 void tl_apply_policy_move(struct run *r, struct work *w, const struct tl_entry *e,
                           const struct tl_body_policy_move *b);

@@ -178,11 +178,29 @@ static bool rate_fits(struct run *r, const struct work *w, const struct tl_entry
     return false;
 }
 
+static bool takes_row_out(uint16_t type)
+{
+    return type == TL_ENTRY_UNDO || type == TL_ENTRY_OVERRULE;
+}
+
+/* A mistake is no fact: its row goes. */
+static void undone_find(const struct run *r, const struct work *w, const struct tl_entry *e,
+                        const union tl_body *b, struct recalculation *plan)
+{
+    if (e->type == TL_ENTRY_UNDO) {
+        plan->at = tl_timeline_undone(&plan->t, r->author.member, &b->undo);
+        return;
+    }
+    plan->at = tl_timeline_row_at(&plan->t, b->overrule.entry_leaf);
+    if (plan->at == plan->t.count && days_count(w))
+        plan->inexact = TOO_OLD;
+}
+
 static enum recalculation_step step_of(struct run *r, const struct work *w,
                                        const struct tl_entry *e, const union tl_body *b,
                                        struct recalculation *plan)
 {
-    bool undo = e->type == TL_ENTRY_UNDO;
+    bool undo = takes_row_out(e->type);
 
     if (is_barrier(e->type))
         return RECALCULATION_RESTART;
@@ -195,8 +213,8 @@ static enum recalculation_step step_of(struct run *r, const struct work *w,
         plan->inexact = e->value_date <= r->clock.closed_on && days_count(w) ? TOO_OLD : NULL;
         return RECALCULATION_RESTART;
     }
-    if (undo) /* a mistake is no fact: its row goes */
-        plan->at = tl_timeline_undone(&plan->t, r->author.member, &b->undo);
+    if (undo)
+        undone_find(r, w, e, b, plan);
     if (undo && (plan->at == plan->t.count || (!days_count(w) && w->c.list_rows.count != 0)))
         return RECALCULATION_RESTART;
     if (!undo && !place_find(r, w, e, plan))
@@ -245,7 +263,7 @@ static void timeline_change(struct run *r, const struct work *w, const struct tl
             TL_UNREACHABLE(); /* TL_DEAL_PARTS_MAX days are far less than a row */
         plan->row.entry = row.entry;
     }
-    if (e->type == TL_ENTRY_UNDO)
+    if (takes_row_out(e->type))
         tl_timeline_remove(&plan->t, plan->at, 1);
     else
         tl_timeline_insert(&plan->t, plan->at, &plan->row);

@@ -268,3 +268,12 @@ uint32_t tl_timeline_undone(const struct timeline *t, uint32_t member,
     }
     return t->count;
 }
+
+uint32_t tl_timeline_row_at(const struct timeline *t, uint64_t leaf)
+{
+    uint32_t at = 0;
+
+    while (at < t->count && t->row[at].leaf != leaf)
+        at++;
+    return at;
+}

@@ -43,6 +43,8 @@ void tl_timeline_remove(struct timeline *t, uint32_t at, uint32_t count);
 /* The row that an UNDO by `member` names; t->count: none. */
 uint32_t tl_timeline_undone(const struct timeline *t, uint32_t member,
                             const struct tl_body_undo *undo);
+/* The row of the entry in that leaf; t->count: none. */
+uint32_t tl_timeline_row_at(const struct timeline *t, uint64_t leaf);
 /* The key of the payment that an entry makes; false: it makes none that has a name. */
 bool tl_told_payment(const struct told *told, struct tl_state_key *key);
 

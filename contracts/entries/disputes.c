@@ -1,6 +1,7 @@
 /* Disputes, notices, and what bureaus are told. */
 #include "balance/balance.h"
 #include "entries.h"
+#include "lifecycle/known_since.h"
 #include "lifecycle/lifecycle.h"
 
 #include "tl/check.h"
@@ -81,6 +82,15 @@ static void dispute_add(struct run *r, struct work *w, const struct tl_entry *e,
     }
 }
 
+/* The legal deadline stands, unless another member's delay leaves no time to meet it. */
+static int32_t grace_of(const struct run *r, const struct work *w, const struct tl_body_dispute *b)
+{
+    const uint8_t duty = b->regime == TL_REGIME_FCBA ? w->c.owner : answerer_of(r, w, b);
+
+    return tl_run_has(r, FIX_KNOWN_SINCE) && duty != r->author.member ? tl_grace_on(r)
+                                                                      : TL_DATE_NONE;
+}
+
 void tl_dispute_open(struct run *r, struct work *w, const struct tl_entry *e,
                      const struct tl_body_dispute *b)
 {
@@ -94,7 +104,7 @@ void tl_dispute_open(struct run *r, struct work *w, const struct tl_entry *e,
                                             tl_run_has(r, FIX_DISPUTE_LAW) ? b->disputed_minor : 0,
                                             TL_DATE_NONE,
                                             answerer_of(r, w, b),
-                                            TL_DATE_NONE};
+                                            grace_of(r, w, b)};
 
     TL_CHECK(b->regime <= TL_REGIME_APPEAL);
     w->c.disputes_opened++;
@@ -137,6 +147,22 @@ static void dispute_close(struct work *w, const struct tl_open_dispute *dispute)
     memmove(&w->dispute[at], &w->dispute[at + 1],
             (w->c.disputes.count - at) * sizeof w->dispute[0]);
     tl_holds_gather(w);
+}
+
+void tl_dispute_drop(struct run *r, struct work *w, const struct tl_open_dispute *dispute,
+                     const struct why *why)
+{
+    dispute_close(w, dispute);
+    tl_stage_resume(r, w, why);
+}
+
+void tl_dispute_reopen(struct run *r, struct work *w, const struct tl_entry *e,
+                       struct tl_open_dispute dispute)
+{
+    dispute.grace_on = tl_grace_on(r);
+    if (dispute.answerer != w->c.holder && dispute.answerer != w->facets.f.furnisher)
+        dispute.answerer = w->c.owner;
+    dispute_add(r, w, e, &dispute);
 }
 
 /* What was charged wrongly never bore interest: principal falls as of the day the debt
@@ -267,6 +293,8 @@ void tl_dispute_resolve(struct run *r, struct work *w, const struct tl_entry *e,
         tl_finding(r, w, TL_DECISION_ALERT, e->type, "no dispute was open");
     if (b->outcome == TL_OUTCOME_UPHELD_FULL) {
         w->c.disputes_upheld++;
+        if (r->author.member != w->c.owner)
+            tl_void_note_fact(r, w);
         tl_case_cancel(r, w, &why);
         return;
     }

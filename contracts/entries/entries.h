@@ -41,6 +41,11 @@ void tl_dispute_open(struct run *r, struct work *w, const struct tl_entry *e,
                      const struct tl_body_dispute *b);
 void tl_dispute_resolve(struct run *r, struct work *w, const struct tl_entry *e,
                         const struct tl_body_resolution *b);
+/* An OVERRULE: an open dispute was never made, or one was never answered. */
+void tl_dispute_drop(struct run *r, struct work *w, const struct tl_open_dispute *dispute,
+                     const struct why *why);
+void tl_dispute_reopen(struct run *r, struct work *w, const struct tl_entry *e,
+                       struct tl_open_dispute dispute);
 void tl_apply_notice(struct run *r, struct work *w, const struct tl_entry *e,
                      const struct tl_body_notice *b);
 void tl_apply_furnished(struct run *r, struct work *w, const struct tl_entry *e,
@@ -87,6 +92,13 @@ void tl_apply_undo(struct run *r, struct work *w, const struct tl_entry *e,
                    const struct tl_body_undo *b);
 /* Before a debt is cancelled as an error: remembers what an UNDO restores. */
 void tl_void_note(const struct run *r, struct work *w);
+/* The same for an OVERRULE, before a discharge or an upheld dispute takes off what is owed. */
+void tl_void_note_fact(const struct run *r, struct work *w);
+/* What was noted is owed again, and the case is where it was. */
+void tl_void_restore(struct run *r, struct work *w);
+/* Undoes that member's payment or reversal for the owner; else says why it cannot. */
+const char *tl_undo_money_of(struct run *r, struct work *w, const struct tl_entry *e,
+                             const struct tl_body_undo *b, uint32_t member);
 
 /* payments.c */
 /* A payment stands again whose reversal of that day was a mistake. */

@@ -1,6 +1,7 @@
 /* What the entries of tl/law_entries.h do, by type. */
 #include "balance/balance.h"
 #include "entries.h"
+#include "lifecycle/known_since.h"
 #include "lifecycle/lifecycle.h"
 
 #include "tl/check.h"
@@ -242,6 +243,14 @@ static void postdated(struct run *r, struct work *w, const struct tl_entry *e,
     f->deposit_notice_on = TL_DATE_NONE;
 }
 
+static bool knew_disputed(struct run *r, const struct work *w, const struct tl_entry *e)
+{
+    const struct tl_act act = tl_act_of_entry(r, w, e);
+    struct known_case known;
+
+    return !tl_case_as_known(r, w, &act, &known) || known.c.disputes.count > 0;
+}
+
 /* 12 CFR 1006.30(c): only by the consumer's direction to a debt that is disputed. */
 void tl_apply_share(struct run *r, struct work *w, const struct tl_entry *e,
                     const struct tl_body_share *b)
@@ -252,7 +261,7 @@ void tl_apply_share(struct run *r, struct work *w, const struct tl_entry *e,
         tl_finding(r, w, TL_DECISION_ALERT, e->type, "a share is more than the whole payment");
     if (!b->directed && w->c.disputes.count > 0 &&
         tl_law_binds(TL_LAW_RF_22, &w->c, r->author.roles) &&
-        tl_law_in_force(w->policy, &w->c, TL_LAW_RF_22, e->value_date))
+        tl_law_in_force(w->policy, &w->c, TL_LAW_RF_22, e->value_date) && knew_disputed(r, w, e))
         tl_law_broken(r, w, e, TL_LAW_RF_22);
     tl_apply_payment(r, w, e, &payment);
 }

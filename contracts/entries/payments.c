@@ -4,6 +4,7 @@
  * Every function here that changes one of them posts the same amount. */
 #include "balance/balance.h"
 #include "entries.h"
+#include "lifecycle/known_since.h"
 #include "lifecycle/lifecycle.h"
 
 #include "tl/allocation.h"
@@ -32,6 +33,14 @@ static bool is_portals(const struct run *r)
 
 /* ---- entries ----------------------------------------------------------- */
 
+static bool knew_ended(struct run *r, const struct work *w, const struct tl_entry *e)
+{
+    const struct tl_act act = tl_act_of_entry(r, w, e);
+    struct known_case known;
+
+    return !tl_case_as_known(r, w, &act, &known) || tl_case_ended(&known.c);
+}
+
 void tl_apply_charge(struct run *r, struct work *w, const struct tl_entry *e,
                      const struct tl_body_charge *b)
 {
@@ -41,7 +50,7 @@ void tl_apply_charge(struct run *r, struct work *w, const struct tl_entry *e,
     if ((b->bucket == TL_BUCKET_FEE || b->bucket == TL_BUCKET_INTEREST) && b->clause.len == 0)
         tl_finding(r, w, TL_DECISION_VIOLATION, e->type,
                    "a fee or interest names no clause that allows it (12 CFR 1006.22(b))");
-    if (tl_case_ended(&w->c) && w->c.stage != TL_STAGE_PAID)
+    if (tl_case_ended(&w->c) && w->c.stage != TL_STAGE_PAID && knew_ended(r, w, e))
         tl_finding(r, w, TL_DECISION_VIOLATION, e->type, "the debt has ended");
     if ((b->bucket == TL_BUCKET_FEE || b->bucket == TL_BUCKET_INTEREST) &&
         w->c.waived_on != TL_DATE_NONE && e->value_date >= w->c.waived_on)
@@ -380,6 +389,7 @@ static void stays_discharged(struct run *r, struct work *w, const struct why *wh
         return;
     reason.rule = "engine.discharge";
     reason.citation = "11 USC 524(a)";
+    tl_void_note_fact(r, w);
     (void)tl_balance_lower(r, w, tl_case_balance(&w->c));
     if (!tl_case_ended(&w->c))
         tl_stage_set(r, w, TL_STAGE_DISCHARGED, &reason);

@@ -73,6 +73,7 @@ static void discharge(struct run *r, struct work *w, const struct tl_entry *e, u
         tl_finding(r, w, TL_DECISION_ALERT, e->type, "the debt had ended before it was discharged");
         return;
     }
+    tl_void_note_fact(r, w);
     (void)tl_balance_lower(r, w, tl_case_balance(&w->c));
     TL_CHECK(tl_case_balance(&w->c) == 0);
     tl_stage_set(r, w, TL_STAGE_DISCHARGED, why);

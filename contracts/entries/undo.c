@@ -83,6 +83,25 @@ static const char *undo_reversal(struct run *r, struct work *w, const struct tl_
     return NULL;
 }
 
+/* In the name of the payment's receiver, whose trust account and statement it changes. */
+const char *tl_undo_money_of(struct run *r, struct work *w, const struct tl_entry *e,
+                             const struct tl_body_undo *b, uint32_t member)
+{
+    const struct tl_author owner = r->author;
+    const bool reversal = b->about == TL_ENTRY_PAYMENT_REVERSAL;
+    struct payment p = {.paid.receiver = TL_MEMBERS_MAX};
+    const char *fault = payment_find(r, w, b, &p);
+
+    if (p.paid.receiver == TL_MEMBERS_MAX)
+        return fault;
+    if (!reversal && (p.paid.receiver != member || tl_paid_total(&p.paid) != b->amount_minor))
+        return "another payment has that name now";
+    r->author.member = p.paid.receiver;
+    fault = reversal ? undo_reversal(r, w, e, b) : undo_payment(r, w, e, b);
+    r->author = owner;
+    return fault;
+}
+
 /* What else a take-over said goes with the AGREEMENT. */
 static const char *undo_take_over(struct run *r, struct work *w, const struct tl_entry *e,
                                   const struct tl_body_undo *b)
@@ -141,6 +160,7 @@ void tl_void_note(const struct run *r, struct work *w)
         return;
     if (w->c.stage != TL_STAGE_PAID)
         w->c.reopen_stage = w->c.stage;
+    w->c.voided_by_fact = false;
     w->c.voided = (struct tl_list){TL_BYTES_NONE, 0};
     for (uint8_t i = 0; i < TL_BUCKETS; i++)
         tl_list_add(&w->c.voided, &buf, &tl_body_fee_record,
@@ -148,26 +168,55 @@ void tl_void_note(const struct run *r, struct work *w)
     TL_CHECK(!buf.full);
 }
 
-static const char *undo_void(struct run *r, struct work *w)
+void tl_void_note_fact(const struct run *r, struct work *w)
+{
+    struct tl_buf buf = tl_buf_by(r->rules, w->voided, sizeof w->voided);
+    const bool again = w->c.stage == TL_STAGE_DISCHARGED && w->c.voided_by_fact;
+    int64_t amount[TL_BUCKETS] = {0};
+    struct tl_list voided = w->c.voided;
+    struct tl_body_fee part;
+
+    if (!tl_run_has(r, FIX_OWNER_UNDOES) || (tl_case_ended(&w->c) && !again))
+        return;
+    while (again && tl_list_next(&voided, &tl_body_fee_record, &part))
+        amount[part.bucket] = part.amount_minor;
+    if (!again)
+        w->c.reopen_stage = w->c.stage;
+    w->c.voided_by_fact = true;
+    w->c.voided = (struct tl_list){TL_BYTES_NONE, 0};
+    for (uint8_t i = 0; i < TL_BUCKETS; i++)
+        tl_list_add(
+            &w->c.voided, &buf, &tl_body_fee_record,
+            &(struct tl_body_fee){i, amount[i] + *tl_bucket_owed(&w->c, (enum tl_bucket)i)});
+    TL_CHECK(!buf.full);
+}
+
+void tl_void_restore(struct run *r, struct work *w)
 {
     const struct why why = why_undo(r, w);
     struct tl_list voided = w->c.voided;
     struct tl_body_fee part;
     int64_t sum = 0;
 
-    if (w->c.stage != TL_STAGE_CANCELLED || voided.count == 0 || w->c.undone ||
-        (w->c.fact_holds >> TL_HOLD_DISCHARGED & 1u) != 0)
-        return "only a cancellation for the reason error is undone, and none of a discharged debt";
     while (tl_list_next(&voided, &tl_body_fee_record, &part)) {
         tl_bucket_adjust(r, w, (enum tl_bucket)part.bucket, part.amount_minor);
         sum += part.amount_minor;
     }
     w->c.voided = (struct tl_list){TL_BYTES_NONE, 0};
+    w->c.voided_by_fact = false;
     tl_adjusted_note(r, w, sum, 0, &why);
     if (tl_case_balance(&w->c) == 0)
         tl_stage_set(r, w, TL_STAGE_PAID, &why);
     else
         tl_case_reopen(r, w, &why);
+}
+
+static const char *undo_void(struct run *r, struct work *w)
+{
+    if (w->c.stage != TL_STAGE_CANCELLED || w->c.voided.count == 0 || w->c.voided_by_fact ||
+        w->c.undone || (w->c.fact_holds >> TL_HOLD_DISCHARGED & 1u) != 0)
+        return "only a cancellation for the reason error is undone, and none of a discharged debt";
+    tl_void_restore(r, w);
     return NULL;
 }
 
@@ -177,7 +226,7 @@ static const char *undo_agreement(struct run *r, struct work *w, const struct tl
     const struct tl_case *c = &w->c;
     uint8_t ref[TL_CASE_REF_BYTES];
 
-    if (c->undone || (!tl_listing_follows(c) && c->voided.count == 0))
+    if (c->undone || (!tl_listing_follows(c) && (c->voided.count == 0 || c->voided_by_fact)))
         return "the debt has ended";
     if (c->paid_minor != 0 || c->credit_minor != 0)
         return "the case holds payments or credit: undo those first";

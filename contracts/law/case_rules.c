@@ -394,8 +394,9 @@ static bool dispute_late(const struct law_view *v, uint8_t regime)
     while (tl_law_dispute_next(&list, regime, &dispute)) {
         int64_t more = dispute.extended ? law_figure(v, tl_law_more_days(v->rule)) : 0;
 
-        if (law_days_since(v, dispute.opened_on) >
-            tl_law_answer_days(v->facets->fixes, law_figure(v, 0) + more))
+        if (v->act->on > dispute.grace_on &&
+            law_days_since(v, dispute.opened_on) >
+                tl_law_answer_days(v->facets->fixes, law_figure(v, 0) + more))
             return true;
     }
     return false;

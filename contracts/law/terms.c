@@ -67,14 +67,18 @@ static int32_t dispute_due(const struct term *t, enum tl_law rule,
                            const struct tl_open_dispute *dispute)
 {
     int64_t days = figure(t, rule, 0, dispute->opened_on);
+    int32_t due;
 
     if (days != 0 && dispute->extended)
         days += figure(t, rule, tl_law_more_days(rule), dispute->opened_on);
     if (rule == TL_LAW_FC_08 || rule == TL_LAW_FC_09)
         days = tl_law_answer_days(t->fixes, days);
-    if (rule == TL_LAW_US_03 && days != 0)
-        return sooner(after(dispute->opened_on, days), cycles_due(dispute));
-    return after(dispute->opened_on, days);
+    if (days == 0)
+        return TL_DATE_NONE;
+    due = after(dispute->opened_on, days);
+    if (rule == TL_LAW_US_03)
+        due = sooner(due, cycles_due(dispute));
+    return due == TL_DATE_NONE ? due : later(due, dispute->grace_on);
 }
 
 /* Of all open disputes of the regime the one that is to be answered next. */
@@ -160,6 +164,12 @@ static int32_t billing_due(const struct term *t)
                   answer_due(t, TL_LAW_US_03, TL_REGIME_FCBA_TOLD));
 }
 
+/* One that was reported as missed is not put off, or it would be reported again. */
+static int32_t with_grace(const struct term *t, int32_t due)
+{
+    return due == TL_DATE_NONE || due <= t->said_on ? due : later(due, t->f->loss_grace_on);
+}
+
 static int32_t term_due(enum tl_law rule, const struct term *t)
 {
     if (!tl_law_binds(rule, t->c, TL_ROLE_ALL))
@@ -177,9 +187,9 @@ static int32_t term_due(enum tl_law rule, const struct term *t)
     if (rule == TL_LAW_FC_12)
         return block_due(t);
     if (rule == TL_LAW_US_01 || rule == TL_LAW_US_14)
-        return charge_off_due(t, rule);
+        return with_grace(t, charge_off_due(t, rule));
     if (rule == TL_LAW_US_18)
-        return loss_due(t);
+        return with_grace(t, loss_due(t));
     if (rule == TL_LAW_US_03)
         return billing_due(t);
     if (rule == TL_LAW_US_17)

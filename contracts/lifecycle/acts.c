@@ -1,5 +1,6 @@
 /* Acts before the rules: what an entry did, or asks leave for. */
 #include "balance/balance.h"
+#include "known_since.h"
 #include "lifecycle.h"
 #include "person/person.h"
 
@@ -301,6 +302,34 @@ static void judge_unaware(struct tl_judgment *judgment, const struct work *w,
     tl_law_judge(judgment, w->policy, &c, &facets, act);
 }
 
+static bool is_broken(const struct tl_judgment *judgment, uint8_t rule)
+{
+    for (uint32_t i = 0; i < judgment->count; i++) {
+        if (judgment->broken[i].rule == rule)
+            return true;
+    }
+    return judgment->count == TL_JUDGMENT_MAX; /* it may be among those that had no room */
+}
+
+/* Keeps the rules that the act also broke by what its member could know. */
+static void excuse_unknown(struct run *r, const struct work *w, const struct tl_act *act,
+                           struct tl_judgment *judgment)
+{
+    struct tl_judgment then;
+    struct known_case known;
+    uint32_t kept = 0;
+
+    if (!tl_case_as_known(r, w, act, &known))
+        return;
+    tl_law_judge(&then, w->policy, &known.c, &known.facets, act);
+    for (uint32_t i = 0; i < judgment->count; i++) {
+        if (is_broken(&then, judgment->broken[i].rule))
+            judgment->broken[kept++] = judgment->broken[i];
+    }
+    judgment->count = (uint8_t)kept;
+    judgment->allowed = kept == 0;
+}
+
 void tl_act_judge(struct run *r, const struct work *w, struct tl_act *act,
                   struct tl_judgment *judgment)
 {
@@ -318,6 +347,8 @@ void tl_act_judge(struct run *r, const struct work *w, struct tl_act *act,
         judge_unaware(judgment, w, act);
     else
         tl_law_judge(judgment, w->policy, &w->c, &w->facets, act);
+    if (act->happened && !judgment->allowed)
+        excuse_unknown(r, w, act, judgment);
     tl_run_rests_on(r, judgment);
     act->lull = NULL;
     act->lulls = 0;

@@ -152,6 +152,8 @@ static uint64_t decide(struct run *r, struct work *w, const struct tl_id *id, en
     index = emit(r, &leaf, &hash);
     if (w != NULL)
         tl_leaf_note(r, w, index, &hash);
+    if (w != NULL && r->witnesses != 0)
+        tl_notes_decision(r, index, type, body);
     return index;
 }
 

@@ -66,6 +66,23 @@ void tl_notes_author(const struct run *r, struct work *w)
     add_parties(r, r->entry_leaf, w->parties);
 }
 
+void tl_notes_witness(struct run *r, uint32_t member)
+{
+    r->witnesses |= UINT32_C(1) << member;
+    add_parties(r, r->entry_leaf, r->witnesses);
+}
+
+void tl_notes_decision(const struct run *r, uint64_t leaf, enum tl_type type, const void *body)
+{
+    const struct tl_body_commission *commission = body;
+
+    if (type == TL_DECISION_COMMISSION_DUE)
+        add_parties(r, leaf, r->witnesses & UINT32_C(1) << commission->agency);
+    else if (type == TL_DECISION_ALLOCATION || type == TL_DECISION_DENIED ||
+             type == TL_DECISION_DUPLICATE || type == TL_DECISION_VIOLATION)
+        add_parties(r, leaf, r->witnesses);
+}
+
 static struct tl_case_stood stood_now(const struct tl_case *c, int32_t on)
 {
     return (struct tl_case_stood){.on = on,

@@ -257,6 +257,7 @@ struct run {
     uint64_t entry_leaf;
     struct tl_hash entry_hash; /* of that leaf, as in the log's tree */
     bool third_party;          /* its author neither owns nor holds the case, since rules 16 */
+    uint32_t witnesses;        /* members that see it and its money, and no more: notes.c */
     uint32_t decisions;        /* of the present cause */
     uint64_t unreviewed[2];    /* rules of law it rests on whose rows nobody reviewed: bits */
     /* The keys under which the entry at hand reported something, and whether a report is being
@@ -354,6 +355,10 @@ void tl_notes_case_done(struct run *r, struct work *w);
 void tl_notes_stood(const struct run *r, struct work *w);
 /* The entry at hand and what it leads to are its author's to see, party or not. */
 void tl_notes_author(const struct run *r, struct work *w);
+/* That member sees the entry at hand, its findings and what it does to the member's own money,
+ * even if it may not read the case.  tl_notes_decision shows it such a decision. */
+void tl_notes_witness(struct run *r, uint32_t member);
+void tl_notes_decision(const struct run *r, uint64_t leaf, enum tl_type type, const void *body);
 /* What is done to it from here on belongs to that day: what was done is noted.  tl_notes_timer: the
  * same where time does it, and not an entry of today that makes time go over a day again. */
 void tl_notes_day(struct run *r, struct work *w, int32_t on);

@@ -1,0 +1,279 @@
+/* Which entries of other members the owner is asked to review, and what is kept to undo them. */
+#include "review.h"
+
+#include "entries.h"
+#include "lifecycle/lifecycle.h"
+
+#include "tl/check.h"
+
+#include <string.h>
+
+TL_DEFINE_RECORD(tl_review, TL_REVIEW_FIELDS)
+TL_DEFINE_RECORD(tl_claim, TL_CLAIM_FIELDS)
+
+/* ---- state ---- */
+
+static struct tl_state_key key_of(const struct work *w, uint8_t more)
+{
+    struct tl_state_key key = {{TL_STATE_REVIEW}, (uint8_t)(1u + TL_ID_BYTES + more)};
+
+    memcpy(key.b + 1, w->c.id.b, TL_ID_BYTES);
+    return key;
+}
+
+static struct tl_state_key review_key(const struct work *w, uint64_t leaf)
+{
+    struct tl_state_key key = key_of(w, sizeof leaf);
+
+    tl_put_u64be(key.b + 1 + TL_ID_BYTES, leaf);
+    return key;
+}
+
+static struct tl_state_key claim_key(const struct work *w, uint8_t guard, uint8_t debtor)
+{
+    struct tl_state_key key = key_of(w, 2);
+
+    key.b[1 + TL_ID_BYTES] = guard;
+    key.b[2 + TL_ID_BYTES] = tl_guard_is_personal(guard) ? debtor : 0;
+    return key;
+}
+
+static bool load(struct run *r, struct tl_state_key key, const struct tl_record *record, void *out,
+                 struct tl_buf *room)
+{
+    struct tl_bytes value;
+    enum tl_status status = tl_overlay_get(r->state, tl_state_key_bytes(&key), &value);
+
+    if (status == TL_OK && room != NULL) {
+        tl_buf_put(room, value.ptr, value.len);
+        value = tl_buf_bytes(room);
+    }
+    if (status == TL_OK && tl_record_decode(record, out, value) != TL_OK)
+        status = TL_ERR_CORRUPT;
+    if (status != TL_ERR_NOT_FOUND)
+        tl_run_fail(r, status);
+    return status == TL_OK;
+}
+
+static void put(struct run *r, struct tl_state_key key, const struct tl_record *record,
+                const void *value)
+{
+    if (value != NULL)
+        tl_run_put(r, &key, record, value);
+    else if (r->status == TL_OK)
+        tl_run_fail(r, tl_overlay_put(r->state, tl_state_key_bytes(&key), TL_BYTES_NONE));
+}
+
+bool tl_review_load(struct run *r, const struct work *w, uint64_t leaf, struct tl_review *out,
+                    struct tl_buf *room)
+{
+    return load(r, review_key(w, leaf), &tl_review_record, out, room);
+}
+
+void tl_review_put(struct run *r, const struct work *w, uint64_t leaf, const struct tl_review *one)
+{
+    put(r, review_key(w, leaf), &tl_review_record, one);
+}
+
+bool tl_claim_load(struct run *r, const struct work *w, uint8_t guard, uint8_t debtor,
+                   struct tl_claim *out)
+{
+    return load(r, claim_key(w, guard, debtor), &tl_claim_record, out, NULL);
+}
+
+void tl_claim_put(struct run *r, const struct work *w, uint8_t guard, uint8_t debtor,
+                  const struct tl_claim *one)
+{
+    put(r, claim_key(w, guard, debtor), &tl_claim_record, one);
+}
+
+/* ---- before an entry ---- */
+
+struct tl_review tl_review_of(const struct work *w, uint8_t debtor)
+{
+    const struct tl_debtor *d = &w->facets.debtor[debtor].d;
+
+    return (struct tl_review){.chapter = d->chapter,
+                              .bankruptcy_on = w->c.bankruptcy_on,
+                              .deceased_on = w->c.deceased_on,
+                              .ceased_on = w->c.ceased_on,
+                              .idtheft_on = w->c.idtheft_on,
+                              .service_from_on = d->service_from_on,
+                              .service_until_on = d->service_until_on};
+}
+
+static int64_t net_today(const struct run *r, const struct work *w)
+{
+    return tl_case_net(&w->c) + tl_case_pending(&w->c, r->clock.closed_on + 1);
+}
+
+/* A discharge is kept whoever records it: no other entry brings the debt back. */
+void tl_review_begin(const struct run *r, const struct work *w, const struct tl_entry *e,
+                     const union tl_body *b, struct review_before *before)
+{
+    before->watched = tl_run_has(r, FIX_OWNER_UNDOES) && !r->rerun && !r->relaying &&
+                      (r->author.member != w->c.owner || e->type == TL_ENTRY_BANKRUPTCY_DISCHARGED);
+    before->refusals = w->c.denials + w->c.duplicates;
+    before->debtor = tl_entry_debtor(w, e, b);
+    if (!before->watched)
+        return;
+    before->holder = r->author.member == w->c.holder;
+    before->ended = tl_case_ended(&w->c);
+    before->guards = tl_guards_of(w, before->debtor);
+    before->net_minor = net_today(r, w);
+    before->paid_minor = w->c.paid_minor;
+    before->disputes = w->c.disputes.count;
+    memcpy(before->dispute, w->dispute, before->disputes * sizeof w->dispute[0]);
+    before->review = tl_review_of(w, before->debtor);
+}
+
+/* ---- after it ---- */
+
+/* An answer to an offer, a receipt, or a note: it neither moves money nor binds the owner. */
+static bool is_routine(uint16_t type)
+{
+    static const uint16_t types[] = {
+        TL_ENTRY_PLACEMENT_ACCEPT, TL_ENTRY_PLACEMENT_REJECT,    TL_ENTRY_DEBT_SALE_ACCEPT,
+        TL_ENTRY_ERASURE_ATTESTED, TL_ENTRY_DEBT_BUYBACK_ACCEPT, TL_ENTRY_BUREAU_ACK,
+        TL_ENTRY_FURNISHED,        TL_ENTRY_FURNISH_CORRECT,     TL_ENTRY_FURNISH_DELETE,
+        TL_ENTRY_CONTACT_ATTEMPT,  TL_ENTRY_CONTACT_INBOUND,     TL_ENTRY_DELIVERY_RESULT,
+        TL_ENTRY_ZONES_FOUND,      TL_ENTRY_DEBIT_NOTICE,        TL_ENTRY_RECORD};
+
+    for (size_t i = 0; i < sizeof types / sizeof types[0]; i++) {
+        if (types[i] == type)
+            return true;
+    }
+    return false;
+}
+
+static bool moves_payment(uint16_t type)
+{
+    return type == TL_ENTRY_PAYMENT || type == TL_ENTRY_PAYMENT_SHARE ||
+           type == TL_ENTRY_PAYMENT_REVERSAL;
+}
+
+static bool decides_bankruptcy(uint16_t type)
+{
+    return type == TL_ENTRY_BANKRUPTCY_DISCHARGED || type == TL_ENTRY_REAFFIRMED;
+}
+
+/* An entry closes one at most. */
+static const struct tl_open_dispute *dispute_closed(const struct work *w,
+                                                    const struct review_before *before)
+{
+    uint32_t at = 0;
+
+    if (w->c.disputes.count >= before->disputes)
+        return NULL;
+    while (at < w->c.disputes.count && w->dispute[at].leaf == before->dispute[at].leaf)
+        at++;
+    return &before->dispute[at];
+}
+
+/* Service that is over protects nobody, but has lowered the interest. */
+static bool stood(const struct review_before *before, uint8_t guard)
+{
+    return guard == TL_HOLD_SCRA ? before->review.service_from_on != TL_DATE_NONE
+                                 : guards_have(before->guards, guard);
+}
+
+/* `before` NULL: the entry cannot be undone, so nothing lifts the protection along with it. */
+static void claim_note(struct run *r, const struct work *w, uint8_t guard, uint8_t debtor,
+                       const struct review_before *before)
+{
+    struct tl_claim claim;
+    const bool claimed = tl_claim_load(r, w, guard, debtor, &claim);
+
+    if (before == NULL) {
+        if (claimed)
+            tl_claim_put(r, w, guard, debtor, NULL);
+        return;
+    }
+    if (!stood(before, guard))
+        claim = (struct tl_claim){.first_leaf = r->entry_leaf};
+    else if (!claimed)
+        return;
+    claim.entries++;
+    claim.members |= UINT32_C(1) << r->author.member;
+    tl_claim_put(r, w, guard, debtor, &claim);
+}
+
+static void keep(struct run *r, const struct work *w, const struct tl_entry *e,
+                 const union tl_body *b, struct tl_review review)
+{
+    uint8_t memory[REVIEW_ENTRY_BYTES];
+    struct tl_buf bytes = tl_buf(memory, sizeof memory);
+    const bool fits = tl_entry_encode(&bytes, e, b);
+
+    TL_CHECK(fits); /* none of these types has a list or more than three texts */
+    review.member = (uint8_t)r->author.member;
+    review.entry = tl_buf_bytes(&bytes);
+    tl_review_put(r, w, r->entry_leaf, &review);
+}
+
+static void ask(struct run *r, struct work *w, uint16_t type, bool undoable)
+{
+    const struct why why = tl_why_entry(r, r->clock.closed_on + 1, "engine.review",
+                                        "the owner accepts or undoes what another party records");
+
+    tl_decide(r, w, TL_DECISION_REVIEW_DUE, &why,
+              &(struct tl_body_review_due){type, r->k->member[r->author.member].id,
+                                           r->k->member[w->c.owner].id, undoable});
+}
+
+/* True: the entry is kept, so that it can be undone. */
+static bool review(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b,
+                   const struct review_before *before)
+{
+    const struct tl_open_dispute *closed = dispute_closed(w, before);
+    const bool paid = w->c.paid_minor != before->paid_minor;
+    uint8_t memory[64];
+    struct tl_buf room = tl_buf_by(r->rules, memory, sizeof memory);
+    struct tl_review one = before->review;
+    bool undoable;
+
+    one.lifted = before->guards & ~tl_guards_of(w, before->debtor);
+    one.ended = !before->ended && tl_case_ended(&w->c) && !paid;
+    if (one.lifted == 0 && !one.ended && !decides_bankruptcy(e->type) && before->holder)
+        return false;
+    if (!before->holder && (is_routine(e->type) || (moves_payment(e->type) && !paid)))
+        return false;
+    if (closed != NULL) {
+        tl_list_add(&one.closed, &room, &tl_open_dispute_record, closed);
+        one.lowered_minor = before->net_minor - net_today(r, w);
+    }
+    TL_CHECK(!room.full);
+    undoable = moves_payment(e->type) || decides_bankruptcy(e->type) || one.lifted != 0 ||
+               closed != NULL || w->c.disputes.count > before->disputes ||
+               tl_guard_asked(e, b) != GUARD_NONE;
+    if (undoable)
+        keep(r, w, e, b, one);
+    if (r->author.member != w->c.owner)
+        ask(r, w, e->type, undoable);
+    return undoable;
+}
+
+void tl_review_end(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b,
+                   const struct review_before *before)
+{
+    const uint8_t guard = tl_guard_asked(e, b);
+    bool kept;
+
+    if (!tl_run_has(r, FIX_OWNER_UNDOES) || r->rerun ||
+        w->c.denials + w->c.duplicates != before->refusals)
+        return;
+    kept = before->watched && review(r, w, e, b, before);
+    if (guard != GUARD_NONE)
+        claim_note(r, w, guard, before->debtor, kept ? before : NULL);
+}
+
+/* Its claim is never counted down, so the protection stays when a like entry is undone. */
+void tl_apply_reviewed(struct run *r, struct work *w, const struct tl_body_reviewed *b)
+{
+    struct tl_review one;
+
+    if (b->entry_leaf >= r->entry_leaf)
+        tl_finding(r, w, TL_DECISION_DENIED, TL_ENTRY_REVIEWED, "there is no such record yet");
+    else if (tl_review_load(r, w, b->entry_leaf, &one, NULL))
+        tl_review_put(r, w, b->entry_leaf, NULL);
+}
