@@ -1382,6 +1382,9 @@ static const struct body {
     {"listed", "open_minor due_on:d complete_on:d with_credits:b"},
     {"credit_moved", "- - amount_minor"},
     {"undo", "about entry_ref:t entry_on:d payment:t bucket:bucket amount_minor"},
+    {"overrule", "entry_leaf about member:t payment:t amount_minor note:t"},
+    {"reviewed", "entry_leaf"},
+    {"review_due", "about member:t owner:t undoable:b"},
     {"rate", "rate_bp from_on:d notice:y"},
     {"payment", "payment:t amount_minor method:method"},
     {"postdated", "payment:t amount_minor deposit_on:d"},
@@ -1668,6 +1671,9 @@ static const struct type {
     {14055, "finding", "The entry has no effect and is to be sent again"},
     {15010, "record", "An act recorded elsewhere"},
     {15020, "undo", "An entry is undone"},
+    {15030, "review_due", "The owner is asked to review an entry"},
+    {15031, "overrule", "The owner undoes an entry"},
+    {15032, "reviewed", "The owner accepts an entry"},
     {16010, "vault", "Personal data is kept"},
     {16011, "vault_access", "A member may read the personal data"},
     {16012, "vault_access", "A member may no longer read the personal data"},
@@ -2212,7 +2218,8 @@ static void post_entry(const struct event *e)
 /* No leaf states the paid part of an undone charge, or what a recalculated settlement forgave. */
 static void follow_unstated(const struct event *e)
 {
-    int64_t about = e->type->code == TYPE_UNDO ? number_of(e, "about") : 0;
+    int64_t about =
+        e->type->code == TYPE_UNDO || e->type->code == 15031 ? number_of(e, "about") : 0;
     int64_t net = number_of(e, "owed_minor") - number_of(e, "credit_minor");
     if (about == TYPE_CHARGE || about == TYPE_PAYMENT_REVERSAL)
         account.undone = number_of(e, "amount_minor");

@@ -144,7 +144,9 @@ class Offers:
         return self.commands[self.command(step)]
 
     def form(self, step):
-        [path] = [path for name, path in self.forms if name == self.operation(step) and path.endswith(step.form)]
+        """A case's own form, where the operation also has one for an account number."""
+        paths = [path for name, path in self.forms if name == self.operation(step) and path.endswith(step.form)]
+        [path] = [path for path in paths if "{id}" in path] or paths
         return path
 
     def check_covered(self, steps):
@@ -153,6 +155,8 @@ class Offers:
         refused = {self.operation(step) for step in steps if step.refused} | {"list_notes", "list_waiting_reports", "confirm_report", "reject_report"}
         recorded |= {"engage", "engagements"}  # they have no form: test_parties.py
         refused |= {"change_engagement", "list_engagements"}
+        recorded |= {"review", "review accept", "review undo"}  # they name a record: test_reviews.py
+        refused |= {"list_reviews", "accept_entry", "undo_entry"}
         same(self.commands.keys() - recorded, set(), "commands without a step that they record")
         same(set(self.commands.values()) - refused, set(), "operations without a step that they refuse")
 

@@ -1,5 +1,6 @@
 /* Records what staff learn about a consumer, and undoes it. */
 #include "act.h"
+#include "overrule.h"
 
 #include "base/date_read.h"
 #include "base/mem.h"
@@ -314,6 +315,10 @@ enum tl_status tl_consumer_undo(struct tl_workspace *ws,
     step.what = what;
     begin(&r, ws, &request->who, TL_TARGET_EITHER, why);
     tl_act_name(&r.a, "undo", request->fact);
+    if (request->fact == TL_FACT_BANKRUPT && request->reason != TL_UNDO_ENDED)
+        tl_act_undo_discharges(&r.a, r.debtor,
+                               request->reason == TL_UNDO_ERROR ? "recorded in error"
+                                                                : "the bankruptcy is disproved");
     for (; step.debt < r.a.debts && r.a.status == TL_OK; step.debt++) {
         const struct tl_case *c = &r.a.debt[step.debt].c;
 

@@ -69,7 +69,10 @@ static bool take(void *host, const struct tl_db_row *row)
             *strrchr(entry.name, '#') = '\0';
     }
     if (entry.mine && entry.ref[0] != '\0' && !tl_act_has_ref(r->a, r->debt, r->type, entry.ref))
-        counts = false; /* undone */
+        counts = false;                        /* undone */
+    entry.reversed = row->cell[6].number != 0; /* by the owner */
+    if (entry.reversed && r->type == TL_ENTRY_PAYMENT_REVERSAL)
+        counts = false;
     if (counts && entry.amount_minor >= 0)
         keep(r, &entry);
     tl_json_free(body);
@@ -86,9 +89,9 @@ static void read_type(struct reading *r, uint16_t type)
 
     r->type = type;
     tl_db_few(r->a->book->db,
-              "SELECT body, leaf, date, ref, author, recorded FROM leaf WHERE case_id = ? AND leaf "
-              "> ? AND"
-              " type = ? AND void = 0 ORDER BY leaf",
+              "SELECT body, leaf, date, ref, author, recorded, (SELECT count(*) FROM review v WHERE"
+              " v.leaf = l.leaf AND v.answer = 'undone') FROM leaf l WHERE case_id = ? AND leaf > ?"
+              " AND type = ? AND void = 0 ORDER BY leaf",
               cells, 3, &(struct tl_db_visitor){take, r});
 }
 
@@ -220,7 +223,7 @@ bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool ag
     if (a->status == TL_OK && a->steps == before && !again)
         doubt_earlier(a, &entries, &step);
     tl_mem_free(entries.item);
-    if (a->steps == before)
+    if (a->steps == before && (a->whole || step.type != TL_ENTRY_PAYMENT))
         tl_act_drop_former(a);
     return a->status == TL_OK && a->steps == before;
 }

@@ -39,6 +39,22 @@ static void doubt_date(struct tl_action_session *a)
     tl_act_doubt(a, "%s is before the invoice date, %s", day[0], day[1]);
 }
 
+/* The member may not read the debt, so nothing is checked against its balance.  Its history no
+ * longer tells two payments apart either, so the reference follows from the member's own. */
+static void pay_late(struct tl_action_session *a, const struct tl_pay_request *request,
+                     int64_t amount)
+{
+    const struct tl_act_entries earlier = tl_act_entries(a, TL_ENTRY_PAYMENT);
+
+    if (request->listed == TL_PAY_LISTED_YES)
+        tl_act_fail(a, TL_ERR_USAGE, "listed",
+                    "the debt has left your member, and so have its lists");
+    tl_act_name(a, "pay", amount + (int64_t)earlier.count * (TL_AMOUNT_MAX + 1));
+    tl_mem_free(earlier.item);
+    a->debt[0].share = amount;
+    tl_act_doubt(a, "%s has left you, so its owner may review this payment", a->debt[0].number);
+}
+
 enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *request,
                       struct tl_sink *sink, struct tl_why *why)
 {
@@ -51,7 +67,9 @@ enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *requ
     tl_act_name(&a, "pay", amount);
     if (!tl_act_is_new(&a, step, request->again))
         return tl_act_end(&a, sink);
-    if (!tl_act_is_listed(&a, &step, request->listed) && a.status == TL_OK) {
+    if (a.debt[0].former) {
+        pay_late(&a, request, amount);
+    } else if (!tl_act_is_listed(&a, &step, request->listed) && a.status == TL_OK) {
         tl_act_doubt_excess(&a, amount);
         doubt_date(&a);
         divide(&a, amount);

@@ -307,6 +307,11 @@ void tl_act_drop_former(struct tl_action_session *a)
             a->debt[kept++] = a->debt[i];
         }
     }
+    if (kept == 0 && a->debts > 0 && a->whole)
+        tl_act_fail(a, TL_ERR_NOT_FOUND, "name",
+                    "your member owns or holds no debt of customer '%s' any more; a late payment "
+                    "needs the account number",
+                    a->target->name);
     a->debts = kept;
     if (kept == 0)
         tl_act_fail(a, TL_ERR_NOT_FOUND, "name", "your member owns or holds no debt %s'%s'",

@@ -286,7 +286,7 @@ static void post_adjusted(struct statement *s, const struct tl_json *row)
  * was still owed.  And a backdated entry changes what a settlement forgave. */
 static void follow_unstated(struct statement *s, const struct tl_json *row)
 {
-    const int64_t about = is(row, "UNDO") ? of_body(row, "about") : 0;
+    const int64_t about = is(row, "UNDO") || is(row, "OVERRULE") ? of_body(row, "about") : 0;
     const int64_t net = of_body(row, "owed_minor") - of_body(row, "credit_minor");
 
     if (about == TL_ENTRY_CHARGE || about == TL_ENTRY_PAYMENT_REVERSAL)

@@ -129,6 +129,13 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_complaint,
          &tl_cmd_complaint_answer,
      }},
+    {"entries by other parties",
+     "agencies",
+     {
+         &tl_cmd_review,
+         &tl_cmd_review_accept,
+         &tl_cmd_review_undo,
+     }},
     {"placements with agencies",
      "agencies",
      {

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#define OVERRULED "It was record {entry_leaf}, by {member}. Reason: {note}"
+
 /* The first that fits counts. */
 static const struct tl_sentence sentences[] = {
     {"NOTICE", "kind=undeliverable", TL_TOPIC_PROBLEM, "A letter came back", NULL},
@@ -78,6 +80,17 @@ static const struct tl_sentence sentences[] = {
     {"UNDO", "about=AGREEMENT", TL_TOPIC_MONEY, "Opening of the case undone",
      "[It was dated {entry_on}.]"},
     {"UNDO", NULL, TL_TOPIC_MONEY, "An earlier entry was undone", "[It was dated {entry_on}.]"},
+    {"OVERRULE", "about=PAYMENT", TL_TOPIC_MONEY, "The owner undid a payment of {amount_minor}",
+     OVERRULED},
+    {"OVERRULE", "about=PAYMENT_SHARE", TL_TOPIC_MONEY,
+     "The owner undid a payment of {amount_minor}", OVERRULED},
+    {"OVERRULE", "about=PAYMENT_REVERSAL", TL_TOPIC_MONEY,
+     "The owner undid a reversal: the payment counts again", OVERRULED},
+    {"OVERRULE", "about=BANKRUPTCY_DISCHARGED", TL_TOPIC_PROTECTION, "The owner undid a discharge",
+     OVERRULED},
+    {"OVERRULE", NULL, TL_TOPIC_PROTECTION, "The owner undid an earlier entry", OVERRULED},
+    {"REVIEW_DUE", NULL, TL_TOPIC_BOOKKEEPING, "The owner was asked to review this", NULL},
+    {"REVIEWED", NULL, TL_TOPIC_BOOKKEEPING, "The owner accepted record {entry_leaf}", NULL},
     {"PROMISE_TO_PAY", NULL, TL_TOPIC_DEAL, "Promised to pay {amount_minor}[ by {pay_by_on}]",
      NULL},
     {"PROMISE_KEPT", NULL, TL_TOPIC_DEAL, "Promise kept", "{paid_minor} paid of {amount_minor}."},

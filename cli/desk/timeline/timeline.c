@@ -158,7 +158,9 @@ static void name_undone(const struct tl_json *event, struct tl_json *body)
 {
     const struct tl_type_info *type = tl_type_find((uint16_t)tl_json_get_int(body, "about"));
 
-    if (strcmp(tl_json_get_str(event, "type"), "UNDO") == 0 && type != NULL)
+    if ((strcmp(tl_json_get_str(event, "type"), "UNDO") == 0 ||
+         strcmp(tl_json_get_str(event, "type"), "OVERRULE") == 0) &&
+        type != NULL)
         tl_json_set_str(body, "about", type->name);
 }
 

@@ -85,6 +85,7 @@ extern const struct tl_table tl_table_due_date;
 extern const struct tl_table tl_table_contact;
 extern const struct tl_table tl_table_day;
 extern const struct tl_table tl_table_dispute;
+extern const struct tl_table tl_table_review;
 extern const struct tl_table tl_table_promise;
 extern const struct tl_table tl_table_timer;
 extern const struct tl_table tl_table_violation;

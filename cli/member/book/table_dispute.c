@@ -57,6 +57,26 @@ static void put_returned(struct tl_casebook *book, const struct tl_book_leaf *le
                 cells);
 }
 
+/* The owner undid a dispute, or the answer to one. */
+static void put_overruled(struct tl_casebook *book, const struct tl_book_leaf *leaf)
+{
+    const struct tl_cell entry = tl_book_number(leaf->body, "entry_leaf");
+    const struct tl_cell undone[] = {leaf->date, tl_book_day(&leaf->date), entry};
+    const struct tl_cell reopened[] = {leaf->case_id, entry};
+
+    TL_BOOK_RUN(book,
+                "UPDATE dispute SET answered_on = ?, days = ? - opened_day, outcome = 'undone'"
+                " WHERE leaf = ?",
+                undone);
+    TL_BOOK_RUN(book,
+                "UPDATE dispute SET answered_on = NULL, days = NULL, outcome = NULL, answer_ref ="
+                " NULL WHERE leaf = (SELECT max(d.leaf) FROM dispute d CROSS JOIN leaf l WHERE"
+                " d.case_id = ? AND l.leaf = ? AND l.type IN ('DISPUTE_RESOLVED',"
+                " 'DISPUTE_FRIVOLOUS') AND d.leaf < l.leaf AND d.answered_on = l.date AND"
+                " coalesce(d.answer_ref, '') = coalesce(l.ref, ''))",
+                reopened);
+}
+
 static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
     static const char *const rejections[] = {"VERIFICATION_SENT", "DISPUTE_FRIVOLOUS",
@@ -74,6 +94,8 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         put_answer(book, leaf, tl_book_word(leaf->body, "outcome"));
     else if (tl_book_is(leaf->type, rejections))
         put_answer(book, leaf, tl_cell_text("rejected"));
+    else if (tl_book_type_is(leaf, "OVERRULE"))
+        put_overruled(book, leaf);
     else if (tl_book_type_is(leaf, "DELIVERY_RESULT") && !tl_json_get_bool(leaf->body, "delivered"))
         put_returned(book, leaf);
 }

@@ -190,7 +190,8 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
         return;
     tl_book_entry_of(book, leaf, &entry);
     reversed = tl_json_get_bool(leaf->body, "reversed");
-    restored = money_of(leaf) > 0 && tl_book_entry_is(&entry, "UNDO");
+    restored = money_of(leaf) > 0 &&
+               (tl_book_entry_is(&entry, "UNDO") || tl_book_entry_is(&entry, "OVERRULE"));
     if (reversed)
         origin_find(book, leaf, ORIGIN "entry = ? ORDER BY leaf LIMIT 1", leaf->also, &origin);
     else if (restored)

@@ -143,6 +143,9 @@ static const char *undone_kind(struct tl_casebook *book, const struct tl_book_le
                                     tl_cell_int(tl_json_get_int(undo, "amount_minor"))};
     const char *kind = "correction";
 
+    if (tl_json_get(undo, "entry_leaf") != NULL) /* an OVERRULE brings back only these */
+        return about != NULL && about->code == TL_ENTRY_BANKRUPTCY_DISCHARGED ? "discharge"
+                                                                              : "dispute";
     tl_db_few(book->db,
               "SELECT p.kind FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE p.case_id = ? AND"
               " l.type = ? AND coalesce(l.ref, '') = ? ORDER BY CASE WHEN p.amount_minor = ? THEN 0"
@@ -239,6 +242,7 @@ static const struct source {
     {"PAYMENT_REVERSAL", "fee", "fee_minor", false, NULL},
     {"REFUND_PAID", "refund", "amount_minor", false, NULL},
     {"UNDO", "fee", NULL, false, by_undo},
+    {"OVERRULE", "fee", NULL, false, by_undo},
     {"BALANCE_ADJUSTED", "unexplained", NULL, false, by_adjusted},
     {"CANCEL_DEBT", "cancellation", NULL, true, by_cancel},
     {"DISPUTE_RESOLVED", "dispute", NULL, true, by_dispute},

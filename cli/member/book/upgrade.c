@@ -138,6 +138,7 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
     tl_db_script(book->db, tl_table_pending.tables);
     tl_db_keyless(book->db, "case_pending");
     tl_db_script(book->db, tl_table_due_date.tables);
+    tl_db_script(book->db, tl_table_review.tables);
     if (from >= 14 && from < 22)
         pend_moved(book);
     if (from < 23)

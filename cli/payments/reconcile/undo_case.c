@@ -417,7 +417,7 @@ static const char *obstacle_of(const struct history *h)
     if (disputes > 0 || c->reporting == TL_REPORTING_FURNISHED || c->legal != TL_LEGAL_NONE ||
         c->for_sale)
         return "the debt is disputed, reported, in court or for sale";
-    if (!tl_listing_follows(c) && c->voided.count == 0)
+    if (!tl_listing_follows(c) && (c->voided.count == 0 || c->voided_by_fact))
         return "the debt has ended";
     return h->undo->request.allow_later ? NULL : obstacle;
 }

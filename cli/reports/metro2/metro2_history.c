@@ -45,6 +45,11 @@ static bool came_back(const struct tl_metro2_leaf *leaf, size_t count, uint64_t 
     return false;
 }
 
+static bool undoes(const struct tl_metro2_leaf *leaf)
+{
+    return leaf->type == TL_ENTRY_UNDO || leaf->type == TL_ENTRY_OVERRULE;
+}
+
 /* The entry that first told of the money that leaf[at] brings back by undoing its reversal. */
 static const struct tl_metro2_leaf *first_told(const struct tl_metro2_leaf *leaf, size_t at)
 {
@@ -54,7 +59,7 @@ static const struct tl_metro2_leaf *first_told(const struct tl_metro2_leaf *leaf
     while (at-- > 0) {
         if (wanted == UINT64_MAX && leaf[at].received_minor == -amount)
             wanted = leaf[at].reverses;
-        else if (leaf[at].index == wanted && leaf[at].type != TL_ENTRY_UNDO)
+        else if (leaf[at].index == wanted && !undoes(&leaf[at]))
             return &leaf[at];
         else if (leaf[at].index == wanted)
             wanted = UINT64_MAX;
@@ -77,7 +82,7 @@ int64_t tl_metro2_received(const struct tl_metro2_export *export, const struct t
 
         if (entry == NULL || came_back(leaf, count, entry->index))
             continue;
-        if (entry->type == TL_ENTRY_UNDO)
+        if (undoes(entry))
             entry = first_told(leaf, i);
         if (entry != NULL && entry->type != TL_ENTRY_TAKEN_OVER && entry->date >= from_on &&
             entry->date <= until_on)

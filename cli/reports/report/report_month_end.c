@@ -231,7 +231,7 @@ static int64_t voided_charges(const struct tl_case *c)
     struct tl_body_fee part;
     int64_t sum = 0;
 
-    while (tl_list_next(&voided, &tl_body_fee_record, &part))
+    while (!c->voided_by_fact && tl_list_next(&voided, &tl_body_fee_record, &part))
         if (part.bucket != TL_BUCKET_PRINCIPAL && part.bucket != TL_BUCKET_TAX)
             sum += part.amount_minor;
     return sum;

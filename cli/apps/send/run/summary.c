@@ -388,6 +388,8 @@ void tl_summary_write(struct tl_summary *summary, const struct tl_round *round)
         count_add(&w, "person waiting",
                   "other owners' reports about a customer, to confirm or reject");
         count_add(&w, "work approvals", "proposals, suits and offers that wait for approval");
+        count_add(&w, "review", "entries by other parties that wait for your review");
+        count_add(&w, "review --undone", "your entries that an owner undid in the last 14 days");
         work_add(&w);
     }
     print(summary, &w);

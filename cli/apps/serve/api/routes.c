@@ -91,6 +91,9 @@ static const struct tl_route routes[] = {
     ROUTE(GET, "/v1/work", work, tl_op_work, PAGED),
     ROUTE(GET, "/v1/work/next", work, tl_op_work_next, PAGED),
     ROUTE(GET, "/v1/work/approvals", work, tl_op_approvals, PAGED),
+    ROUTE(GET, "/v1/reviews", work, tl_op_reviews, PAGED),
+    ROUTE(POST, "/v1/reviews/accept", work, tl_op_review_accept, 0),
+    ROUTE(POST, "/v1/reviews/undo", work, tl_op_review_undo, 0),
     ROUTE(POST, "/v1/work/exports", work, tl_op_export, 0),
     ROUTE(POST, "/v1/work/results", work, tl_op_result, 0),
 

@@ -39,6 +39,8 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/cases/*", "/help/staff/cases#read-a-case"},
     {"/cases*", "/help/staff/cases"},
     {"/customers/*", "/help/staff/cases#see-what-a-customer-owes"},
+    {"/forms/payment", "/help/guides/payments"},
+    {"/reviews", "/help/guides/other-parties"},
     {"/forms/invoice", "/help/guides/payments#record-one-invoice"},
     {"/forms/*", "/help/guides/payments"},
 

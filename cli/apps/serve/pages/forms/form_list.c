@@ -18,7 +18,20 @@ static const struct tl_form_field invoice_fields[] = {
     {"zip", "ZIP code", .look = TL_INPUT_SHORT},
     {.name = NULL}};
 
+static const struct tl_form_field payment_fields[] = {
+    {"case", "Account number", .look = TL_INPUT_SHORT},
+    {"amount_minor", .label = "Amount"},
+    {"method", .label = "Paid by"},
+    {"date", "Date", .note = "Leave it empty for today."},
+    {"ref", "Reference", .look = TL_INPUT_SHORT, .note = "Such as the check number."},
+    {.name = NULL}};
+
 const struct tl_plain_form tl_plain_forms[] = {
+    {"payment", "Record a payment",
+     .about = "This also works for an account that was recalled or returned.",
+     .button = "Save payment", .done = "The payment is recorded.", .back = "/money",
+     .operation = &tl_op_pay, .fields = payment_fields, .without = "customer currency",
+     .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
     {"invoice", "Record an invoice",
      .about = "The customer's details apply to all of the customer's open cases.",
      .button = "Save invoice", .done = "The invoice is recorded.", .back = "/cases",

@@ -26,9 +26,11 @@ static void leave(struct tl_page *page, const struct tl_plain_form *form,
     const char *outcome = tl_json_chars(tl_json_get(entry, "outcome"));
     const char *id = tl_json_chars(tl_json_get(entry, "case"));
     const bool repeat = outcome != NULL && strcmp(outcome, "unchanged") == 0;
+    /* The case has left the member, which cannot open it. */
+    const bool left = form->operation == &tl_op_pay && tl_json_get(entry, "balance_minor") == NULL;
 
     tl_page_notice(page, "%s", repeat ? "this was already recorded" : form->done);
-    if (id != NULL)
+    if (id != NULL && !left)
         tl_page_go(page, "/cases/%s", id);
     else
         tl_page_go(page, "%s", form->back);

@@ -122,7 +122,8 @@ void tl_desk_today(struct tl_page *page)
         return;
     }
     survey = tl_desk_survey(page);
-    if (!add_needs(page, survey) || !tl_desk_add_sender(page) || !tl_desk_add_claim(page))
+    if (!add_needs(page, survey) || !tl_desk_add_sender(page) || !tl_desk_add_claim(page) ||
+        !tl_desk_add_reviews(page))
         return;
     tl_desk_add_guesses(page);
     approvals = tl_desk_add_approvals(

@@ -76,6 +76,8 @@ void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey, si
 int64_t tl_desk_add_approvals(struct tl_page *page, const struct tl_today_part *part);
 /* Sets `guesses` for parts/guesses. */
 void tl_desk_add_guesses(struct tl_page *page);
+/* Sets `reviews`, `to_review` and `undone` for parts/reviews. */
+bool tl_desk_add_reviews(struct tl_page *page);
 /* Sets `exports`. */
 void tl_desk_add_exports(struct tl_page *page, const struct tl_json *survey);
 /* Sets `claim` if the person has an account. */
@@ -100,6 +102,9 @@ void tl_desk_reply_undo(struct tl_page *page);
 void tl_desk_reply_stop(struct tl_page *page);
 void tl_desk_guesses(struct tl_page *page);
 void tl_desk_guesses_decide(struct tl_page *page);
+void tl_desk_reviews(struct tl_page *page);
+void tl_desk_reviews_undone(struct tl_page *page);
+void tl_desk_review_answer(struct tl_page *page);
 void tl_desk_approvals(struct tl_page *page);
 void tl_desk_approval(struct tl_page *page);
 void tl_desk_approval_answer(struct tl_page *page);

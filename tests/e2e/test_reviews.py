@@ -1,0 +1,105 @@
+"""A recalled agency's late payments post in every way, and the owner accepts or undoes them, and a false discharge."""
+import os
+
+from agencies import Agencies, after, same
+from consortium import MEMBERS, expect, wait_until
+from opinions import second_opinion
+from paging import sign_in
+from serving import Server, today
+from test_agency_day import debt
+
+AGENCY, OWNER = "agency-a", "creditor"
+
+
+def owed(ledger, number):
+    ledger.level(AGENCY, OWNER)
+    return ledger.ask(OWNER, "case", "show", number)["owed_minor"]
+
+
+def waiting(ledger):
+    ledger.level(AGENCY, OWNER)
+    return ledger.ask(OWNER, "review")
+
+
+def late_payments(ledger, server):
+    paid, = ledger.ask(AGENCY, "pay", "R-1001", "10.00", "--ref", "CHK-1")["entries"]
+    expect(paid["outcome"] == "recorded" and "balance_minor" not in paid, f"the late payment: {paid}")
+    same(ledger.ask(AGENCY, "pay", "R-1001", "10.00", "--ref", "CHK-1")["entries"][0]["outcome"], "unchanged", "its repeat")
+    ledger.run(AGENCY, "pay", "R-1001", "1.00")
+    ledger.run(AGENCY, "pay", "R-1001", "1.00", "--again")
+    server.client().post("/v1/payments", case="R-1001", amount_minor=2000, ref="CHK-2")
+    page = sign_in(server, "manager").get("/money").follow("Record a payment")
+    page = page.submit("Save payment", 422, case="R-1001", amount_minor="30.00", ref="CHK-3").has("has left you")
+    page.submit("Save payment", sure="true").has("The payment is recorded")
+    ledger.run(AGENCY, "bank", ledger.write("bank.csv", f"Date,Description,Amount\n{today()},DEPOSIT R-1001,40.00\n"), code=None)
+    for row in ledger.ask(AGENCY, "bank", "inbox"):
+        ledger.run(AGENCY, "bank", "assign", row["entry"], "R-1001")
+    same(owed(ledger, "R-1001"), 70000 - 10200, "the balance after six late payments")
+    expect(ledger.run(AGENCY, "case", "show", "R-1001", code=None).returncode != 0, "the agency can read the debt")
+
+
+def answers(ledger, server):
+    rows = waiting(ledger)
+    same([(row["member"], row["type"], row["number"]) for row in rows], [(AGENCY, "PAYMENT", "R-1001")] * 6, "the list")
+    first, second, third, *_ = (str(row["record"]) for row in rows)
+    ledger.run(OWNER, "review", "undo", first, "--reason", "ask ann@example.com", code=4)
+    ledger.run(AGENCY, "review", "undo", first, "--reason", "mine", code=3)
+    for _ in range(2):
+        ledger.run(OWNER, "review", "undo", first, "--reason", "it is for another debt", "--not-personal")
+    ledger.run(OWNER, "review", "accept", second)
+    client, staff = server.client(), sign_in(server, "manager")
+    same(client.rows("/v1/reviews"), waiting(ledger), "the API's list")
+    client.post("/v1/reviews/undo", record=int(third), reason="typed twice")
+    page = staff.get("/").has("Recorded by other parties", "Payment of $20.00").follow("Accept or undo 3 entries")
+    page.submit("Undo", reason="never arrived").has("The entry is undone").submit("Accept").has("The entry is accepted")
+    ledger.run(OWNER, "review", "accept", "--payments-of", AGENCY)
+    same((waiting(ledger), owed(ledger, "R-1001")), ([], 70000 - 7100), "the list and the balance after the answers")
+    staff.get(f"/cases/{rows[0]['case']}").has("The owner undid a payment of $10.00", "it is for another debt")
+
+
+def agency_is_told(ledger, server):
+    ledger.level(OWNER, AGENCY)
+    same([row["reason"] for row in ledger.ask(AGENCY, "review", "--undone")], ["it is for another debt", "typed twice", "never arrived"],
+         "what the agency is told")
+    sign_in(server, "manager", "second").get("/").follow("See which, and why").has("never arrived")
+    for member in (OWNER, AGENCY):
+        same(sum(row["collected_minor"] for row in ledger.ask(member, "report", "collected")), 7100, f"money collected, says {member}")
+    expect("was reversed" in ledger.run(AGENCY, "pay", "R-1001", "10.00", "--ref", "CHK-1", code=None).stderr, "an undone payment again")
+
+
+def false_discharge(ledger):
+    ledger.run(AGENCY, "submit", "BANKRUPTCY_DISCHARGED", "--case", "D-1002", "--date", today(), "--set", "in_scope=true")
+    same(([row["type"] for row in waiting(ledger)], owed(ledger, "D-1002")), (["BANKRUPTCY_DISCHARGED"], 0), "the discharge")
+    ledger.run(OWNER, "person", "undo", "D-1002", "bankrupt", "disproved")
+    same((waiting(ledger), owed(ledger, "D-1002")), ([], 70000), "after the discharge is disproved")
+    ledger.run(OWNER, "person", "report", "D-1002", "bankrupt")
+    ledger.run(OWNER, "submit", "BANKRUPTCY_DISCHARGED", "--case", "D-1002", "--date", today(), "--set", "in_scope=true")
+    ledger.run(OWNER, "person", "undo", "D-1002", "bankrupt", "error")
+    case = ledger.ask(OWNER, "case", "show", "D-1002")
+    expect(case["owed_minor"] == 70000 and not case["holds"], f"after the owner's own mistake: {case}")
+    for number in ("D-1002", "R-1001"):
+        page = os.path.join(ledger.base, f"{number}.html")
+        ledger.run(OWNER, "case", "dossier", number, "--out", page)
+        second_opinion(ledger, "dossier", page)
+        with open(page, encoding="utf-8") as text:
+            expect("The owner undoes an entry" in text.read(), f"the dossier of {number} lacks the undo")
+
+
+def reviews(build, _):
+    with Agencies(build, today(-1), MEMBERS[:2], seats=1) as ledger:
+        ledger.environment["TZ"] = "UTC"
+        ledger.begin("US-TX")
+        ledger.load([debt(number, name, "TX", after(ledger.today, -40)) for number, name in (("R-1001", "Ann"), ("D-1002", "Bob"))])
+        for number in ("R-1001", "D-1002"):
+            ledger.run(OWNER, "placement", "offer", number, AGENCY)
+        ledger.level(OWNER, AGENCY)
+        ledger.run(AGENCY, "placement", "accept", "--all")
+        wait_until(lambda: {row.get("number") for row in ledger.ask(AGENCY, "query")} == {"R-1001", "D-1002"}, 60, "the numbers")
+        ledger.level(AGENCY, OWNER)
+        ledger.run(OWNER, "placement", "recall", "R-1001")
+        ledger.level(OWNER, AGENCY)
+        with Server(ledger[OWNER]) as ours, Server(ledger[AGENCY]) as theirs:
+            late_payments(ledger, theirs)
+            answers(ledger, ours)
+            agency_is_told(ledger, theirs)
+        false_discharge(ledger)
