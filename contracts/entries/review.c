@@ -198,17 +198,19 @@ static void claim_note(struct run *r, const struct work *w, uint8_t guard, uint8
     tl_claim_put(r, w, guard, debtor, &claim);
 }
 
-static void keep(struct run *r, const struct work *w, const struct tl_entry *e,
+/* False: it is too large, as only an entry with a list is. */
+static bool keep(struct run *r, const struct work *w, const struct tl_entry *e,
                  const union tl_body *b, struct tl_review review)
 {
     uint8_t memory[REVIEW_ENTRY_BYTES];
     struct tl_buf bytes = tl_buf(memory, sizeof memory);
-    const bool fits = tl_entry_encode(&bytes, e, b);
 
-    TL_CHECK(fits); /* none of these types has a list or more than three texts */
+    if (!tl_entry_encode(&bytes, e, b))
+        return false;
     review.member = (uint8_t)r->author.member;
     review.entry = tl_buf_bytes(&bytes);
     tl_review_put(r, w, r->entry_leaf, &review);
+    return true;
 }
 
 static void ask(struct run *r, struct work *w, uint16_t type, bool undoable)
@@ -246,8 +248,7 @@ static bool review(struct run *r, struct work *w, const struct tl_entry *e, cons
     undoable = moves_payment(e->type) || decides_bankruptcy(e->type) || one.lifted != 0 ||
                closed != NULL || w->c.disputes.count > before->disputes ||
                tl_guard_asked(e, b) != GUARD_NONE;
-    if (undoable)
-        keep(r, w, e, b, one);
+    undoable = undoable && keep(r, w, e, b, one);
     if (r->author.member != w->c.owner)
         ask(r, w, e->type, undoable);
     return undoable;

@@ -3,7 +3,7 @@ import os
 
 from agencies import Agencies, after, same
 from consortium import MEMBERS, expect, wait_until
-from opinions import second_opinion
+from governance import second_opinion
 from paging import sign_in
 from serving import Server, today
 from test_agency_day import debt
