@@ -288,12 +288,24 @@ static bool is_payment_before_judgment(const struct work *w, const struct tl_ent
            w->c.judged_on != TL_DATE_NONE && e->value_date < w->c.judged_on;
 }
 
+/* A backdated entry takes a later charge-off back, and the policy may not ask for it twice. */
+static void loss_again(struct run *r, struct work *w, const struct tl_case *rerun)
+{
+    const struct why why = tl_why_entry(r, w->c.floor_on, "engine.charge_off",
+                                        "it was charged off, but for the entry that is undone");
+
+    if (rerun->charged_off && !tl_policy_blocked(w->policy, &w->c, TL_CLASS_CHARGE_OFF))
+        (void)tl_case_charge_off(r, w, &why);
+}
+
 static void correct(struct run *r, struct work *w, const struct tl_entry *e,
                     struct recalculation *plan)
 {
     if (plan->step == RECALCULATION_INSTEAD)
         w->c.terms_leaf = r->entry_leaf;
     tl_correct_to(r, w, &plan->t, &plan->rerun, plan->dates);
+    if (e->type == TL_ENTRY_OVERRULE)
+        loss_again(r, w, &plan->rerun.w->c);
     w->paced = steps_cost_money(w->policy);
     if (is_payment_before_judgment(w, e))
         tl_finding(r, w, TL_DECISION_ALERT, e->type,

@@ -341,6 +341,7 @@ void tl_known_begin(const struct run *r, const struct work *w, struct known_befo
     struct slot slot[KNOWN_VALUES_MAX];
     uint32_t count;
 
+    before->denials = w->c.denials;
     before->shared = is_tracked(r) && (r->author.member != w->c.owner || w->c.holder != w->c.owner);
     if (!before->shared)
         return;
@@ -465,6 +466,8 @@ void tl_known_end(struct run *r, struct work *w, const struct tl_entry *e, const
     own_word(r, w, e, b, &all);
     if (before->shared)
         changes_note(r, w, e, before, &all);
+    if (e->type == TL_ENTRY_OVERRULE && w->c.denials == before->denials)
+        loss_put_off(r, w); /* no deadline ran while the undone entry stood */
     if (all.dirty)
         changes_store(r, w, &all);
 }

@@ -12,6 +12,7 @@
 
 /* The case before an entry. */
 struct known_before {
+    uint32_t denials;
     bool shared; /* false: nobody else acts on the debt, and nothing below is set */
     uint8_t holder;
     uint32_t debtors;

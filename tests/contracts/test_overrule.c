@@ -337,7 +337,7 @@ static void each_protection_goes_with_the_last_entry_that_asks_for_it(void **sta
         people_debt(&p, CITY, 3, 1, p.today - 200);
         recall();
         first = on(p.today - 9, NORTH, facts[i].type, 1, &facts[i].body);
-        second = says(NORTH, facts[i].type, &facts[i].body);
+        second = on(p.today - 9, NORTH, facts[i].type, 1, &facts[i].body);
         assert_int_equal(seen.reviews, 2);
         wait_days(6);
         undo(first, NORTH, facts[i].type);

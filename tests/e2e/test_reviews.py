@@ -42,7 +42,7 @@ def answers(ledger, server):
     rows = waiting(ledger)
     same([(row["member"], row["type"], row["number"]) for row in rows], [(AGENCY, "PAYMENT", "R-1001")] * 6, "the list")
     first, second, third, *_ = (str(row["record"]) for row in rows)
-    ledger.run(OWNER, "review", "undo", first, "--reason", "ask ann@example.com", code=4)
+    ledger.run(OWNER, "review", "undo", first, "--reason", "ask ann@example.com", code=6)
     ledger.run(AGENCY, "review", "undo", first, "--reason", "mine", code=3)
     for _ in range(2):
         ledger.run(OWNER, "review", "undo", first, "--reason", "it is for another debt", "--not-personal")
