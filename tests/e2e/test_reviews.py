@@ -44,8 +44,9 @@ def answers(ledger, server):
     first, second, third, *_ = (str(row["record"]) for row in rows)
     ledger.run(OWNER, "review", "undo", first, "--reason", "ask ann@example.com", code=6)
     ledger.run(AGENCY, "review", "undo", first, "--reason", "mine", code=3)
+    ledger.run(OWNER, "review", "undo", first, "--reason", "it is for another debt", "--not-personal", code=2)
     for _ in range(2):
-        ledger.run(OWNER, "review", "undo", first, "--reason", "it is for another debt", "--not-personal")
+        ledger.run(OWNER, "review", "undo", first, "--reason", "it is for another debt")
     ledger.run(OWNER, "review", "accept", second)
     client, staff = server.client(), sign_in(server, "manager")
     same(client.rows("/v1/reviews"), waiting(ledger), "the API's list")
