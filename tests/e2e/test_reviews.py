@@ -42,17 +42,17 @@ def answers(ledger, server):
     rows = waiting(ledger)
     same([(row["member"], row["type"], row["number"]) for row in rows], [(AGENCY, "PAYMENT", "R-1001")] * 6, "the list")
     first, second, third, *_ = (str(row["record"]) for row in rows)
-    ledger.run(OWNER, "review", "undo", first, "--reason", "ask ann@example.com", code=6)
+    ledger.run(OWNER, "review", "undo", first, "--reason", "ask ann@example.com", "--names-nobody", code=6)
     ledger.run(AGENCY, "review", "undo", first, "--reason", "mine", code=3)
-    ledger.run(OWNER, "review", "undo", first, "--reason", "it is for another debt", "--not-personal", code=2)
+    ledger.run(OWNER, "review", "undo", first, "--reason", "it is for another debt", code=2)
     for _ in range(2):
-        ledger.run(OWNER, "review", "undo", first, "--reason", "it is for another debt")
+        ledger.run(OWNER, "review", "undo", first, "--reason", "it is for another debt", "--names-nobody")
     ledger.run(OWNER, "review", "accept", second)
     client, staff = server.client(), sign_in(server, "manager")
     same(client.rows("/v1/reviews"), waiting(ledger), "the API's list")
-    client.post("/v1/reviews/undo", record=int(third), reason="typed twice")
+    client.post("/v1/reviews/undo", record=int(third), reason="duplicate")
     page = staff.get("/").has("Recorded by other parties", "Payment of $20.00").follow("Accept or undo 3 entries")
-    page.submit("Undo", reason="never arrived").has("The entry is undone").submit("Accept").has("The entry is accepted")
+    page.submit("Undo", reason="not-received").has("The entry is undone").submit("Accept").has("The entry is accepted")
     ledger.run(OWNER, "review", "accept", "--payments-of", AGENCY)
     same((waiting(ledger), owed(ledger, "R-1001")), ([], 70000 - 7100), "the list and the balance after the answers")
     staff.get(f"/cases/{rows[0]['case']}").has("The owner undid a payment of $10.00", "it is for another debt")
@@ -60,9 +60,9 @@ def answers(ledger, server):
 
 def agency_is_told(ledger, server):
     ledger.level(OWNER, AGENCY)
-    same([row["reason"] for row in ledger.ask(AGENCY, "review", "--undone")], ["it is for another debt", "typed twice", "never arrived"],
+    same([row["reason"] for row in ledger.ask(AGENCY, "review", "--undone")], ["it is for another debt", "duplicate", "not-received"],
          "what the agency is told")
-    sign_in(server, "manager", "second").get("/").follow("See which, and why").has("never arrived")
+    sign_in(server, "manager", "second").get("/").follow("See which, and why").has("not-received")
     for member in (OWNER, AGENCY):
         same(sum(row["collected_minor"] for row in ledger.ask(member, "report", "collected")), 7100, f"money collected, says {member}")
     expect("was reversed" in ledger.run(AGENCY, "pay", "R-1001", "10.00", "--ref", "CHK-1", code=None).stderr, "an undone payment again")

@@ -317,8 +317,7 @@ enum tl_status tl_consumer_undo(struct tl_workspace *ws,
     tl_act_name(&r.a, "undo", request->fact);
     if (request->fact == TL_FACT_BANKRUPT && request->reason != TL_UNDO_ENDED)
         tl_act_undo_discharges(&r.a, r.debtor,
-                               request->reason == TL_UNDO_ERROR ? "recorded in error"
-                                                                : "the bankruptcy is disproved");
+                               request->reason == TL_UNDO_ERROR ? "error" : "disproved");
     for (; step.debt < r.a.debts && r.a.status == TL_OK; step.debt++) {
         const struct tl_case *c = &r.a.debt[step.debt].c;
 

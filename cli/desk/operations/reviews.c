@@ -30,9 +30,12 @@ static const struct tl_param accept_params[] = {
     TL_PARAM_END};
 static const struct tl_param undo_params[] = {
     RECORD_PARAM(true),
-    TL_PARAM("reason", "why it is untrue; it goes on the ledger, and the entry's author sees it",
+    TL_PARAM("reason",
+             "why it is untrue, such as not-received; it goes on the ledger, and the entry's "
+             "author sees it",
              TEXT, .max = TL_REVIEW_REASON_MAX, .required = true),
-    TL_PARAM("not_personal", "the reason only looks like personal data", FLAG), TL_PARAM_END};
+    TL_PARAM("names_nobody", "the reason has several words, and no personal data", FLAG),
+    TL_PARAM_END};
 
 static enum tl_status answer(struct tl_workspace *ws, const struct tl_arguments *in,
                              struct tl_sink *sink, struct tl_why *why)
@@ -40,7 +43,7 @@ static enum tl_status answer(struct tl_workspace *ws, const struct tl_arguments 
     const struct tl_review_answer request = {.record = tl_in_number(in, "record"),
                                              .payments_of = tl_in_text(in, "payments_of"),
                                              .reason = tl_in_text(in, "reason"),
-                                             .not_personal = tl_in_flag(in, "not_personal")};
+                                             .not_personal = tl_in_flag(in, "names_nobody")};
 
     return tl_review_answer(ws, &request, sink, why);
 }

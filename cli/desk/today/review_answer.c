@@ -24,6 +24,10 @@ static void check(struct tl_action_session *a, const struct tl_review_answer *re
     if (reason[strspn(reason, " ")] == '\0' || strlen(reason) > TL_REVIEW_REASON_MAX)
         tl_act_fail(a, TL_ERR_USAGE, "reason", "an undo needs a reason of up to %u bytes",
                     TL_REVIEW_REASON_MAX);
+    if (strchr(reason, ' ') != NULL && !request->not_personal)
+        tl_act_fail(
+            a, TL_ERR_USAGE, "reason",
+            "the reason is free text, which may name a person, and the ledger keeps it forever");
 }
 
 static void answer_found(struct tl_action_session *a, const struct tl_review_answer *request,

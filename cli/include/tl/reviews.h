@@ -36,7 +36,7 @@ struct tl_review_answer {
     int64_t record;
     const char *payments_of; /* a member: accepts up to TL_REVIEW_ACCEPT_MAX of its payments */
     const char *reason;      /* set: undo.  It goes on the ledger */
-    bool not_personal;       /* the reason only looks like personal data */
+    bool not_personal;       /* needed for a reason of several words */
 };
 TL_MUST_USE enum tl_status tl_review_answer(struct tl_workspace *ws,
                                             const struct tl_review_answer *request,

@@ -3,6 +3,7 @@
 #include "target_options.h"
 
 static const struct tl_hint hints[] = {{"record", "'tally review' lists the records that wait"},
+                                       {"reason", "give one word, or add --names-nobody"},
                                        {NULL, NULL}};
 
 const struct tl_cmd tl_cmd_review = {
@@ -31,7 +32,8 @@ const struct tl_cmd tl_cmd_review_undo = {
     .summary = "undo another party's entry",
     .more = "The debt is worked out as if the entry had never been made, but a placement that it "
             "ended stays ended. Your reason stays in the debt's history.",
-    .example = "tally review undo 4711 --reason \"the court has no such case\"",
+    .example = "tally review undo 4711 --reason not-received\n"
+               "tally review undo 4712 --reason \"the court has no such case\" --names-nobody",
     .hints = hints,
     .operation = &tl_op_review_undo,
     .words = "record"};
