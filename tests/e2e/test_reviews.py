@@ -87,7 +87,7 @@ def false_discharge(ledger):
 
 
 def reviews(build, _):
-    with Agencies(build, today(-1), MEMBERS[:2], seats=1) as ledger:
+    with Agencies(build, today(-1), MEMBERS[:2], seats=2) as ledger:
         ledger.environment["TZ"] = "UTC"
         ledger.begin("US-TX")
         ledger.load([debt(number, name, "TX", after(ledger.today, -40)) for number, name in (("R-1001", "Ann"), ("D-1002", "Bob"))])
