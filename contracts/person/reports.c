@@ -276,6 +276,15 @@ static bool answer_one(struct ending *e, struct tl_person_report *one)
     return true;
 }
 
+/* Its end on another owner's debt lifted nothing here, so this owner's debts may still have it. */
+static bool ended_elsewhere(const struct ending *e, const struct tl_person_report *one)
+{
+    return !one->stands && one->ended_owner != TL_REPORT_NOBODY &&
+           one->ended_owner != e->c->owner && !tl_report_is_own(e->c, one) &&
+           !tl_report_is_answered(e->c, one) && tl_reports_same_fact(one, e->like) &&
+           (e->members >> one->by & 1u) != 0;
+}
+
 /* What changes goes to the end, as the newest.  So does a later petition: the case whose stay the
  * dismissal lifted takes it over again. */
 static bool end_some(const struct run *r, struct reports *reports, struct ending *e)
@@ -287,7 +296,8 @@ static bool end_some(const struct run *r, struct reports *reports, struct ending
         const bool meant = is_meant(&one, e->like, e->members) && tl_report_reaches(e->c, &one);
 
         if (!meant || !tl_report_may_end(r, e->c, &one)) {
-            any = (meant && answer_one(e, &reports->at[i])) || any;
+            if (meant || ended_elsewhere(e, &one))
+                any = answer_one(e, &reports->at[i]) || any;
             i++;
             continue;
         }
@@ -301,8 +311,9 @@ static bool end_some(const struct run *r, struct reports *reports, struct ending
     return any;
 }
 
-/* The owner's other debts may have the fact from a report that goes on standing, by way of a sale,
- * a shared agency or rules 15.  They learn of the end from a report of the owner's that has ended.
+/* The owner's other debts may have the fact from a report that is not theirs to end, by way of a
+ * sale, a shared agency or rules 15.  They learn of the end from a report of the owner's that has
+ * ended.
  */
 static void end_announce(struct run *r, struct work *w, uint8_t debtor, const struct ending *e)
 {
