@@ -17,7 +17,7 @@
 static const struct tl_column columns[] = {
     TL_COLUMN("days_closed", "days closed", NUMBER),
     TL_COLUMN("business_date", "closed until", DATE),
-    TL_COLUMN("next_close_s", "next day is over at", NUMBER, .in = TL_IN_JSON), TL_COLUMN_END};
+    TL_COLUMN("next_close_s", "next close from", NUMBER, .in = TL_IN_JSON), TL_COLUMN_END};
 const struct tl_shape tl_day_close_shape = {"day.close", "Closed days", {{.columns = columns}}};
 
 struct closing {
