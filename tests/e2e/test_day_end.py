@@ -4,13 +4,18 @@ import datetime
 import json
 import pathlib
 
+import paging
 from consortium import Consortium, expect, wait_until
 from debiting import STEPS_LEFT
 from machine import HEAD
 from one_member import ends
 from receivables import same
+from serving import Creditor, Server, today
 
 MEMBERS = (("bank", "creditor,servicer"), ("bureau", "bureau"))
+CASE = "1" * 32
+DEBT = [f"--set={field}" for field in ("debt_class=commercial", "jurisdiction=US", "currency=840", "policy=own",
+                                       "principal_minor=100", "due_on=2000-02-01")]
 POLICY = """policy: own
 version: {version}
 title: A bank's own
@@ -44,10 +49,6 @@ class Shared(Consortium):
     def closed(self):
         return self["bank"].ask("status")["business_date"]
 
-    def publish(self, version, more=""):
-        (self.home / "own.yaml").write_text(POLICY.format(version=version) + more)
-        self["bank"].run("policy", "publish", str(self.home / "own.yaml"))
-
 
 def advice(c):
     def create(name, *options):
@@ -66,16 +67,21 @@ def advice(c):
     c.environment["TZ"] = "UTC"
 
 
+def publish(node, version, restless=0):
+    path = pathlib.Path(node.consortium.base, "own.yaml")
+    path.write_text(POLICY.format(version=version) + "".join(RESTLESS.format(n=n) for n in range(restless)))
+    node.run("policy", "publish", str(path))
+
+
 def set_aside(c):
     bank = c["bank"]
-    c.publish(1, "".join(RESTLESS.format(n=n) for n in range(2)))
-    fields = ("debt_class=commercial", "jurisdiction=US", "currency=840", "policy=own", "principal_minor=100", "due_on=2000-02-01")
-    bank.run("submit", "AGREEMENT", *(word for field in fields for word in ("--set", field)), case="1" * 32, date="2000-01-01")
+    publish(bank, 1, restless=2)
+    bank.run("submit", "AGREEMENT", *DEBT, case=CASE, date="2000-01-01")
     bank.run("submit", "DAY_CLOSE", set="date=2000-05-01", date="2000-05-01")
     same([row["waits_for"] for row in bank.ask("work", "next")], ["set_aside"], "what the debt waits for")
     ends(bank.run("status"), 0, "debts set aside: 1", "tally policy move")
     expect("set aside" not in c["bureau"].run("status").stdout, "another member is asked to act")
-    c.publish(2)
+    publish(bank, 2)
     bank.run("policy", "move", yes=True)
     expect("set aside" not in bank.run("status").stdout, "the debt stays aside")
 
@@ -111,8 +117,23 @@ def west(c):
     expect("before midnight" not in c["bank"].run("status").stdout, "a sound offset is questioned")
 
 
+def alone(build):
+    """A member alone closes today as before.  Its pages show a debt that is set aside, which the same version can bring back."""
+    with Creditor(build, "--policy", "us-commercial", "--first-day", "2000-01-01") as m, Server(m.node) as server:
+        publish(m.node, 1, restless=2)
+        m.node.run("submit", "AGREEMENT", *DEBT, case=CASE, date="2000-01-01")
+        m.node.run("submit", "DAY_CLOSE", set=f"date={today()}", date=today())
+        same(m.node.ask("status")["business_date"], today(), "the closed day")
+        clerk = paging.sign_in(server)
+        clerk.get("/").has("1 debt is set aside", "tally policy move")
+        clerk.get(f"/cases/{CASE}").has("set aside", "again")
+        m.node.run("policy", "move", yes=True)
+        expect("set aside" not in m.node.run("status").stdout, "the same version does not bring the debt back")
+
+
 def day_end(build, _rng):
     with Shared(build) as c:
         c.start()
         for step in (advice, set_aside, east, routine, west):
             step(c)
+    alone(build)
