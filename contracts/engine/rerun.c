@@ -152,6 +152,13 @@ static bool rows_run(const struct run *r, const struct timeline *t, uint32_t cou
     return may_go_on(side);
 }
 
+/* Each report about a person may rerun the case again.  An entry begins with no more than an
+ * envelope's reviews used, so only one that has used as many itself goes without. */
+static bool may_begin(const struct run *r)
+{
+    return !tl_run_has(r, FIX_WORK_BOUND) || r->reviews <= 2u * ENVELOPE_REVIEWS_MAX;
+}
+
 static bool rerun(struct run *r, const struct work *w, const struct timeline *t, uint32_t count,
                   bool timed, struct rerun *out)
 {
@@ -177,7 +184,7 @@ static bool rerun(struct run *r, const struct work *w, const struct timeline *t,
     records_rewind(side, &w->c.id, t);
     leaves_order(t, out->leaf);
     r->k->watch = NULL;
-    if (side->status == TL_OK && tl_work_open(side, out->w, t->base.record))
+    if (side->status == TL_OK && may_begin(r) && tl_work_open(side, out->w, t->base.record))
         done = rows_run(r, t, count, timed, out);
     r->k->watch = watch;
     r->reviews += side->reviews + count;

@@ -102,7 +102,8 @@ static void plan(struct moving *m, const char *name)
             continue;
         if (v->target == NULL)
             v->target = tl_catalog_current(&m->catalog, v->listed->name);
-        if (v->target == NULL || v->target == v->listed)
+        /* Any move brings back a debt that is set aside, also one to its own version. */
+        if (v->target == NULL || (v->target == v->listed && m->a.debt[i].c.aside == TL_ASIDE_NONE))
             continue;
         v->cases++;
         tl_act_add(&m->a, (struct tl_act_step){.debt = i, .type = TL_ENTRY_POLICY_MOVE},
