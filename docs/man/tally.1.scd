@@ -1348,6 +1348,15 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	position. If it is the only voting member, give --alone: it continues by itself, and whatever it recorded
 	after the backup is lost. Never run a second copy of the same member.
 
+*tally records recover* [--from BACKUP --secret FILE] [--yes]
+	Go on after the member's records were lost.
+
+	While the member's records are missing, damaged or older than the ones last used, nothing goes out. If you
+	still have the latest ones, put them back instead. This command goes on with the records in a backup, or else
+	with the present ones if they are whole, or else with empty ones. It says what is lost, and rebuilds the stop
+	list from the ledger. Messages, debits, card charges and webhooks then wait as after a restore. Run it on the
+	node's machine, while the node runs.
+
 *tally rejoin* DIR [--alone]
 	Let a member vote again after losing its signer's journal.
 

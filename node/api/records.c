@@ -2,15 +2,42 @@
 #include "query.h"
 
 #include "tl/records_place.h"
+#include "tl/records_witness.h"
 #include "tl/vault.h"
 
 #include <string.h>
 
 #define CASES_A_PAGE 1024u
 
+/* For clients that cannot reach the folder (tl/records_witness.h). */
+static enum tl_status witness(const char *folder, const struct tl_asking *asking, bool may_raise,
+                              struct tl_buf *out)
+{
+    char text[TL_RECORDS_MARK_TEXT];
+    struct tl_records_witness files;
+    struct tl_records_mark mark;
+    struct tl_blob blob;
+    enum tl_status st = tl_record_decode(&tl_blob_record, &blob, asking->request->body);
+
+    if (st != TL_OK)
+        return st;
+    tl_records_witness_init(&files, folder);
+    mark = tl_records_mark_of(blob.bytes);
+    if (may_raise)
+        st = tl_records_witness_write(&files, &mark, TL_WITNESS_NOTE, NULL);
+    if (st == TL_OK)
+        st = tl_records_witness_read(&files, &mark, NULL);
+    if (st != TL_OK)
+        return st;
+    tl_records_mark_text(text, &mark);
+    tl_record_write(&tl_blob_record, &(struct tl_blob){tl_bytes_str(text)}, out);
+    return TL_OK;
+}
+
 enum tl_status tl_query_records(struct tl_node *node, const struct tl_asking *asking,
                                 struct tl_buf *out)
 {
+    const bool uses_records = (asking->author->rights & (TL_RIGHT_SUBMIT | TL_RIGHT_VAULT)) != 0;
     struct tl_records_place place;
     struct tl_file_bytes file;
     char folder[TL_PATH_MAX];
@@ -19,9 +46,15 @@ enum tl_status tl_query_records(struct tl_node *node, const struct tl_asking *as
     if (!tl_path_join(folder, sizeof folder, node->config.dir, TL_RECORDS_FOLDER))
         return TL_ERR_LIMIT;
     st = tl_records_place_read(&place, &file, folder, NULL);
-    if ((asking->author->rights & (TL_RIGHT_SUBMIT | TL_RIGHT_VAULT)) == 0)
+    /* Without the folder, clients would take the records for out of reach, and not for lost. */
+    if (st == TL_ERR_NOT_FOUND && node->vaults != NULL &&
+        tl_records_place_make(&node->config, &node->chain_id, node->id, NULL) == TL_OK)
+        st = tl_records_place_read(&place, &file, folder, NULL);
+    if (!uses_records)
         place.key = TL_BYTES_NONE;
-    if (st == TL_OK)
+    if (st == TL_OK && asking->request->body.len > 0)
+        st = witness(folder, asking, uses_records, out);
+    else if (st == TL_OK)
         tl_record_write(&tl_records_place_record, &place, out);
     tl_file_bytes_free(&file);
     return st;

@@ -2,6 +2,8 @@
 #define _DEFAULT_SOURCE /* realpath */
 #include "tl/records_place.h"
 
+#include "tl/records_witness.h"
+
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -148,6 +150,10 @@ enum tl_status tl_records_place_make(const struct tl_config *config, const struc
     tl_random(&place.run, sizeof place.run);
     place.folder = tl_bytes_str(whole);
     place.key = tl_bytes(key.text, key.len);
+    if (status == TL_OK) /* before a client finds the folder */
+        status = tl_records_file_make(folder, TL_WITNESS_INNER, why);
+    if (status == TL_OK)
+        status = tl_records_witness_make(folder, why);
     if (status == TL_OK)
         status = place_write(&place, folder, why);
     tl_file_bytes_free(&key);

@@ -61,7 +61,7 @@ def lost_records(node, folder, key):
         path.unlink()
     incomplete = lacks(node, folder, key, (0, 0, True))
     node.ask("query")
-    expect((records / "records.db").exists(), "no new records were begun")
+    expect(not (records / "records.db").exists(), "new records were begun")
     (backup,) = folder.iterdir()
     good = backup.read_bytes()
     refused(node.consortium, ("backup", "make", node.dir, str(backup), "--for", key + ".pub"), 8, "records are missing")

@@ -36,7 +36,7 @@ def everything(acme):
         # The portal's background work creates empty tables when it first runs ('step' lists them), and notes in
         # 'followed' how far it has read the ledger.
         stored = {line for line in records.iterdump()
-                  if not line.startswith(("CREATE ", 'INSERT INTO "step"', 'INSERT INTO "followed"'))}
+                  if not line.startswith(("CREATE ", 'INSERT INTO "step"', 'INSERT INTO "followed"', 'INSERT INTO "lineage'))}
     return stored | {f"ledger of {acme.ask('status')['log_size']}", *map(str, acme.ask("vault", "log"))}
 
 

@@ -1,6 +1,7 @@
 """The records move to PostgreSQL by one setting, and a backup brings them back into an empty database."""
 import os
 import pathlib
+import pwd
 import shutil
 
 from consortium import expect
@@ -36,3 +37,30 @@ def records_postgres(build, rng):
         (bob.home / "letters.csv").write_text(letters)
         bob.run("work", "done", "letters.csv")
         expect(bob.ask("case", "show", "INV-3")["customer"] == "CUSTOMER3X", "the numbers did not come back")
+        lost_on_the_server(server, backup, key, bob, far_clerk(office, member) or bob)
+
+
+def far_clerk(office, member):
+    """A user who cannot reach the records' folder must ask the node for the witness, as on another machine."""
+    if os.getuid() != 0:
+        return None
+    for path, mode in ((office.base, 0o711), (member, 0o711), (os.path.realpath(os.path.join(member, "api.sock")), 0o666)):
+        os.chmod(path, mode)
+    clerk = Clerk(office, "far", uid=pwd.getpwnam("nobody").pw_uid)
+    clerk.more = {"PGPASSWORD": PASSWORD}
+    witness = pathlib.Path(member, "records-witness")
+    before = witness.read_text()
+    clerk.load((4,))
+    expect(witness.read_text() > before, "the node did not hear of the clerk's changes")
+    return clerk
+
+
+def lost_on_the_server(server, backup, key, bob, far):
+    for loss, cause in (("UPDATE tallystick_records.lineage SET writes = writes - 1", "are older"),
+                        ("DROP SCHEMA tallystick_records CASCADE", "are missing")):
+        server.psql(loss)
+        for clerk in (far, bob):
+            clerk.run("work", "--for", "letters", "--csv", code=11)
+            expect(cause in clerk.said, clerk.said)
+    bob.run("records", "recover", "--from", backup, "--secret", key, "--yes")
+    expect(bob.ask("case", "show", "INV-3")["customer"] == "CUSTOMER3X", "the numbers did not come back")

@@ -27,6 +27,8 @@ def records_takeover(build, rng):
         with contextlib.closing(sqlite3.connect(records / "records.db")) as base:
             given = base.execute("SELECT * FROM given").fetchall()
         (records / "records.db").unlink()
+        for witness in (records / "witness", records.with_name("records-witness")):
+            witness.write_text("")
         homes = legacy(ann, ledger, names[:1], given), legacy(bob, ledger, names[1:], given)
         book = next(records.glob("book-*.db"))
         shutil.move(book, homes[0])

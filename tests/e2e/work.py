@@ -169,6 +169,7 @@ def taught(ledger):
     says(ledger, [("call", "RE-1001", "K-17")])
     for name in set(os.listdir(folder)) - {"place"}:
         os.unlink(os.path.join(folder, name))
+    ledger.tally("records", "recover", "--yes")
     learnt = [ledger.tally("book", "names", "invoices.csv", "--map", "invoices.yaml", "--json")["learnt"] for _ in range(2)]
     expect(learnt == [0, 0], f"learnt: {learnt}")
     says(ledger, [("call", "RE-1001", "K-17")])
@@ -189,6 +190,7 @@ def restored(ledger, folder):
         learn(ledger, debt, customer)
     due(ledger)
     os.replace(path + ".backup", path)
+    ledger.tally("records", "recover", "--yes")
     for debt, customer in zip(DEBTS[2:4], ("K-9001", "K-9002"), strict=True):
         learn(ledger, debt, customer)
         due(ledger)

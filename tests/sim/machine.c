@@ -8,6 +8,7 @@
 #include "tl/clock_mark.h"
 #include "tl/memberdir.h"
 #include "tl/records_place.h"
+#include "tl/records_witness.h"
 #include "tl/watchers.h"
 
 #include <stdio.h>
@@ -478,6 +479,45 @@ enum tl_status tl_records_place_read(struct tl_records_place *place, struct tl_f
     (void)why;
     *place = (struct tl_records_place){0};
     *file = (struct tl_file_bytes){0};
+    return TL_ERR_NOT_FOUND;
+}
+
+/* Without a place, nothing asks for a witness. */
+void tl_records_witness_init(struct tl_records_witness *out, const char *folder)
+{
+    (void)out;
+    (void)folder;
+}
+
+struct tl_records_mark tl_records_mark_of(struct tl_bytes text)
+{
+    (void)text;
+    return (struct tl_records_mark){.id = ""};
+}
+
+void tl_records_mark_text(char out[TL_RECORDS_MARK_TEXT], const struct tl_records_mark *mark)
+{
+    (void)mark;
+    out[0] = '\0';
+}
+
+enum tl_status tl_records_witness_read(const struct tl_records_witness *witness,
+                                       struct tl_records_mark *out, struct tl_why *why)
+{
+    (void)witness;
+    (void)out;
+    (void)why;
+    return TL_ERR_NOT_FOUND;
+}
+
+enum tl_status tl_records_witness_write(const struct tl_records_witness *witness,
+                                        const struct tl_records_mark *mark,
+                                        enum tl_witness_write how, struct tl_why *why)
+{
+    (void)witness;
+    (void)mark;
+    (void)how;
+    (void)why;
     return TL_ERR_NOT_FOUND;
 }
 

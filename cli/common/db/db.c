@@ -1,6 +1,8 @@
 /* What SQLite and PostgreSQL have in common behind db.h. */
 #include "db_inside.h"
 
+#include "base/mem.h"
+
 #include "tl/check.h"
 
 #include <stdarg.h>
@@ -41,8 +43,21 @@ void tl_cell_copy(char *out, size_t cap, const struct tl_cell *cell)
 
 void tl_db_close(struct tl_db *db)
 {
-    if (db != NULL)
-        db->library->close(db); /* a transaction that was not committed never was */
+    if (db == NULL)
+        return;
+    tl_mem_free(db->watch);
+    db->library->close(db); /* a transaction that was not committed never was */
+}
+
+void tl_db_watch_take(struct tl_db *db, struct tl_db_watch *watch)
+{
+    TL_CHECK(db->watch == NULL);
+    db->watch = watch;
+}
+
+struct tl_db_watch *tl_db_watch_of(const struct tl_db *db)
+{
+    return db->watch;
 }
 
 enum tl_status tl_db_status(const struct tl_db *db, struct tl_why *why)

@@ -3,6 +3,7 @@
 #define TL_BOOK_DB_INSIDE_H
 
 #include "db.h"
+#include "db_watch.h"
 
 struct tl_db_question {
     const char *sql;
@@ -41,6 +42,7 @@ struct tl_db {
     const struct tl_db_library *library;
     enum tl_status status; /* the first failure */
     struct tl_why why;
+    struct tl_db_watch *watch;
 };
 
 /* tl_db_postgres_load loads libpq, once; it must succeed before the other PostgreSQL functions. */

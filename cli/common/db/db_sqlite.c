@@ -351,10 +351,8 @@ static void set_room(struct tl_db *db, enum tl_db_room room)
 
 /* ---- opening ---- */
 
-static void close_file(struct tl_db *db)
+static void disconnect(struct sqlite *lite)
 {
-    struct sqlite *lite = (struct sqlite *)db;
-
     tl_db_queue_free(lite->queue);
     tl_checkpointer_free(lite->checkpointer);
     for (size_t i = 0; i < STATEMENTS_MAX; i++)
@@ -362,7 +360,12 @@ static void close_file(struct tl_db *db)
     (void)sqlite3_close(lite->handle);
     if (has_large_cache(lite->room))
         tl_page_pool_leave();
-    tl_mem_free(lite);
+}
+
+static void close_file(struct tl_db *db)
+{
+    disconnect((struct sqlite *)db);
+    tl_mem_free(db);
 }
 
 static void make(struct tl_db *db)
@@ -398,17 +401,10 @@ static enum tl_status make_private(const char *path, struct tl_why *why)
     return TL_OK;
 }
 
-void tl_db_open_sqlite(struct tl_db **out, const char *path)
+/* "" is a temporary database. */
+static void connect_to(struct sqlite *lite, const char *path)
 {
-    struct sqlite *lite = tl_mem_new(1, sizeof *lite);
-
-    *out = &lite->db;
-    lite->db.library = &library;
-    tl_sqlite_start();
-    if (path != NULL)
-        lite->db.status = make_private(path, &lite->db.why);
-    if (lite->db.status != TL_OK ||
-        failed(lite, sqlite3_open_v2(path != NULL ? path : "", &lite->handle,
+    if (failed(lite, sqlite3_open_v2(path, &lite->handle,
                                      SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX, NULL)))
         return;
     lite->checkpointer = tl_checkpointer_new(lite->handle);
@@ -418,4 +414,44 @@ void tl_db_open_sqlite(struct tl_db **out, const char *path)
     tl_db_script(&lite->db, "PRAGMA synchronous = NORMAL");
     /* A server never closes the database, so the log would stay as large as it ever was. */
     tl_db_script(&lite->db, "PRAGMA journal_size_limit = 134217728");
+}
+
+void tl_db_open_sqlite(struct tl_db **out, const char *path)
+{
+    struct sqlite *lite = tl_mem_new(1, sizeof *lite);
+
+    *out = &lite->db;
+    lite->db.library = &library;
+    tl_sqlite_start();
+    if (path != NULL)
+        lite->db.status = make_private(path, &lite->db.why);
+    if (lite->db.status == TL_OK)
+        connect_to(lite, path != NULL ? path : "");
+}
+
+static void start_over(struct sqlite *lite, const char *path)
+{
+    disconnect(lite);
+    *lite = (struct sqlite){.db = {.library = &library, .watch = lite->db.watch}};
+    connect_to(lite, path);
+}
+
+void tl_db_reopen(struct tl_db *db, const char *path)
+{
+    struct sqlite *lite = (struct sqlite *)db;
+    struct tl_why cause;
+    enum tl_status status;
+
+    TL_CHECK(db->library == &library);
+    if (lite->walks > 0) {
+        tl_db_fail(db, TL_ERR_STORE, "the file was replaced while it was being read");
+        return;
+    }
+    start_over(lite, path);
+    status = tl_db_status(db, &cause);
+    if (status == TL_OK)
+        return;
+    start_over(lite, "");
+    tl_db_script(db, "PRAGMA query_only = 1");
+    tl_db_fail(db, status, "%s", cause.text);
 }

@@ -147,6 +147,7 @@ static enum tl_status find_address(struct delivery *d, struct tl_why *why)
     if (!tl_message_address(d->to, &d->person, d->due, m->way))
         d->to[0] = '\0';
     m->address = tl_address_alias(d->p->records, d->to);
+    tl_message_id_new(m, d->p); /* again, now that it can name the address */
     m->person = tl_person_alias(d->p->records, &d->person, d->to);
     if (d->to[0] == '\0' || (!d->by_staff && strcmp(m->address.text, d->reply.address.text) != 0))
         drop(d, "that address or number is not on file");
@@ -209,7 +210,8 @@ static void write_words(struct delivery *d, const struct tl_json *facts)
                                        .case_id = d->message.case_id,
                                        .facts = facts};
     if (d->rank < TL_RANK_STOP) {
-        tl_debtor_secret_new(d->secret);
+        tl_debtor_secret_new(d->secret, d->p->records,
+                             &(struct tl_addressed){d->message.address, d->message.way});
         d->outbound.secret = d->secret;
     }
     status = carrier->write(carrier->host, &d->outbound, &d->written, &cause);
@@ -381,7 +383,7 @@ static void describe(struct delivery *d)
                                  .day = tl_today(),
                                  .ended_on = tl_today(),
                                  .state = TL_SENDING};
-    tl_message_id_new(m->id);
+    tl_message_id_new(m, d->p);
     (void)snprintf(m->step, sizeof m->step, "%s",
                    d->renews                 ? TL_STEP_NEW_LINK
                    : d->by_staff             ? TL_STEP_ANSWER_WAITS

@@ -13,6 +13,7 @@
 #include "records/restores.h"
 #include "records/webhooks.h"
 #include "workspace/inside.h"
+#include "workspace/outgoing_guard.h"
 
 #include "tl/clock.h"
 
@@ -317,6 +318,8 @@ static enum tl_status row_open(struct step *s)
 {
     enum tl_status status = s->ws->client == NULL ? tl_workspace_connect(s->ws, s->why) : TL_OK;
 
+    if (status == TL_OK)
+        status = tl_workspace_records_examine(s->ws, s->why);
     if (status == TL_OK)
         status = tl_workspace_records(s->ws, &s->records, s->why);
     if (status != TL_OK)

@@ -2,6 +2,7 @@
 #include "parts.h"
 
 #include "base/mem.h"
+#include "workspace/outgoing_guard.h"
 
 #include <stdlib.h>
 
@@ -19,7 +20,8 @@ static struct tl_records *records_of(struct tl_workspace *ws)
     struct tl_records *records;
     struct tl_why ignored = {0};
 
-    if (tl_workspace_records(ws, &records, &ignored) != TL_OK || records->apart)
+    if (tl_workspace_records_examine(ws, &ignored) != TL_OK ||
+        tl_workspace_records(ws, &records, &ignored) != TL_OK || records->apart)
         return NULL;
     return tl_db_has(records->db, "step") ? records : NULL;
 }

@@ -1,6 +1,7 @@
 /* Makes the tables of automatic messages, and the aliases and ciphertexts in them. */
 #include "messages.h"
 
+#include "address_token.h"
 #include "channel_holds.h"
 #include "labels.h"
 
@@ -245,10 +246,15 @@ struct tl_json *tl_sealed_open(struct tl_records *records, const char *id,
 enum tl_stop tl_address_stopped(struct tl_records *records, const struct tl_alias *address,
                                 uint32_t way)
 {
-    const struct tl_cell cells[] = {tl_cell_text(address->text), tl_cell_int(way)};
+    const struct tl_cell cells[] = {
+        tl_cell_text(address->text),
+        tl_cell_bytes(tl_bytes(address->text, strnlen(address->text, TL_ALIAS_START))),
+        tl_cell_int(way)};
 
     return (enum tl_stop)tl_db_number(
-        records->db, "SELECT cause FROM stopped WHERE address = ? AND way = ?", cells, 2, 0);
+        records->db,
+        "SELECT cause FROM stopped WHERE address IN (?, ?) AND way = ? ORDER BY cause DESC LIMIT 1",
+        cells, 3, 0);
 }
 
 bool tl_reply_waits(struct tl_records *records, const struct tl_alias *alias)

@@ -1,6 +1,10 @@
 /* Opens a member's records, and checks whose they are. */
 #include "records.h"
 
+#include "lineage.h"
+
+#include "db/db_watch.h"
+
 #include "tl/file.h"
 
 #include <stdio.h>
@@ -41,10 +45,16 @@ void tl_records_derive(struct tl_hash *out, struct tl_bytes key, const char *pur
 
 enum tl_status tl_records_commit(struct tl_db *db, struct tl_why *why)
 {
+    struct tl_db_watch *watch = tl_db_watch_of(db);
+
+    if (watch != NULL && tl_db_status(db, NULL) == TL_OK)
+        watch->before(watch, db);
     if (tl_db_is_far(db)) /* the adapter's default suits a database that can be rebuilt */
         tl_db_script(db, "SET LOCAL synchronous_commit TO on");
     tl_db_script(db, "COMMIT");
     tl_db_rollback(db);
+    if (watch != NULL && tl_db_status(db, NULL) == TL_OK)
+        watch->after(watch);
     return tl_db_status(db, why);
 }
 
@@ -129,8 +139,8 @@ static bool take_about(void *host, const struct tl_db_row *row)
     return false;
 }
 
-static enum tl_status prepare(struct tl_records *records, const struct tl_records_owner *owner,
-                              struct tl_why *why)
+enum tl_status tl_records_prepare(struct tl_records *records, const struct tl_records_owner *owner,
+                                  struct tl_why *why)
 {
     struct tl_db *db = records->db;
     const struct tl_db_visitor check = {take_about, &(struct checking){records, owner}};
@@ -157,7 +167,7 @@ enum tl_status tl_records_open(struct tl_records *records, const char *location,
     *records = (struct tl_records){0};
     status = tl_records_connect(&records->db, location, why);
     if (status == TL_OK)
-        status = prepare(records, owner, why);
+        status = tl_records_prepare(records, owner, why);
     if (status != TL_OK)
         tl_records_close(records);
     return status;

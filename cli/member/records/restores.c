@@ -3,22 +3,29 @@
 
 #include "base/today.h"
 
+#define UNKNOWN_DAYS 30
+
 static const char *const steps[] = {"CREATE TABLE given_restore (time_s INTEGER PRIMARY KEY)"};
 static const struct tl_records_part part = {"restores", steps, sizeof steps / sizeof steps[0]};
 
-enum tl_status tl_restores_note(const char *path, struct tl_why *why)
+enum tl_status tl_restores_add(struct tl_records *records, struct tl_why *why)
 {
     const struct tl_cell now = tl_cell_int(tl_now_s());
+    const enum tl_status status = tl_records_need(records, &part, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_db_put(records->db, "INSERT INTO given_restore VALUES (?) ON CONFLICT DO NOTHING", &now, 1);
+    return tl_db_status(records->db, why);
+}
+
+enum tl_status tl_restores_note(const char *path, struct tl_why *why)
+{
     struct tl_records records = {.db = NULL};
     enum tl_status status = tl_db_open(&records.db, path, why);
 
     if (status == TL_OK)
-        status = tl_records_need(&records, &part, why);
-    if (status == TL_OK) {
-        tl_db_put(records.db, "INSERT INTO given_restore VALUES (?) ON CONFLICT DO NOTHING", &now,
-                  1);
-        status = tl_db_status(records.db, why);
-    }
+        status = tl_restores_add(&records, why);
     tl_db_close(records.db);
     return status;
 }
@@ -36,5 +43,14 @@ int64_t tl_restores_count(struct tl_records *records)
 {
     return tl_db_has(records->db, "given_restore")
                ? tl_db_number(records->db, "SELECT count(*) FROM given_restore", NULL, 0, 0)
+               : 0;
+}
+
+int64_t tl_restores_unknown_since(struct tl_records *records)
+{
+    int64_t time_s = 0;
+
+    return tl_restores_last(records, &time_s, NULL) == TL_OK && time_s != 0
+               ? time_s - (int64_t)UNKNOWN_DAYS * 86400
                : 0;
 }

@@ -1,7 +1,10 @@
 /* Finds the member's records and opens them. */
 #include "inside.h"
+#include "recovery.h"
+#include "witness.h"
 
 #include "base/tell.h"
+#include "records/lineage.h"
 #include "records/takeover.h"
 
 #include <stdio.h>
@@ -129,57 +132,186 @@ static enum tl_status choose(struct tl_workspace *ws, char out[TL_PATH_MAX], boo
     if (named != NULL ? snprintf(out, TL_PATH_MAX, "%s", named) >= (int)TL_PATH_MAX
                       : !tl_path_join(out, TL_PATH_MAX, place->folder, TL_RECORDS_FILE))
         return tl_why_set(why, TL_ERR_LIMIT, "their location is too long");
-    return named != NULL ? TL_OK : tl_records_file_make(place->folder, TL_RECORDS_FILE, why);
+    return TL_OK;
 }
 
-/* The member's file is left over when the records have moved to a server. */
-static enum tl_status take_over(struct tl_workspace *ws, struct tl_why *why)
+static struct tl_takeover takeover_of(struct tl_workspace *ws, const struct tl_records_owner *owner)
+{
+    return (struct tl_takeover){&ws->records, owner, ws->config.data_dir,
+                                ws->place.folder[0] != '\0' ? ws->place.folder : NULL,
+                                ws->config.book};
+}
+
+/* The member's file is left over when the records have moved to a server.  False: file `nth` of
+ * two does not wait to be taken over. */
+static bool leftover(const struct tl_workspace *ws, size_t nth, char out[TL_PATH_MAX])
+{
+    return ws->place.folder[0] != '\0' && ws->config.records == NULL &&
+           (nth > 0 || ws->place.server[0] != '\0') &&
+           tl_path_join(out, TL_PATH_MAX, ws->place.folder,
+                        nth == 0 ? TL_RECORDS_FILE : TL_RECORDS_RESTORED) &&
+           tl_file_exists(out);
+}
+
+static enum tl_status take_leftovers(struct tl_workspace *ws, struct tl_why *why)
 {
     const struct tl_records_owner owner = owner_of(ws);
-    const char *folder = ws->place.folder[0] != '\0' ? ws->place.folder : NULL;
-    const struct tl_takeover plan = {&ws->records, &owner, ws->config.data_dir, folder,
-                                     ws->config.book};
+    const struct tl_takeover plan = takeover_of(ws, &owner);
     char file[TL_PATH_MAX];
     enum tl_status status = TL_OK;
 
-    if (folder != NULL && ws->place.server[0] != '\0' && ws->config.records == NULL &&
-        tl_path_join(file, sizeof file, folder, TL_RECORDS_FILE))
-        status = tl_takeover_file(&plan, file, why);
-    if (status == TL_OK && folder != NULL && ws->config.records == NULL &&
-        tl_path_join(file, sizeof file, folder, TL_RECORDS_RESTORED))
-        status = tl_takeover_file(&plan, file, why);
-    if (status != TL_OK || plan.home == NULL || !tl_takeover_is_due(plan.home, &owner.ledger))
+    for (size_t i = 0; i < 2 && status == TL_OK; i++)
+        if (leftover(ws, i, file))
+            status = tl_takeover_file(&plan, file, why);
+    return status;
+}
+
+static enum tl_status take_home(struct tl_workspace *ws, struct tl_why *why)
+{
+    const struct tl_records_owner owner = owner_of(ws);
+    const struct tl_takeover plan = takeover_of(ws, &owner);
+
+    return plan.home != NULL && tl_takeover_is_due(plan.home, &owner.ledger)
+               ? tl_takeover_home(&plan, why)
+               : TL_OK;
+}
+
+/* Releases without a witness left this trace of their records at each backup. */
+static bool was_backed_up(const struct tl_workspace *ws)
+{
+    const char *folder = ws->place.folder;
+    const char *slash = strrchr(folder, '/');
+    char path[TL_PATH_MAX + 32u];
+
+    (void)snprintf(path, sizeof path, "%.*s" TL_RECORDS_BACKED_UP,
+                   slash != NULL ? (int)(slash - folder) + 1 : 0, folder);
+    return folder[0] != '\0' && tl_file_exists(path);
+}
+
+/* `expected`: there were records, so none may be begun. */
+static enum tl_status connect_own(struct tl_workspace *ws, const char *location, bool expected,
+                                  struct tl_why *why)
+{
+    struct tl_db **db = &ws->records.db;
+    struct stat file;
+    enum tl_status status = TL_OK;
+
+    if (!tl_db_is_server(location) && expected && (stat(location, &file) != 0 || file.st_size == 0))
+        return tl_records_lost(why, "are missing: \"%s\" is gone or empty", location);
+    if (!tl_db_is_server(location))
+        status = tl_records_file_make(ws->place.folder, TL_RECORDS_FILE, why);
+    if (status == TL_OK && *db == NULL)
+        status = tl_records_connect(db, location, why);
+    if (status != TL_OK)
         return status;
-    return tl_takeover_home(&plan, why);
+    if (expected && !tl_db_has(*db, "step") && tl_db_status(*db, NULL) == TL_OK)
+        return tl_records_lost(why,
+                               "are missing: their database is empty, or holds something else");
+    return tl_db_status(*db, why);
+}
+
+/* It opens, or checks again, the records that the node names. */
+static enum tl_status open_own(struct tl_workspace *ws, const char *location, struct tl_why *why)
+{
+    const struct tl_records_owner owner = owner_of(ws);
+    struct tl_records_mark known;
+    char file[TL_PATH_MAX];
+    enum tl_status status = tl_witness_read(ws, &known, why);
+    const bool moving = leftover(ws, 0, file) || leftover(ws, 1, file);
+
+    if (status == TL_OK)
+        status = connect_own(
+            ws, location,
+            !moving && (known.id[0] != '\0' || ws->records.db != NULL || was_backed_up(ws)), why);
+    if (status == TL_OK)
+        status = tl_records_prepare(&ws->records, &owner, why);
+    if (status == TL_OK)
+        status = take_leftovers(ws, why);
+    return status == TL_OK ? tl_witness_attach(ws, location, &known, why) : status;
+}
+
+static enum tl_status explain(const char *location, bool own, enum tl_status status,
+                              struct tl_why *cause, struct tl_why *why)
+{
+    char title[TL_PATH_MAX];
+
+    tl_db_title(title, sizeof title, location);
+    if (own && !tl_records_are_lost(cause) && status == TL_ERR_CORRUPT)
+        return tl_records_lost(why, "are damaged (%s): \"%s\"", cause->text, title);
+    if (own && status == TL_ERR_WRONG_CHAIN) {
+        (void)tl_records_lost(why, "cannot be used (%s): \"%s\"", cause->text, title);
+        return status;
+    }
+    if (!tl_records_are_lost(cause))
+        (void)tl_why_wrap(cause, status, "cannot open the member's records \"%s\"", title);
+    if (why != NULL)
+        *why = *cause;
+    return status;
+}
+
+static enum tl_status open_other(struct tl_workspace *ws, const char *location, bool apart,
+                                 struct tl_why *why)
+{
+    struct tl_records_owner owner = owner_of(ws);
+
+    /* Records kept apart must also open while the node is down. */
+    if (apart)
+        owner.key = TL_BYTES_NONE;
+    return tl_records_open(&ws->records, location, &owner, why);
 }
 
 static enum tl_status open_records(struct tl_workspace *ws, struct tl_why *why)
 {
-    struct tl_records_owner owner = owner_of(ws);
     char location[TL_PATH_MAX] = "";
-    char title[TL_PATH_MAX];
+    struct tl_why cause = {0};
     bool apart;
-    enum tl_status status = choose(ws, location, &apart, why);
+    enum tl_status status = choose(ws, location, &apart, &cause);
+    const bool own =
+        !apart && (ws->config.records == NULL || strcmp(ws->config.records, ws->place.server) == 0);
 
     ws->salts.seen = 0; /* these may be other records than before */
-    /* Records kept apart must also open while the node is down. */
-    if (apart)
-        owner.key = TL_BYTES_NONE;
     if (status == TL_OK)
-        status = tl_records_open(&ws->records, location, &owner, why);
+        status = own ? open_own(ws, location, &cause) : open_other(ws, location, apart, &cause);
     ws->records.apart = apart;
     if (status == TL_OK)
-        status = take_over(ws, why);
+        status = take_home(ws, &cause);
     if (status == TL_OK)
         return TL_OK;
     tl_records_close(&ws->records);
-    tl_db_title(title, sizeof title, location);
-    return tl_why_wrap(why, status, "cannot open the member's records \"%s\"", title);
+    return explain(location, own, status, &cause, why);
+}
+
+/* The handle stays, because an operation that is under way may have the pointer. */
+static enum tl_status reopen_own(struct tl_workspace *ws, const char *location, struct tl_why *why)
+{
+    struct tl_db *db = ws->records.db;
+    struct tl_why cause = {0};
+    enum tl_status status;
+
+    find_place(ws); /* the node makes a lost folder again */
+    if (!tl_db_is_far(db) && ws->place.server[0] != '\0')
+        return tl_why_set(why, TL_ERR_STORE,
+                          "the member's records have moved to a server; restart this program");
+    ws->salts.seen = 0;
+    tl_db_reset(db);
+    if (!tl_db_is_far(db)) {
+        tl_db_reopen(db, location);
+        tl_db_script(db, "PRAGMA synchronous = FULL");
+    }
+    status = open_own(ws, location, &cause);
+    if (status == TL_OK)
+        return TL_OK;
+    status = explain(location, true, status, &cause, &cause);
+    tl_db_fail(db, status, "%s", cause.text);
+    if (why != NULL)
+        *why = cause;
+    return status;
 }
 
 enum tl_status tl_workspace_records(struct tl_workspace *ws, struct tl_records **records,
                                     struct tl_why *why)
 {
+    struct tl_witnessed *witnessed = tl_witnessed_of(ws);
     enum tl_status status;
 
     *records = &ws->records;
@@ -188,11 +320,20 @@ enum tl_status tl_workspace_records(struct tl_workspace *ws, struct tl_records *
         tl_records_close(&ws->records);
     if (ws->records.db != NULL) {
         tl_db_reset(ws->records.db);
-        return TL_OK;
+        return witnessed == NULL || tl_witness_agrees(witnessed)
+                   ? TL_OK
+                   : reopen_own(ws, witnessed->location, why);
     }
+    if (ws->place.folder[0] != '\0' && !tl_file_exists(ws->place.folder))
+        find_place(ws);
     status = tl_workspace_place(ws, why);
     ws->asked_node = ws->client != NULL;
     return status == TL_OK ? open_records(ws, why) : status;
+}
+
+struct tl_records_owner tl_workspace_records_owner(const struct tl_workspace *ws)
+{
+    return owner_of(ws);
 }
 
 void tl_workspace_warn_apart(const struct tl_workspace *ws, const char *risk)

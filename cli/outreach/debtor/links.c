@@ -18,9 +18,7 @@
 #define SECRET_LEN (TL_DEBTOR_SECRET_TEXT - 1u)
 #define DAY_S      86400
 
-/* Without vowels it spells no word, and no two characters look alike.  16 of them are 76 bits. */
-static const char alphabet[] = "23456789BCDFGHJKMNPQRSTVWXZ";
-#define LETTERS (sizeof alphabet - 1u)
+#define TRIES 8u
 
 enum tl_status tl_debtor_records(struct tl_workspace *ws, struct tl_records **records,
                                  struct tl_why *why)
@@ -32,15 +30,17 @@ enum tl_status tl_debtor_records(struct tl_workspace *ws, struct tl_records **re
 
 /* ---- secrets ---- */
 
-void tl_debtor_secret_new(char secret[TL_DEBTOR_SECRET_TEXT])
+void tl_debtor_secret_new(char secret[TL_DEBTOR_SECRET_TEXT], struct tl_records *records,
+                          const struct tl_addressed *to)
 {
-    uint32_t random[SECRET_LEN];
+    struct tl_debtor_link taken;
 
-    tl_random(random, sizeof random);
-    for (size_t i = 0; i < SECRET_LEN; i++)
-        secret[i] = alphabet[random[i] % LETTERS];
-    secret[SECRET_LEN] = '\0';
-    tl_wipe(random, sizeof random);
+    for (uint32_t i = 0; to != NULL && i < TRIES; i++) {
+        tl_token_new(secret, TL_TOKEN_LINK, &records->key, to);
+        if (!tl_debtor_link_get(records, secret, &taken))
+            return;
+    }
+    tl_token_new(secret, TL_TOKEN_LINK, &records->key, NULL);
 }
 
 bool tl_debtor_secret(char out[TL_DEBTOR_SECRET_TEXT], const char *typed)
@@ -53,7 +53,7 @@ bool tl_debtor_secret(char out[TL_DEBTOR_SECRET_TEXT], const char *typed)
         /* Phones and word processors turn hyphens and blanks into other characters. */
         if (*at >= 0x80 || tl_is_one_of(*at, " \t-."))
             continue;
-        if (len == SECRET_LEN || strchr(alphabet, letter) == NULL)
+        if (len == SECRET_LEN || strchr(TL_LINK_ALPHABET, letter) == NULL)
             return false;
         out[len++] = (char)letter;
     }
@@ -208,7 +208,7 @@ enum tl_status tl_debtor_link_new(struct tl_workspace *ws, const struct tl_debto
         status = tl_debtor_records(ws, &records, why);
     if (status != TL_OK)
         return status;
-    tl_debtor_secret_new(secret);
+    tl_debtor_secret_new(secret, records, NULL);
     tl_db_begin(records->db);
     tl_debtor_link_put(records, &whole, secret);
     return tl_records_commit(records->db, why);

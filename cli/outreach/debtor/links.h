@@ -5,6 +5,7 @@
 #define TL_DEBTOR_LINKS_H
 
 #include "people/person.h"
+#include "records/address_token.h"
 #include "records/messages.h"
 
 #include "tl/debtor.h"
@@ -15,8 +16,10 @@ TL_MUST_USE enum tl_status tl_debtor_records(struct tl_workspace *ws, struct tl_
 
 /* The best question that the person's data can answer. */
 enum tl_debtor_question tl_debtor_question_of(const struct tl_work_person *person);
-/* A secret opens nothing until tl_debtor_link_put has stored it, in the caller's transaction. */
-void tl_debtor_secret_new(char secret[TL_DEBTOR_SECRET_TEXT]);
+/* A secret opens nothing until tl_debtor_link_put has stored it, in the caller's transaction.  Even
+ * without that it can stop messages to `to`, which may be NULL. */
+void tl_debtor_secret_new(char secret[TL_DEBTOR_SECRET_TEXT], struct tl_records *records,
+                          const struct tl_addressed *to);
 void tl_debtor_link_put(struct tl_records *records, const struct tl_debtor_link *link,
                         const char *secret);
 /* If the links of that debtor and channel are paused, tl_debtor_link_replace ends them and the

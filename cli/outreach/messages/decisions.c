@@ -2,10 +2,12 @@
  * switch. */
 #include "asks.h"
 #include "faults.h"
+#include "stop_link.h"
 
 #include "base/today.h"
 #include "records/loading.h"
 #include "records/restores.h"
+#include "records/waiting_stops.h"
 
 #include "tl/file.h"
 
@@ -83,8 +85,7 @@ static enum tl_status lift_stop(struct tl_workspace *ws, const char *address, st
         return status;
     alias = tl_address_alias(records, address);
     tl_given_begin(&given);
-    lifted = tl_db_run(records->db, "DELETE FROM stopped WHERE address = ?",
-                       (const struct tl_cell[]){tl_cell_text(alias.text)}, 1);
+    lifted = tl_stop_list_lift(records, &alias, NULL);
     tl_journal_wake(records, true);
     status = tl_given_end(&given, why);
     if (status == TL_OK && lifted == 0)
@@ -107,6 +108,8 @@ enum tl_status tl_address_stop(struct tl_workspace *ws, const char *address, boo
                             "give one email address, or a phone number with its area code");
     if (!stop)
         return lift_stop(ws, address, why);
+    if (tl_stop_must_wait(ws))
+        return tl_stop_address_later(ws, address, why);
     tl_random(random, sizeof random);
     tl_hex(key, tl_bytes(random, sizeof random));
     return tl_opt_out_enter(ws,

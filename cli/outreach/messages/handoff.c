@@ -63,15 +63,13 @@ static void close_channel(struct handing *h, const char *cause)
     (void)snprintf(closed, TL_REASON_TEXT, "%.300s", cause);
 }
 
-void tl_message_id_new(char out[TL_MESSAGE_ID_TEXT])
+/* A tester's answer must never stop the debtor's address. */
+void tl_message_id_new(struct tl_journal_row *m, const struct tl_pass *p)
 {
-    static const char digits[] = "0123456789abcdefghjkmnpqrstvwxyz";
-    uint8_t random[TL_MESSAGE_ID_TEXT - 1u];
+    const struct tl_addressed to = {m->address, m->way};
 
-    tl_random(random, sizeof random);
-    for (size_t i = 0; i < sizeof random; i++)
-        out[i] = digits[random[i] % 32u];
-    out[sizeof random] = '\0';
+    tl_token_new(m->id, TL_TOKEN_MESSAGE_ID, &p->records->key,
+                 p->request->mode == TL_SEND_LIVE ? &to : NULL);
 }
 
 /* A person is a name at an address, under whatever customer number. */
@@ -98,7 +96,7 @@ static void describe(struct handing *h)
                                  .customer = tl_outgoing_customer(h->o, h->due),
                                  .day = h->p->day,
                                  .ended_on = h->p->day};
-    tl_message_id_new(m->id);
+    tl_message_id_new(m, h->p);
     m->person = tl_person_alias(records, h->person, h->to);
 }
 
@@ -213,7 +211,8 @@ static void write_words(struct handing *h, const struct tl_json *facts)
                                        .facts = facts};
     if (h->p->rules->links && h->p->request->mode == TL_SEND_LIVE &&
         h->message.way != TL_WAY_VOICE) {
-        tl_debtor_secret_new(h->secret);
+        tl_debtor_secret_new(h->secret, h->p->records,
+                             &(struct tl_addressed){h->message.address, h->message.way});
         h->outbound.secret = h->secret;
     }
     status = carrier->write(carrier->host, &h->outbound, &h->written, &cause);

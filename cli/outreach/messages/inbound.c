@@ -10,6 +10,8 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "debtor/secrets.h"
+#include "records/restores.h"
+#include "records/waiting_stops.h"
 #include "workspace/inside.h"
 
 #include "tl/mail_positions.h"
@@ -30,6 +32,7 @@ struct receiving {
     const struct tl_writers_debts *debts; /* those debts */
     struct tl_json *customers;            /* that the text names, and that have the reply */
     bool has_debt;                        /* no message was found, but a debt that the text names */
+    struct tl_addressed lost; /* where it went, if its id is ours but the records lack it */
     struct tl_alias id;
     struct tl_alias address;
     int64_t time_s;
@@ -40,6 +43,22 @@ static void each_debt(struct receiving *r, bool (*take)(void *host, const struct
 {
     for (size_t i = 0; i < r->debts->count; i++)
         tl_label_of(r->records, &r->debts->item[i], &(struct tl_label_visitor){take, r});
+}
+
+/* An earlier message to the same address stands in for one that a restore has lost. */
+static void find_lost(struct receiving *r)
+{
+    char id[TL_MESSAGE_ID_TEXT];
+
+    if (tl_token_read(&r->lost, TL_TOKEN_MESSAGE_ID, &r->records->key, r->in->id) &&
+        tl_last_message_to(r->records, &r->lost, id, sizeof id))
+        (void)tl_journal_find(r->records, TL_JOURNAL_SELECT "id = ?", id, &r->message);
+}
+
+/* Whether it answers a message of ours, which the records may have lost. */
+static bool is_answer(const struct receiving *r)
+{
+    return r->named || r->lost.address.text[0] != '\0';
 }
 
 static void find_message(struct receiving *r)
@@ -56,6 +75,7 @@ static void find_message(struct receiving *r)
                               TL_JOURNAL_SELECT "address = ? AND state NOT IN ('" TL_TESTED
                                                 "', '" TL_UNSENT "') ORDER BY time_s DESC LIMIT 1",
                               r->address.text, &r->message);
+        find_lost(r);
     }
 }
 
@@ -83,7 +103,8 @@ static void settle_kind(struct receiving *r)
 {
     const bool failure = is_failure(r->kind);
 
-    if (r->kind == TL_INBOUND_OPT_OUT && r->message.id[0] == '\0' && r->address.text[0] == '\0')
+    if (r->kind == TL_INBOUND_OPT_OUT && r->message.id[0] == '\0' && r->address.text[0] == '\0' &&
+        !is_answer(r))
         r->kind = TL_INBOUND_REPLY;
     /* A letter that nobody has marked as mailed cannot come back. */
     if (r->kind == TL_INBOUND_WRONG_PERSON &&
@@ -319,7 +340,7 @@ static void apply(struct receiving *r)
         tl_journal_move(&r->given, m, TL_SENT);
     if (r->kind == TL_INBOUND_OPT_OUT) {
         stop(r, &r->address);
-        stop(r, &m->address);
+        stop(r, m->id[0] != '\0' ? &m->address : &r->lost.address);
         /* With a detail, it is the provider's reason for not delivering this text. */
         if (r->named && m->way == TL_WAY_TEXTS && r->in->detail != NULL)
             come_back(r);
@@ -367,7 +388,7 @@ static bool take_event(struct receiving *r, bool by_staff, const struct tl_liste
     if (!keep(r))
         return false;
     apply(r);
-    if (r->kind != TL_INBOUND_OPT_OUT || r->message.id[0] != '\0')
+    if (r->kind != TL_INBOUND_OPT_OUT || r->message.id[0] != '\0' || is_answer(r))
         return true;
     if (by_staff)
         tl_warn(listener, NULL,
@@ -382,7 +403,7 @@ static bool take_event(struct receiving *r, bool by_staff, const struct tl_liste
 static void take_sorted(const struct receiving *found, bool by_staff,
                         const struct tl_listener *listener)
 {
-    struct tl_sorting s = {.message = found->message, .named = found->named};
+    struct tl_sorting s = {.message = found->message, .named = is_answer(found)};
     struct receiving r = *found;
     struct receiving more;
     struct tl_inbound stop;
@@ -481,7 +502,7 @@ enum tl_status tl_message_is_ours(struct tl_workspace *ws, const struct tl_inbou
     r.address = tl_address_alias(r.records, inbound->address);
     prepare_for_stranger(ws, &r);
     find_message(&r);
-    sorting = (struct tl_sorting){.message = r.message, .named = r.named};
+    sorting = (struct tl_sorting){.message = r.message, .named = is_answer(&r)};
     tl_sorting_read(&sorting, r.records, inbound);
     *out = !sorting.dropped;
     tl_sorting_fini(&sorting);
@@ -614,5 +635,7 @@ enum tl_status tl_replies_read(struct tl_workspace *ws, int64_t until_s, int64_t
     if (until_s > 0)
         tl_sender_set(records, "texts_read", until_s, "");
     *out = tl_sender_number(records, "texts_read");
+    if (*out == 0)
+        *out = tl_restores_unknown_since(records);
     return tl_db_status(records->db, why);
 }

@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "records/restores.h"
 
 #define CONNECTED    "mailbox_connected"
 #define NUMBER_BYTES 8u
@@ -34,8 +35,13 @@ enum tl_status tl_mail_start_read(struct tl_workspace *ws, struct tl_mail_start 
     if (tl_sender_number(records, CONNECTED) == 0) {
         /* After an upgrade or a restore, the mail since the last known pass is unread. */
         const int64_t pass_s = tl_sender_number(records, "pass");
+        const int64_t lost_s = tl_restores_unknown_since(records);
 
-        tl_sender_set(records, CONNECTED, pass_s != 0 ? pass_s : tl_now_s(), "");
+        tl_sender_set(records, CONNECTED,
+                      pass_s != 0   ? pass_s
+                      : lost_s != 0 ? lost_s
+                                    : tl_now_s(),
+                      "");
     }
     out->connected_s = tl_sender_number(records, CONNECTED);
     out->first_message_s = tl_db_number(records->db,

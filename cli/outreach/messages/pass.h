@@ -131,7 +131,8 @@ void tl_message_sender(struct tl_outgoing *o, const char *name);
 /* handoff.c.  A row that does not go out has its steps skipped, with the reason. */
 TL_MUST_USE enum tl_status tl_handoff_row(struct tl_pass *p, struct tl_outgoing *o,
                                           struct tl_outgoing_row *row, struct tl_why *why);
-void tl_message_id_new(char out[TL_MESSAGE_ID_TEXT]);
+/* The id names the row's address and way (records/address_token.h). */
+void tl_message_id_new(struct tl_journal_row *m, const struct tl_pass *p);
 struct tl_alias tl_person_alias(const struct tl_records *records,
                                 const struct tl_work_person *person, const char *to);
 

@@ -7,6 +7,7 @@
 #include "records/debtors.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
+#include "workspace/outgoing_guard.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -81,8 +82,10 @@ static enum tl_status recover(struct tl_pass *p, struct tl_why *why)
 /* Limits on contacts count what the ledger has, so it gets everything before more goes out. */
 static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
 {
-    enum tl_status status = tl_messages_open(p->ws, &p->given, &p->records, why);
+    enum tl_status status = p->request->dry_run ? TL_OK : tl_workspace_may_send(p->ws, why);
 
+    if (status == TL_OK)
+        status = tl_messages_open(p->ws, &p->given, &p->records, why);
     if (status == TL_OK && p->rules->links && p->request->mode == TL_SEND_LIVE)
         status = tl_debtor_tables_need(p->records, why);
     if (status == TL_OK && !p->request->dry_run)

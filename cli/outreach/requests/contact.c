@@ -4,6 +4,7 @@
 #include "client/person_zones.h"
 #include "import/own_data.h"
 #include "records/messages.h"
+#include "records/waiting_stops.h"
 #include "vault/personal.h"
 #include "work/joint.h"
 
@@ -224,8 +225,7 @@ static void lift(struct tl_request_run *r, const char *address, enum tl_way way)
 {
     const struct tl_alias alias = tl_address_alias(r->a.records, address);
 
-    tl_db_put(r->a.records->db, "DELETE FROM stopped WHERE address = ? AND way = ?",
-              (const struct tl_cell[]){tl_cell_text(alias.text), tl_cell_int(way)}, 2);
+    (void)tl_stop_list_lift(r->a.records, &alias, &(uint32_t){way});
 }
 
 void tl_request_lift_stops(struct tl_request_run *r)

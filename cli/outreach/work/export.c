@@ -8,6 +8,7 @@
 #include "import/runs.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
+#include "workspace/outgoing_guard.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -64,6 +65,8 @@ static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, stru
 {
     enum tl_status status = check(&o->request, why);
 
+    if (status == TL_OK)
+        status = tl_workspace_may_send(ws, why);
     if (status == TL_OK)
         status = tl_outgoing_open(o, ws, why);
     if (status != TL_OK)

@@ -2,6 +2,7 @@
 #include "mandate.h"
 
 #include "base/today.h"
+#include "workspace/outgoing_guard.h"
 
 struct chore {
     struct tl_card_session k;
@@ -53,6 +54,8 @@ enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processo
     struct chore c = {.first_why = why};
 
     tl_card_session_open(&c.k, ws, processor, why);
+    if (c.k.status == TL_OK)
+        c.k.status = tl_workspace_records_examine(ws, why);
     if (c.k.status != TL_OK)
         return c.k.status;
     c.k.why = &c.why;

@@ -12,6 +12,7 @@
 #include "records/labels.h"
 #include "records/restores.h"
 #include "result/emit.h"
+#include "workspace/outgoing_guard.h"
 #include "workspace/unrecorded.h"
 
 #include "tl/contract.h"
@@ -335,6 +336,8 @@ static void begin(struct collecting *c)
     struct tl_debiting *d = &c->d;
 
     tl_debiting_shared(d);
+    if (d->status == TL_OK && !c->request->dry_run)
+        d->status = tl_workspace_may_send(d->ws, d->why);
     for (uint32_t i = 0; i < TL_SCHEMES && d->status == TL_OK; i++)
         tl_originator_load(&c->of[i].order.originator, d->db, (enum tl_scheme)i);
     if (tl_debiting_ok(d) && !c->of[0].order.originator.set && !c->of[1].order.originator.set)

@@ -15,6 +15,7 @@
 #include "result/emit.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
+#include "workspace/outgoing_guard.h"
 #include "workspace/unrecorded.h"
 
 #include <inttypes.h>
@@ -482,6 +483,9 @@ enum tl_status tl_bureau_export(struct tl_workspace *ws,
     struct cycle cycle = {.ws = ws, .request = request};
     enum tl_status status = request_check(request, why);
 
+    /* An export from files alone needs no member, and records nothing. */
+    if (status == TL_OK && (request->source.ledger == NULL || request->record || request->vault))
+        status = tl_workspace_may_send(ws, why);
     if (status != TL_OK)
         return status;
     cycle.export = (struct tl_metro2_export){.profile = &cycle.profile,

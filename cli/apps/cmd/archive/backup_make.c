@@ -397,12 +397,15 @@ static enum tl_status add_records(struct making *m, struct tl_why *why)
     const char *server = m->config.records.text;
     char folder[TL_PATH_MAX];
     char file[TL_PATH_MAX];
-    enum tl_status status = TL_OK;
+    struct tl_records_witness witness;
+    enum tl_status status;
 
     if (!tl_path_join(folder, sizeof folder, m->config.dir, TL_RECORDS_FOLDER) ||
         !tl_path_join(file, sizeof file, folder, TL_RECORDS_FILE))
         return too_long(m->config.dir, why);
-    if (tl_file_exists(file))
+    tl_records_witness_init(&witness, folder);
+    status = tl_records_witness_read(&witness, &m->records.known, why);
+    if (status == TL_OK && tl_file_exists(file))
         status = add_records_at(m, folder, file, TL_RECORDS_FOLDER "/" TL_RECORDS_FILE, why);
     if (status == TL_OK && server[0] != '\0' && tl_file_exists(folder))
         status = add_records_at(m, folder, server, TL_RECORDS_FOLDER "/" TL_RECORDS_RESTORED, why);
@@ -438,7 +441,10 @@ static enum tl_status judge(struct making *m, struct tl_why *why)
     if (!made->incomplete)
         return TL_OK;
     made->files++;
-    return tl_backup_put(m->writer, "about", tl_bytes_str("tallystick backup v1\nincomplete\n"),
+    return tl_backup_put(m->writer, "about",
+                         tl_bytes_str(made->lost_records
+                                          ? "tallystick backup v1\nincomplete\nlost records\n"
+                                          : "tallystick backup v1\nincomplete\n"),
                          why);
 }
 

@@ -1,7 +1,8 @@
 /* Remembers which records a member had.  See backup_records.h. */
 #include "backup_records.h"
 
-#include "records/records.h"
+#include "records/lineage.h"
+#include "workspace/recovery.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -29,6 +30,11 @@ enum tl_status tl_whole_records_name(struct tl_whole_records *out, const char *c
     if (tl_db_has(db, "about"))
         tl_db_few(db, "SELECT ? || id FROM about", &kind, 1,
                   &(struct tl_db_visitor){take_line, out});
+    if (out->known.id[0] != '\0' && tl_lineage_exists(db)) {
+        const struct tl_lineage found = tl_lineage_read(db, out->known.id);
+
+        out->current = out->current || (!found.mixed && found.mark.count >= out->known.count);
+    }
     status = tl_db_status(db, why);
     tl_db_close(db);
     return status;
@@ -47,7 +53,9 @@ bool tl_whole_records_lost(const struct tl_whole_records *now, const char *dir)
     char path[MARK_PATH];
     bool lost;
 
-    (void)snprintf(path, sizeof path, "%s/" TL_WHOLE_RECORDS_MARK, dir);
+    (void)snprintf(path, sizeof path, "%s/" TL_RECORDS_BACKED_UP, dir);
+    if (now->known.id[0] != '\0' && !now->current)
+        return true;
     if (!tl_file_exists(path))
         return false;
     lost = tl_file_read(path, sizeof now->line, &before, NULL) != TL_OK ||
@@ -63,6 +71,6 @@ enum tl_status tl_whole_records_note(const struct tl_whole_records *now, const c
 
     if (now->line[0] == '\0')
         return TL_OK;
-    (void)snprintf(path, sizeof path, "%s/" TL_WHOLE_RECORDS_MARK, dir);
+    (void)snprintf(path, sizeof path, "%s/" TL_RECORDS_BACKED_UP, dir);
     return tl_file_write(path, tl_bytes_str(now->line), TL_FILE_SECRET, why);
 }

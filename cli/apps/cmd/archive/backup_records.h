@@ -1,17 +1,18 @@
 /* backup_records.h -- tells lost records from those that nobody has begun (backup_make.h).
  *
- * The first command after a loss begins new records, so only their id shows it.  DIR/backup-records
- * names the records of the last backup or restore: "file ID" or "server ID".  It lies outside the
- * records' folder, which can be lost whole.  One thread; errors as in tl/file.h. */
+ * Their witness shows a loss.  For one from before they had a witness, DIR/backup-records names the
+ * records of the last backup or restore: "file ID" or "server ID".  One thread; errors as in
+ * tl/file.h. */
 #ifndef TL_ARCHIVE_BACKUP_RECORDS_H
 #define TL_ARCHIVE_BACKUP_RECORDS_H
 
 #include "tl/file.h"
-
-#define TL_WHOLE_RECORDS_MARK "backup-records"
+#include "tl/records_witness.h"
 
 struct tl_whole_records {
-    char line[64]; /* empty: there are no records */
+    char line[64];                /* empty: there are no records */
+    struct tl_records_mark known; /* the witness, read before they were copied */
+    bool current;                 /* a copy has all that it knows */
 };
 
 /* tl_whole_records_name reads the id in an SQLite copy of the records. */

@@ -33,6 +33,7 @@ struct restoring {
     struct tl_backup_reader *reader;
     struct tl_config config;
     char genesis[TL_PATH_MAX]; /* its name until all is there; empty: it has not come yet */
+    bool has_records;
 };
 
 static enum tl_status too_long(const char *path, struct tl_why *why)
@@ -153,6 +154,7 @@ static enum tl_status take_about(struct tl_backup_reader *reader, struct tl_whol
         (void)snprintf(done->made, sizeof done->made, "%.*s", (int)strcspn(made + 6, "\n"),
                        made + 6);
     done->incomplete = done->incomplete || strstr(text.text, "\nincomplete\n") != NULL;
+    done->lost_records = done->lost_records || strstr(text.text, "\nlost records\n") != NULL;
     tl_file_bytes_free(&text);
     return TL_OK;
 }
@@ -231,9 +233,10 @@ static enum tl_status take_genesis(struct restoring *r, struct tl_why *why)
 
 static enum tl_status take_records(struct restoring *r, const char *path, struct tl_why *why)
 {
-    struct tl_whole_records records = {{0}};
+    struct tl_whole_records records = {.line = ""};
     enum tl_status status = save(r, path, why);
 
+    r->has_records = true;
     /* A server's records also come back as a file, and move from there. */
     if (status == TL_OK)
         status = tl_whole_records_name(&records, path, false, why);
@@ -319,13 +322,30 @@ static enum tl_status know_height(const char *dir, struct tl_whole_restored *don
     return TL_OK;
 }
 
+/* The backup may have been made after the loss, and new records must not hide that. */
+static enum tl_status note_lost_records(const struct restoring *r, struct tl_why *why)
+{
+    char text[TL_RECORDS_MARK_TEXT];
+    char path[TL_PATH_MAX];
+
+    if (r->has_records || !r->done->lost_records)
+        return TL_OK;
+    tl_records_mark_text(text, &(struct tl_records_mark){TL_RECORDS_MARK_UNKNOWN, 1});
+    return tl_path_join(path, sizeof path, r->plan->dir, TL_WITNESS_OUTER)
+               ? tl_file_write(path, tl_bytes_str(text), TL_FILE_SECRET, why)
+               : too_long(r->plan->dir, why);
+}
+
 /* Files are many: all are made durable at once, before the one that makes them a member. */
 static enum tl_status complete(struct restoring *r, struct tl_why *why)
 {
     enum tl_status status = tl_afresh_folders(&r->config, why);
 
+    if (status == TL_OK)
+        status = note_lost_records(r, why);
     if (status != TL_OK)
         return status;
+    tl_whole_settings_open_up(r->config.genesis.text);
     if (chmod(r->genesis, 0644) != 0) /* it is public, and every clerk's context reads it */
         return tl_why_errno(why, TL_ERR_IO, "cannot set the mode of \"%s\"", r->genesis);
     sync();
@@ -343,7 +363,11 @@ static enum tl_status fill(struct restoring *r, struct tl_why *why)
         status = tl_config_load(&r->config, r->plan->dir, NULL, why);
     if (status == TL_OK)
         status = take_all(r, why);
-    return status == TL_OK ? complete(r, why) : status;
+    if (status == TL_OK)
+        status = complete(r, why);
+    if (status == TL_OK)
+        r->done->missing = tl_whole_settings_missing(r->config.genesis.text);
+    return status;
 }
 
 enum tl_status tl_whole_restore(const struct tl_whole_restore *plan, struct tl_whole_restored *done,
@@ -403,6 +427,35 @@ enum tl_status tl_whole_read(const char *file, const struct tl_keyfile *key,
     }
     tl_backup_close(reader);
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
+}
+
+enum tl_status tl_whole_records_save(const char *file, const struct tl_keyfile *key, const char *to,
+                                     struct tl_whole_restored *done, struct tl_why *why)
+{
+    struct tl_backup_reader *reader = NULL;
+    char name[TL_BACKUP_NAME_MAX + 1];
+    struct tl_pubkey sealed_for;
+    uint64_t len;
+    bool found = false;
+    enum tl_status status = tl_backup_check(file, &sealed_for, why);
+
+    *done = (struct tl_whole_restored){0};
+    if (status == TL_OK)
+        status = tl_backup_open(&reader, file, key, why);
+    if (status != TL_OK)
+        return status;
+    /* A file that had not moved to the server yet comes first, and is the one that counts. */
+    while (status == TL_OK && (status = tl_backup_next(reader, name, &len, why)) == TL_OK) {
+        if (strcmp(name, "about") == 0)
+            status = take_about(reader, done, why);
+        else if (is_records(name) && !found)
+            status = tl_backup_save(reader, to, why);
+        found = found || is_records(name);
+    }
+    tl_backup_close(reader);
+    if (status != TL_ERR_NOT_FOUND)
+        return status;
+    return found ? TL_OK : tl_why_set(why, status, "the backup has no records; try an earlier one");
 }
 
 void tl_whole_tell_incomplete(const struct tl_whole_restored *read, struct tl_json *row)

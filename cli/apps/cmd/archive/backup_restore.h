@@ -22,12 +22,20 @@ struct tl_whole_restored {
     uint64_t files;
     uint64_t height;
     bool incomplete; /* as `backup make` found */
+    bool lost_records;
+    /* After a restore, sentences about what it could not bring back.  The caller frees the array.
+     */
+    struct tl_json *missing;
 };
 TL_MUST_USE enum tl_status tl_whole_restore(const struct tl_whole_restore *plan,
                                             struct tl_whole_restored *restored, struct tl_why *why);
 /* tl_whole_read opens and reads all of a backup and checks the records in a temporary file. */
 TL_MUST_USE enum tl_status tl_whole_read(const char *file, const struct tl_keyfile *key,
                                          struct tl_whole_restored *read, struct tl_why *why);
+/* tl_whole_records_save writes only the member's records, to a new SQLite file. */
+TL_MUST_USE enum tl_status tl_whole_records_save(const char *file, const struct tl_keyfile *key,
+                                                 const char *to, struct tl_whole_restored *read,
+                                                 struct tl_why *why);
 /* Warns of an incomplete backup, and says so in the result's row too. */
 void tl_whole_tell_incomplete(const struct tl_whole_restored *read, struct tl_json *row);
 

@@ -2,8 +2,11 @@
 #define _DEFAULT_SOURCE /* realpath */
 #include "backup_settings.h"
 
+#include "member_settings.h"
+
 #include "call/say.h"
 #include "intake/yaml_file.h"
+#include "setup/portal.h"
 #include "setup/routine.h"
 
 #include <dirent.h>
@@ -14,30 +17,12 @@
 #include <unistd.h>
 
 #define PREFIX      "send/"
-#define KEYS_DEEP   3u
 #define FOLDER_DEEP 2u /* templates, and those of a language */
-
-/* Each setting that names a file, a folder, or a map of files.  OAuth tokens stay out (ADR 86). */
-static const char *const naming[][KEYS_DEEP] = {{"templates"},
-                                                {"email", "password_file"},
-                                                {"email", "client_secret_file"},
-                                                {"email", "ca_file"},
-                                                {"email", "mailbox_password_file"},
-                                                {"email", "mailbox_ca_file"},
-                                                {"provider", "description"},
-                                                {"provider", "secret_file"},
-                                                {"provider", "ca_file"},
-                                                {"run", "person_key"},
-                                                {"run", "metro2", "profile"},
-                                                {"run", "metro2", "map"},
-                                                {"run", "backup", "key"}};
-
-/* What else people write in the member's directory. */
-static const char *const fixed[] = {"webhooks", "policies"};
 
 struct adding {
     struct tl_backup_writer *writer;
     char folder[TL_PATH_MAX]; /* without links */
+    struct tl_json *seen;     /* the paths so far */
     uint64_t files;
     enum tl_status status;
     struct tl_why *why;
@@ -80,6 +65,24 @@ static const char *below(const struct adding *a, const char *path)
     return strncmp(path, a->folder, len) == 0 && path[len] == '/' ? path + len + 1 : NULL;
 }
 
+static bool is_new(const struct adding *a, const char *path)
+{
+    const bool known = tl_json_get(a->seen, path) != NULL;
+
+    tl_json_set_int(a->seen, path, 1);
+    return !known;
+}
+
+/* Only the portal's user and root can read its secrets, so nobody can mend that for the routine. */
+static bool is_portals_alone(const struct adding *a, const char *path)
+{
+    const char *name = below(a, path);
+
+    return name != NULL && strcspn(name, "/") == strlen("portal") &&
+           strncmp(name, "portal", strlen("portal")) == 0 && access(path, R_OK) != 0 &&
+           errno == EACCES;
+}
+
 static void leave_out(const char *path, const char *cause)
 {
     tl_warning("the backup lacks '%s', which the member's settings need: %s", path, cause);
@@ -110,10 +113,17 @@ static void add_folder(struct adding *a, const char *folder, unsigned depth)
 static void add_path(struct adding *a, const char *path, unsigned depth)
 {
     char entry[TL_BACKUP_NAME_MAX + 1];
-    char *real = realpath(path, NULL);
     const char *name = below(a, path);
     struct stat about;
+    char *real;
 
+    if (!is_new(a, path))
+        return;
+    if (is_portals_alone(a, path)) {
+        tl_note("the backup lacks '%s', which this user cannot read; keep a copy", path);
+        return;
+    }
+    real = realpath(path, NULL);
     if (real != NULL && (name == NULL || !stays_inside(name)))
         name = below(a, real);
     if (real == NULL || stat(real, &about) != 0 || access(real, R_OK) != 0) {
@@ -133,106 +143,123 @@ static void add_path(struct adding *a, const char *path, unsigned depth)
     free(real);
 }
 
-static bool path_of(char out[TL_PATH_MAX], const struct adding *a, const struct tl_yaml_node *node)
+static bool add_setting(void *host, const struct tl_setting *setting)
 {
-    if (node == NULL || node->kind != TL_YAML_SCALAR || node->text.len == 0)
+    struct adding *a = host;
+
+    if (setting->kind == TL_SETTING_FILE)
+        add_path(a, setting->path, 0);
+    else if (setting->kind == TL_SETTING_UNREAD)
+        tl_warning("the backup lacks the files that '%s' names, because it cannot be read",
+                   setting->path);
+    return a->status == TL_OK;
+}
+
+static bool real_folder(char out[TL_PATH_MAX], const char *genesis)
+{
+    char *real;
+
+    folder_of(out, genesis);
+    real = realpath(out, NULL);
+    if (real == NULL)
         return false;
-    if (node->text.ptr[0] == '/')
-        return snprintf(out, TL_PATH_MAX, "%s", (const char *)node->text.ptr) < (int)TL_PATH_MAX;
-    return tl_path_join(out, TL_PATH_MAX, a->folder, (const char *)node->text.ptr);
-}
-
-static void add_named(struct adding *a, const struct tl_yaml_node *node)
-{
-    char path[TL_PATH_MAX];
-
-    if (a->status == TL_OK && path_of(path, a, node))
-        add_path(a, path, 0);
-}
-
-static const struct tl_yaml_node *find(const struct tl_yaml_node *node,
-                                       const char *const keys[KEYS_DEEP])
-{
-    for (size_t i = 0; i < KEYS_DEEP && keys[i] != NULL && node != NULL; i++)
-        node = node->kind == TL_YAML_MAP ? tl_yaml_get(node, keys[i]) : NULL;
-    return node;
-}
-
-/* Without its salt, a mapping cannot derive the ids of its cases again.  The routine runs in the
- * member's directory, and itself reports a mapping that cannot be read. */
-static void add_mapping(struct adding *a, const struct tl_yaml_node *node)
-{
-    char path[TL_PATH_MAX];
-    struct tl_why fault = {0};
-    struct tl_yaml doc;
-
-    add_named(a, node);
-    if (!path_of(path, a, node) || tl_yaml_file(&doc, path, &fault) != TL_OK)
-        return;
-    add_named(a, find(doc.root, (const char *[KEYS_DEEP]){"case", "salt_file"}));
-    tl_yaml_free(&doc);
-}
-
-static void add_for_sender(struct adding *a, const struct tl_yaml_node *root)
-{
-    const struct tl_yaml_node *imports = find(root, (const char *[KEYS_DEEP]){"run", "imports"});
-
-    for (size_t i = 0; i < sizeof naming / sizeof naming[0]; i++)
-        add_named(a, find(root, naming[i]));
-    for (const struct tl_yaml_node *map = imports != NULL ? imports->first : NULL; map != NULL;
-         map = map->next)
-        add_mapping(a, map);
-}
-
-static void add_for_server(struct adding *a, const struct tl_yaml_node *root)
-{
-    static const char *const files[][KEYS_DEEP] = {
-        {"secret_file"}, {"old_secret_file"}, {"ca_file"}};
-    const struct tl_yaml_node *hooks = find(root, (const char *[KEYS_DEEP]){"webhooks"});
-
-    for (const struct tl_yaml_node *hook = hooks != NULL ? hooks->first : NULL; hook != NULL;
-         hook = hook->next)
-        for (size_t i = 0; i < sizeof files / sizeof files[0]; i++)
-            add_named(a, find(hook, files[i]));
-}
-
-static void add_settings(struct adding *a, const char *name,
-                         void (*add_all_named)(struct adding *a, const struct tl_yaml_node *root))
-{
-    char path[TL_PATH_MAX];
-    struct tl_why fault = {0};
-    struct tl_yaml doc;
-
-    if (a->status != TL_OK || !tl_path_join(path, sizeof path, a->folder, name) ||
-        !tl_file_exists(path))
-        return;
-    add_path(a, path, FOLDER_DEEP);
-    if (tl_yaml_file(&doc, path, &fault) != TL_OK) {
-        tl_warning("the backup lacks the files that the settings name: %s", fault.text);
-        return;
-    }
-    add_all_named(a, doc.root);
-    tl_yaml_free(&doc);
+    (void)snprintf(out, TL_PATH_MAX, "%s", real);
+    free(real);
+    return true;
 }
 
 enum tl_status tl_whole_settings_add(struct tl_backup_writer *writer, const char *genesis,
                                      uint64_t *files, struct tl_why *why)
 {
     struct adding a = {.writer = writer, .why = why};
-    char path[TL_PATH_MAX];
-    char *real;
 
-    folder_of(path, genesis);
-    real = realpath(path, NULL);
-    if (real == NULL)
-        return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", path);
-    (void)snprintf(a.folder, sizeof a.folder, "%s", real);
-    free(real);
-    add_settings(&a, TL_ROUTINE_SETTINGS, add_for_sender);
-    add_settings(&a, "serve.yaml", add_for_server);
-    for (size_t i = 0; i < sizeof fixed / sizeof fixed[0] && a.status == TL_OK; i++)
-        if (tl_path_join(path, sizeof path, a.folder, fixed[i]) && tl_file_exists(path))
-            add_path(&a, path, 0);
+    if (!real_folder(a.folder, genesis))
+        return tl_why_errno(why, TL_ERR_IO, "cannot examine \"%s\"", a.folder);
+    a.seen = tl_json_object();
+    tl_member_settings_each(a.folder, &(struct tl_setting_visitor){add_setting, &a});
+    tl_json_free(a.seen);
     *files += a.files;
     return a.status;
+}
+
+/* ---- after a restore ---- */
+
+void tl_whole_settings_open_up(const char *genesis)
+{
+    char path[TL_PATH_MAX];
+
+    /* The portal runs as a user of its own, and the file has no secret. */
+    if (tl_whole_settings_place(path, genesis, PREFIX TL_PORTAL_SETTINGS))
+        (void)chmod(path, 0644);
+}
+
+struct missing {
+    struct adding at;
+    struct tl_json *list;
+};
+
+/* NULL: it is back. */
+static const char *remedy_of(const struct missing *m, const struct tl_setting *setting)
+{
+    const char *name = below(&m->at, setting->path);
+
+    if (setting->kind == TL_SETTING_SIGN_IN)
+        return "no backup has the sign-in, so run: tally send login";
+    if (setting->kind == TL_SETTING_UNREAD)
+        return "it cannot be read, so check the files that it names";
+    if (name == NULL || !stays_inside(name))
+        return "it is outside the member's directory, so check it or put it back";
+    if (tl_file_exists(setting->path))
+        return NULL;
+    return setting->kind == TL_SETTING_DATA
+               ? "backups leave it out, so put it back from your own copy"
+               : "the backup lacks it, so put it back";
+}
+
+static bool name_missing(void *host, const struct tl_setting *setting)
+{
+    const struct missing *m = host;
+    const char *remedy = remedy_of(m, setting);
+    char text[2u * TL_PATH_MAX];
+
+    if (remedy == NULL || !is_new(&m->at, setting->path))
+        return true;
+    if (setting->key != NULL)
+        (void)snprintf(text, sizeof text, "'%s' (%s in %s): %s", setting->path, setting->key,
+                       setting->file, remedy);
+    else
+        (void)snprintf(text, sizeof text, "'%s': %s", setting->path, remedy);
+    tl_json_add(m->list, tl_json_str(text));
+    return true;
+}
+
+/* Earlier releases left the portal's settings out. */
+static bool lacks_portal(const char *folder)
+{
+    char path[TL_PATH_MAX];
+    struct tl_yaml doc;
+    bool links;
+
+    if (!tl_path_join(path, sizeof path, folder, TL_PORTAL_SETTINGS) || tl_file_exists(path) ||
+        !tl_path_join(path, sizeof path, folder, TL_ROUTINE_SETTINGS) ||
+        tl_yaml_file(&doc, path, &(struct tl_why){0}) != TL_OK)
+        return false;
+    links = doc.root != NULL && doc.root->kind == TL_YAML_MAP &&
+            tl_yaml_get(doc.root, "portal") != NULL;
+    tl_yaml_free(&doc);
+    return links;
+}
+
+struct tl_json *tl_whole_settings_missing(const char *genesis)
+{
+    struct missing m = {.at = {.seen = tl_json_object()}, .list = tl_json_array()};
+
+    (void)real_folder(m.at.folder, genesis);
+    tl_member_settings_each(m.at.folder, &(struct tl_setting_visitor){name_missing, &m});
+    if (lacks_portal(m.at.folder))
+        tl_json_add(m.list,
+                    tl_json_str("'" TL_PORTAL_SETTINGS "': messages link to a portal, but "
+                                "the backup lacks its settings; run: tally portal setup URL"));
+    tl_json_free(m.at.seen);
+    return m.list;
 }

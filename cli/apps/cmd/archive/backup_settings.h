@@ -1,5 +1,5 @@
-/* backup_settings.h -- a member's settings in a backup (backup_make.h): send.yaml, serve.yaml, the
- * files that they name, and the folders webhooks and policies.
+/* backup_settings.h -- a member's settings in a backup (backup_make.h), as member_settings.h finds
+ * them.
  *
  * Their entries are "send/" and the path from the folder of the settings.  Passwords and keys are
  * among them: the backup is encrypted, and a restore makes every file private.  Mail, letters,
@@ -9,6 +9,7 @@
 
 #include "tl/backup_file.h"
 #include "tl/file.h"
+#include "tl/json.h"
 
 /* tl_whole_settings_add counts its entries in *files.  It warns of a file that lies outside the
  * folder or cannot be read, and leaves it out: the ledger's backup must not fail for that. */
@@ -19,5 +20,10 @@ TL_MUST_USE enum tl_status tl_whole_settings_add(struct tl_backup_writer *writer
  * would lead out of the folder. */
 TL_MUST_USE bool tl_whole_settings_place(char out[TL_PATH_MAX], const char *genesis,
                                          const char *entry);
+/* tl_whole_settings_open_up gives restored settings the modes that other users' services need. */
+void tl_whole_settings_open_up(const char *genesis);
+/* tl_whole_settings_missing gives a new array with a sentence for each thing that the restored
+ * settings need, and that the backup did not bring. */
+struct tl_json *tl_whole_settings_missing(const char *genesis);
 
 #endif

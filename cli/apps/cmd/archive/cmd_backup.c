@@ -341,6 +341,9 @@ static void print_restored(const struct tl_call *call, const struct tl_whole_res
     tl_json_set_int(row, "height", (int64_t)done->height);
     tl_json_set_int(row, "files", (int64_t)done->files);
     tl_whole_tell_incomplete(done, row);
+    for (size_t i = 0; i < tl_json_count(done->missing); i++)
+        tl_warning("not restored: %s", tl_json_chars(tl_json_at(done->missing, i)));
+    tl_json_set(row, "not_restored", done->missing);
     tl_out_one(&call->out, columns, row);
     tl_json_free(row);
 }

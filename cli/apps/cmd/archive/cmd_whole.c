@@ -99,8 +99,10 @@ static void tell_what_lacks(const struct tl_whole_made *made, struct tl_json *ro
                        "the vault has lost personal data (cases: %" PRIu64 ", documents: %" PRIu64
                        "), for example of case %s; ",
                        lost->cases, lost->documents, example);
-    (void)snprintf(text, sizeof text, "%s%sall earlier backups stay, see docs/operate/backup.md",
-                   vault, made->lost_records ? "the member's earlier records are missing; " : "");
+    (void)snprintf(
+        text, sizeof text, "%s%sall earlier backups stay, see docs/operate/backup.md", vault,
+        made->lost_records ? "the member's earlier records are missing, in whole or in part; "
+                           : "");
     tl_json_set_str(row, "incomplete", text);
     tl_warning("the backup is incomplete: %s", text);
 }

@@ -7,6 +7,7 @@
 #include "contract_status.h"
 #include "genesis_make.h"
 #include "programs.h"
+#include "records_status.h"
 #include "routine_status.h"
 #include "show/show.h"
 #include "webhook_status.h"
@@ -177,6 +178,7 @@ static const struct tl_column status_columns[] = {
     TL_COLUMN("routine_problems", "routine's problems", TREE, .in = TL_IN_JSON),
     TL_COLUMN("webhook_problems", "webhooks' problems", TREE, .in = TL_IN_JSON),
     TL_COLUMN("contract_problems", "contract's problems", TREE, .in = TL_IN_JSON),
+    TL_COLUMN("records_problems", "records' problems", TREE, .in = TL_IN_JSON),
     TL_COLUMN("room_left", "free disk space", TEXT),
     TL_COLUMN("blocks_from", "keeps blocks from", NUMBER),
     TL_COLUMN("leaves_from", "keeps records from", LEAF),
@@ -209,6 +211,7 @@ static struct tl_json *problems(const struct tl_json *status)
     struct tl_json *rows = tl_json_array();
 
     problems_add(rows, tl_json_get(status, "contract_problems"));
+    problems_add(rows, tl_json_get(status, "records_problems"));
     problems_add(rows, tl_json_get(status, "routine_problems"));
     problems_add(rows, tl_json_get(status, "webhook_problems"));
     if (tl_json_count(rows) > 0)
@@ -239,6 +242,7 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
         withstands(row, call->ws); /* last: the next answer takes the place of this one */
         last_backup(row);
         tl_contract_status(row);
+        tl_records_status(row, call->ws);
         tl_routine_status(row, call->ws);
         tl_webhook_status(row, call->ws);
         result = tl_emit(call->sink, &status_shape,

@@ -134,6 +134,9 @@ static void run(struct tl_page *page)
     if (status == TL_OK) {
         page->ws = lease->ws;
         status = read_letterhead(page, &why);
+        /* An opt-out can wait for the records. */
+        if (strcmp(visit->route->path, "/stop/{link}") == 0)
+            status = TL_OK;
     }
     if (status == TL_OK && !visit->signed_in)
         speak_as_the_message(page);

@@ -16,6 +16,7 @@
 #include "records/messages.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
+#include "workspace/outgoing_guard.h"
 
 #include "tl/clock.h"
 
@@ -339,7 +340,9 @@ static enum tl_status with_records(struct routine *r,
 
     config.data_dir = NULL; /* records that only this user sees would not reach `tally status` */
     ws = tl_workspace_new(&config);
-    status = tl_workspace_records(ws, &r->round.records, why);
+    status = tl_workspace_records_examine(ws, why);
+    if (status == TL_OK)
+        status = tl_workspace_records(ws, &r->round.records, why);
     if (status == TL_OK)
         status = tl_routine_need(r->round.records, why);
     if (status == TL_OK)

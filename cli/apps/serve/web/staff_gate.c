@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "call/say.h"
 #include "workspace/inside.h"
+#include "workspace/witness.h"
 
 #include "tl/uploads.h"
 
@@ -65,7 +66,11 @@ static bool may_come_in(struct tl_page *page)
     if (status == TL_ERR_NOT_FOUND)
         return ask_to_sign_in(page);
     if (status != TL_OK) /* the cause names files, and this client has not shown who it is */
-        return tl_page_refuse(page, 503, "the server cannot read its records now");
+        return tl_page_refuse(page, 503, "the server cannot read its records now%s",
+                              tl_records_are_lost(&why)
+                                  ? ".  They are lost or damaged, so nothing goes out.  Ask your "
+                                    "operator to run tally status"
+                                  : "");
     if (route == NULL)
         return tl_page_fail(page, TL_ERR_NOT_FOUND, &why);
     return (route->needs & ~page->can) == 0 ||

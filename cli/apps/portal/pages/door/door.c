@@ -2,6 +2,7 @@
 #include "base/today.h"
 #include "pages/portal_areas.h"
 
+#include "messages/stop_link.h"
 #include "web/words.h"
 
 #include <string.h>
@@ -59,6 +60,12 @@ static bool find_link(struct tl_page *page, struct tl_debtor_link *link)
     }
     if (status != TL_ERR_NOT_FOUND)
         return tl_page_fail(page, status, &why);
+    /* A text has only this link, and a restore may have lost its message. */
+    if (tl_debtor_secret(secret, tl_page_exact(page, "link")) &&
+        tl_stop_link_read(page->ws, secret, &(struct tl_recipient){0})) {
+        tl_page_go(page, "/stop/%s", secret);
+        return false;
+    }
     tl_portal_slow(page);
     tl_page_error(page, "code", "%s",
                   TL_IN(page, "We do not know this link or code. Check it, and try again.",

@@ -1,5 +1,6 @@
 /* Opting out, "wrong person" and asking for a new link, which need no second fact and name no debt.
  */
+#include "messages/stop_link.h"
 #include "pages/portal_areas.h"
 
 #include "tl/recipient.h"
@@ -8,10 +9,11 @@ struct holder {
     char secret[TL_DEBTOR_SECRET_TEXT]; /* empty: the debtor is signed in */
     char message[TL_MESSAGE_ID_TEXT];   /* empty: staff gave out the code */
     bool works;                         /* the link is neither expired nor paused */
+    bool alone;                         /* the records lack it, and it names its address itself */
 };
 
 /* False: it has answered. */
-static bool find_holder(struct tl_page *page, struct holder *h)
+static bool look_up(struct tl_page *page, struct holder *h, bool stopping)
 {
     const struct tl_debtor_visitor *who = tl_portal_visitor(page);
     struct tl_debtor_link link = {.message = ""};
@@ -23,11 +25,22 @@ static bool find_holder(struct tl_page *page, struct holder *h)
         status = tl_debtor_secret(h->secret, tl_page_exact(page, "link"))
                      ? tl_debtor_link_find(page->ws, h->secret, &link, &why)
                      : TL_ERR_NOT_FOUND;
+    if (who == NULL && status != TL_OK)
+        h->alone = tl_stop_link_read(page->ws, h->secret, &(struct tl_recipient){0});
+    if (h->alone)
+        return true;
     if (status == TL_ERR_NOT_FOUND)
         tl_portal_slow(page);
+    else if (status != TL_OK && stopping) /* it waits for the records, but that is no promise */
+        (void)(tl_stop_link_use(page->ws, h->secret, &(struct tl_why){0}) == TL_OK);
     h->works = !link.expired && link.paused_until_s == 0;
     (void)snprintf(h->message, sizeof h->message, "%s", who != NULL ? who->message : link.message);
     return status == TL_OK || tl_page_fail(page, status, &why);
+}
+
+static bool find_holder(struct tl_page *page, struct holder *h)
+{
+    return look_up(page, h, false);
 }
 
 static bool describe(struct tl_page *page, const struct holder *h, struct tl_recipient *is)
@@ -38,6 +51,9 @@ static bool describe(struct tl_page *page, const struct holder *h, struct tl_rec
     *is = (struct tl_recipient){.way = TL_WAY_CALLS};
     if (h->message[0] != '\0')
         status = tl_recipient_find(page->ws, h->message, is, &why);
+    if (h->alone)
+        (void)tl_stop_link_read(page->ws, h->secret, is);
+    tl_json_set(page->data, "alone", tl_json_bool(h->alone));
     if (h->secret[0] != '\0')
         tl_json_set_str(page->data, "link", h->secret);
     tl_json_set(page->data, "by_email", tl_json_bool(is->way == TL_WAY_EMAIL));
@@ -83,12 +99,13 @@ static void show_wrong(struct tl_page *page)
         show_to(page, &h, true);
 }
 
-/* False: it has answered. */
+/* A link that stands alone can only stop.  False: it has answered. */
 static bool act(struct tl_page *page, const struct holder *h,
                 enum tl_status (*action)(struct tl_workspace *, const char *, struct tl_why *))
 {
     struct tl_why why = {0};
-    const enum tl_status status = action(page->ws, h->message, &why);
+    const enum tl_status status =
+        h->alone ? tl_stop_link_use(page->ws, h->secret, &why) : action(page->ws, h->message, &why);
 
     return status == TL_OK || tl_page_fail(page, status, &why);
 }
@@ -98,7 +115,7 @@ static void stop_by_link(struct tl_page *page)
 {
     struct holder h;
 
-    if (find_holder(page, &h) && act(page, &h, tl_recipient_stop))
+    if (look_up(page, &h, true) && act(page, &h, tl_recipient_stop))
         show_to(page, &h, false);
 }
 

@@ -1,0 +1,78 @@
+/* Keeps the id and the count that a witness compares. */
+#include "lineage.h"
+
+static const char *const steps[] = {
+    "CREATE TABLE lineage (id TEXT PRIMARY KEY, writes INTEGER NOT NULL, anchor INTEGER NOT NULL);"
+    "CREATE TABLE lineage_anchor (id TEXT PRIMARY KEY, anchor INTEGER NOT NULL);"};
+static const struct tl_records_part part = {"lineage", steps, sizeof steps / sizeof steps[0]};
+
+static bool take_lineage(void *host, const struct tl_db_row *row)
+{
+    struct tl_lineage *out = host;
+
+    tl_cell_copy(out->mark.id, sizeof out->mark.id, &row->cell[0]);
+    out->mark.count = (uint64_t)row->cell[1].number;
+    out->anchor = (uint64_t)row->cell[2].number;
+    out->mixed = row->cell[3].number != row->cell[2].number;
+    return false;
+}
+
+struct tl_lineage tl_lineage_read(struct tl_db *db, const char *id)
+{
+    struct tl_lineage found = {.anchor = 0};
+
+    tl_db_few(db,
+              "SELECT l.id, l.writes, l.anchor, coalesce(a.anchor, -1) AS in_file FROM lineage l"
+              " LEFT JOIN lineage_anchor a ON a.id = l.id WHERE l.id >= ? AND l.id <= ?"
+              " ORDER BY l.id LIMIT 1",
+              (const struct tl_cell[]){tl_cell_text(id), tl_cell_text(id[0] != '\0' ? id : "g")}, 2,
+              &(struct tl_db_visitor){take_lineage, &found});
+    return found;
+}
+
+bool tl_lineage_exists(struct tl_db *db)
+{
+    return tl_db_has(db, "lineage");
+}
+
+enum tl_status tl_lineage_begin(struct tl_records *records, bool anew, struct tl_why *why)
+{
+    struct tl_db *db = records->db;
+    uint8_t random[8];
+    char id[2u * sizeof random + 1u];
+    const enum tl_status status = tl_records_need(records, &part, why);
+
+    if (status != TL_OK || (!anew && tl_lineage_read(db, "").mark.id[0] != '\0'))
+        return status;
+    tl_random(random, sizeof random);
+    tl_hex(id, tl_bytes(random, sizeof random));
+    tl_db_begin(db);
+    if (anew)
+        tl_db_script(db, "DELETE FROM lineage; DELETE FROM lineage_anchor");
+    if (tl_db_number(db, "SELECT count(*) FROM lineage", NULL, 0, 0) == 0) {
+        const struct tl_cell cell = tl_cell_text(id);
+
+        tl_db_put(db, "INSERT INTO lineage VALUES (?, 1, 0)", &cell, 1);
+        tl_db_put(db, "INSERT INTO lineage_anchor VALUES (?, 0)", &cell, 1);
+    }
+    return tl_records_commit(db, why);
+}
+
+void tl_lineage_count(struct tl_db *db)
+{
+    tl_db_put(db, "UPDATE lineage SET writes = writes + 1", NULL, 0);
+}
+
+enum tl_status tl_lineage_anchor(struct tl_db *db, struct tl_why *why)
+{
+    enum tl_status status;
+
+    tl_db_begin(db);
+    tl_db_script(db, "UPDATE lineage SET anchor = writes + 1;" /* the commit counts itself */
+                     "UPDATE lineage_anchor SET anchor = (SELECT l.anchor FROM lineage l WHERE"
+                     " l.id = lineage_anchor.id)");
+    status = tl_records_commit(db, why);
+    if (status == TL_OK && !tl_db_is_far(db))
+        tl_db_script(db, "PRAGMA wal_checkpoint(PASSIVE)");
+    return status == TL_OK ? tl_db_status(db, why) : status;
+}

@@ -1,0 +1,197 @@
+/* Keeps opt-outs by their address alone, in the records or beside them. */
+#include "waiting_stops.h"
+
+#include "base/today.h"
+
+#include "tl/records_place.h"
+
+#include <dirent.h>
+#include <inttypes.h>
+#include <string.h>
+
+#define PREFIX    "stop-"
+#define NAME_TEXT 64u
+#define FILES_MAX 2000u /* for links, which anybody can make up */
+
+/* ---- the stop list ---- */
+
+static bool take_id(void *host, const struct tl_db_row *row)
+{
+    const struct tl_buf *out = host;
+
+    tl_cell_copy((char *)out->ptr, out->cap, &row->cell[0]);
+    return false;
+}
+
+bool tl_last_message_to(struct tl_records *records, const struct tl_addressed *to, char *id,
+                        size_t cap)
+{
+    struct tl_buf room = tl_buf(id, cap);
+    char end[sizeof to->address.text + 1u];
+
+    id[0] = '\0';
+    (void)snprintf(end, sizeof end, "%sg", to->address.text);
+    tl_db_few(records->db,
+              "SELECT id FROM message WHERE address >= ? AND address < ? AND way = ? AND state NOT"
+              " IN ('test', 'unsent') ORDER BY time_s DESC LIMIT 1",
+              (const struct tl_cell[]){tl_cell_text(to->address.text), tl_cell_text(end),
+                                       tl_cell_int(to->way)},
+              3, &(struct tl_db_visitor){take_id, &room});
+    return id[0] != '\0';
+}
+
+static bool list(struct tl_records *records, const struct tl_alias *address, uint32_t way)
+{
+    return tl_db_run(records->db,
+                     "INSERT INTO stopped VALUES (?, ?, ?, ?) ON CONFLICT (address, way) DO UPDATE"
+                     " SET cause = excluded.cause, since_s = excluded.since_s"
+                     " WHERE excluded.cause > stopped.cause",
+                     (const struct tl_cell[]){tl_cell_text(address->text), tl_cell_int(way),
+                                              tl_cell_int(TL_STOP_OPTED_OUT),
+                                              tl_cell_int(tl_now_s())},
+                     4) > 0;
+}
+
+void tl_stop_list_add(struct tl_records *records, const struct tl_addressed *stop)
+{
+    char message[NAME_TEXT];
+    uint8_t random[16];
+    char id[2u * sizeof random + 1u];
+
+    if (stop->way == TL_STORED_TEXTS)
+        (void)list(records, &stop->address, TL_STORED_VOICE);
+    if (!list(records, &stop->address, stop->way) ||
+        !tl_last_message_to(records, stop, message, sizeof message))
+        return;
+    tl_random(random, sizeof random);
+    tl_hex(id, tl_bytes(random, sizeof random));
+    tl_db_put(records->db,
+              "INSERT INTO inbound SELECT ?, ?, way, id, address, customer, ?, ?, 0, NULL FROM"
+              " message WHERE id = ?",
+              (const struct tl_cell[]){tl_cell_text(id), tl_cell_int(TL_STORED_OPT_OUT),
+                                       tl_cell_int(tl_now_s()), tl_cell_int(tl_now_s()),
+                                       tl_cell_text(message)},
+              5);
+}
+
+int64_t tl_stop_list_lift(struct tl_records *records, const struct tl_alias *address,
+                          const uint32_t *way)
+{
+    const struct tl_cell cells[] = {
+        tl_cell_text(address->text),
+        tl_cell_bytes(tl_bytes(address->text, strnlen(address->text, TL_ALIAS_START))),
+        tl_cell_int(way != NULL ? *way : 0), tl_cell_int(way != NULL ? *way : TL_STORED_VOICE)};
+
+    return tl_db_run(records->db,
+                     "DELETE FROM stopped WHERE address IN (?, ?) AND way >= ? AND way <= ?", cells,
+                     4);
+}
+
+/* ---- those that wait ---- */
+
+static void name_of(char out[NAME_TEXT], const struct tl_addressed *stop)
+{
+    (void)snprintf(out, NAME_TEXT, PREFIX "%" PRIu32 "-%s", stop->way, stop->address.text);
+}
+
+static bool stop_of(struct tl_addressed *out, const char *name)
+{
+    const char *way = name + strlen(PREFIX);
+    size_t len;
+
+    if (strncmp(name, PREFIX, strlen(PREFIX)) != 0 || way[0] < '0' || way[0] > '9' || way[1] != '-')
+        return false;
+    len = strlen(way + 2);
+    if (len < TL_ALIAS_START || len >= sizeof out->address.text ||
+        strspn(way + 2, "0123456789abcdef") != len)
+        return false;
+    out->way = (uint32_t)(way[0] - '0');
+    (void)memcpy(out->address.text, way + 2, len + 1u);
+    return true;
+}
+
+static bool is_full(const char *folder)
+{
+    DIR *dir = opendir(folder);
+    size_t count = 0;
+
+    while (dir != NULL && count < FILES_MAX && readdir(dir) != NULL) /* NOLINT: its own stream */
+        count++;
+    if (dir != NULL)
+        (void)closedir(dir);
+    return count >= FILES_MAX;
+}
+
+enum tl_status tl_waiting_stop_add(const char *folder, const struct tl_addressed *stop,
+                                   struct tl_why *why)
+{
+    char name[NAME_TEXT];
+    enum tl_status status;
+
+    if (stop->way == TL_STOP_OF_LINK && is_full(folder))
+        return tl_why_set(why, TL_ERR_FULL, "too many opt-outs wait for the member's records");
+    name_of(name, stop);
+    status = tl_records_file_make(folder, name, why);
+    return status == TL_OK ? tl_dir_sync(folder, why) : status;
+}
+
+bool tl_waiting_stop_is_there(const char *folder, const struct tl_addressed *stop)
+{
+    char name[NAME_TEXT];
+    char path[TL_PATH_MAX];
+
+    name_of(name, stop);
+    return tl_path_join(path, sizeof path, folder, name) && tl_file_exists(path);
+}
+
+static bool take_recipient(void *host, const struct tl_db_row *row)
+{
+    struct tl_addressed *stop = host;
+
+    tl_cell_copy(stop->address.text, sizeof stop->address.text, &row->cell[0]);
+    stop->way = (uint32_t)row->cell[1].number;
+    return false;
+}
+
+static enum tl_status take(struct tl_records *records, struct tl_addressed stop, struct tl_why *why)
+{
+    const struct tl_alias link = stop.address;
+    const enum tl_status status = tl_message_tables_need(records, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_db_begin(records->db);
+    if (stop.way == TL_STOP_OF_LINK && tl_db_has(records->db, "debtor_link"))
+        tl_db_few(records->db,
+                  "SELECT m.address, m.way FROM debtor_link l JOIN message m ON m.id = l.message"
+                  " WHERE l.id = ?",
+                  (const struct tl_cell[]){tl_cell_text(link.text)}, 1,
+                  &(struct tl_db_visitor){take_recipient, &stop});
+    if (stop.way == TL_STORED_EMAIL || stop.way == TL_STORED_TEXTS)
+        tl_stop_list_add(records, &stop);
+    return tl_records_commit(records->db, why);
+}
+
+enum tl_status tl_waiting_stops_take(struct tl_records *records, const char *folder,
+                                     struct tl_why *why)
+{
+    DIR *dir = opendir(folder);
+    const struct dirent *entry;
+    enum tl_status status = TL_OK;
+
+    if (dir == NULL)
+        return tl_why_errno(why, TL_ERR_IO, "cannot read \"%s\"", folder);
+    while (status == TL_OK && (entry = readdir(dir)) != NULL) { /* NOLINT: its own stream */
+        struct tl_addressed stop;
+        char path[TL_PATH_MAX];
+
+        if (!stop_of(&stop, entry->d_name) ||
+            !tl_path_join(path, sizeof path, folder, entry->d_name))
+            continue;
+        status = take(records, stop, why);
+        if (status == TL_OK)
+            status = tl_file_remove(path, why);
+    }
+    (void)closedir(dir);
+    return tl_why_wrap(why, status, "cannot take in the opt-outs that waited");
+}

@@ -1,0 +1,115 @@
+/* Checks the member's records before anything goes out. */
+#include "outgoing_guard.h"
+
+#include "witness.h"
+
+#include "client/requests.h"
+#include "records/lineage.h"
+#include "records/messages.h"
+#include "records/restores.h"
+#include "records/waiting_stops.h"
+
+#include "tl/entry.h"
+#include "tl/replay.h"
+
+#define EXAMINED_BYTES_MAX (64 << 20)
+
+enum tl_status tl_workspace_records_examine(struct tl_workspace *ws, struct tl_why *why)
+{
+    struct tl_records *records;
+    enum tl_status status = tl_workspace_records(ws, &records, why);
+    struct tl_witnessed *w = tl_witnessed_of(ws);
+
+    if (status != TL_OK || w == NULL || w->examined || tl_db_is_far(records->db) ||
+        w->file.st_size > EXAMINED_BYTES_MAX)
+        return status;
+    w->examined = tl_db_number(records->db, "SELECT quick_check = 'ok' FROM pragma_quick_check(1)",
+                               NULL, 0, 0) == 1;
+    status = tl_db_status(records->db, why);
+    if (w->examined || (status != TL_OK && status != TL_ERR_CORRUPT))
+        return status;
+    return tl_records_lost(why, "are damaged: \"%s\" has bad pages", w->location);
+}
+
+/* ---- a loss from before the witness ---- */
+
+struct looking {
+    struct tl_client *client;
+    enum tl_status status;
+    struct tl_why *why;
+    bool found;
+};
+
+/* Only the sender commits to a message's words, and it has always needed the records. */
+static bool take_contact(void *host, const struct tl_db_row *row)
+{
+    struct looking *l = host;
+    struct tl_leaf_item item;
+    struct tl_leaf leaf;
+    struct tl_entry entry;
+    struct tl_why cause = {0};
+    const enum tl_status status = tl_ask_leaf(
+        l->client, &(struct tl_leaf_query){(uint64_t)row->cell[0].number}, &item, &cause);
+
+    if (status == TL_OK)
+        l->found = tl_record_decode(&tl_leaf_record, &leaf, item.leaf) == TL_OK &&
+                   tl_record_decode(&tl_entry_record, &entry, leaf.bytes) == TL_OK &&
+                   entry.doc_hash.len > 0;
+    else if (status != TL_ERR_PRUNED && status != TL_ERR_DENIED && status != TL_ERR_NOT_FOUND)
+        l->status = tl_why_set(l->why, status, "%s", cause.text);
+    return !l->found && l->status == TL_OK;
+}
+
+static bool explain_the_ledger(struct tl_records *records)
+{
+    return tl_restores_count(records) > 0 ||
+           (tl_message_tables_exist(records) &&
+            tl_db_number(records->db, "SELECT 1 FROM message LIMIT 1", NULL, 0, 0) == 1);
+}
+
+static enum tl_status compare_with_ledger(struct tl_workspace *ws, struct tl_why *why)
+{
+    const struct tl_records_mark unknown = {TL_RECORDS_MARK_UNKNOWN, 1};
+    const struct tl_cell member = tl_cell_text(ws->key.member);
+    struct looking l = {.why = why};
+    struct tl_casebook *book = NULL;
+
+    if (explain_the_ledger(&ws->records))
+        return TL_OK;
+    l.status = tl_workspace_client(ws, &l.client, why);
+    if (l.status == TL_OK)
+        l.status = tl_workspace_book_if_any(ws, &book, &(struct tl_why){0}, why);
+    if (l.status != TL_OK || book == NULL)
+        return l.status;
+    tl_db_each(book->db,
+               "SELECT leaf FROM contact WHERE author = ? AND ref LIKE '%-2_______%' AND"
+               " coalesce(channel, '') <> 'call' ORDER BY leaf DESC LIMIT 100",
+               &member, 1, &(struct tl_db_visitor){take_contact, &l});
+    if (l.status == TL_OK)
+        l.status = tl_db_status(book->db, why);
+    /* Another program may have sent its first message meanwhile. */
+    if (l.status != TL_OK || !l.found || explain_the_ledger(&ws->records))
+        return l.status;
+    (void)(tl_witness_write(ws, &unknown, TL_WITNESS_REPLACE, NULL) == TL_OK);
+    return tl_records_lost(why, "are not the ones that it last used: they lack the messages that "
+                                "the ledger shows");
+}
+
+enum tl_status tl_workspace_may_send(struct tl_workspace *ws, struct tl_why *why)
+{
+    enum tl_status status = tl_workspace_records_examine(ws, why);
+    const struct tl_witnessed *w = tl_witnessed_of(ws);
+    struct tl_lineage lineage;
+
+    if (status == TL_OK && w != NULL && ws->place.folder[0] != '\0')
+        status = tl_waiting_stops_take(&ws->records, ws->place.folder, why);
+    if (status != TL_OK || w == NULL)
+        return status;
+    lineage = tl_lineage_read(ws->records.db, w->mark.id);
+    status = tl_db_status(ws->records.db, why);
+    if (status == TL_OK && lineage.anchor == 0)
+        status = compare_with_ledger(ws, why);
+    return status == TL_OK && lineage.anchor != lineage.mark.count
+               ? tl_lineage_anchor(ws->records.db, why)
+               : status;
+}
