@@ -430,8 +430,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Record a death, a bankruptcy, an opt-out or the like.
 
 	FACT is deceased, bankrupt, military, identity-theft, stop-calling, stop-email, stop-texts, stop-letters,
-	wrong-number, cease (in writing) or attorney. The first four protect the person's debts with every member. The
-	next five count for all that you collect from the person. For a bankruptcy, --date is the day of filing.
+	wrong-number, cease (in writing) or attorney. The first four also stop other owners' contact with the person,
+	until they answer. The next five count for all that you collect from the person. For a bankruptcy, --date is
+	the day of filing.
 
 *tally person undo* NUMBER FACT error|ended|disproved
 	End a protection that was an error or is over.
@@ -439,6 +440,25 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	error takes back your own report. ended means that the consumer withdrew the request, the court dismissed the
 	case, the service or representation is over, or you have a new phone number. disproved means that you checked
 	the report, whoever made it.
+
+*tally person waiting*
+	List other owners' reports that wait for your answer.
+
+	A death, bankruptcy, military service or identity theft that was recorded on another owner's debt stops
+	contact on yours, and changes nothing else. Check it, then run \`tally person confirm\` or \`tally person
+	reject\`.
+
+*tally person confirm* NUMBER
+	Confirm another owner's report about a consumer.
+
+	The report then counts as your own, on all of the owner's debts of that person. With --report, nothing is
+	confirmed if the report has changed since you listed it.
+
+*tally person reject* NUMBER
+	Reject another owner's report about a consumer.
+
+	Contact resumes on all of the owner's debts of that person. The report does not come back if it is repeated
+	unchanged.
 
 *tally person hours* NUMBER FROM-TO|none
 	Record consent to contact outside the usual hours.
@@ -760,8 +780,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	List proposals, suits and offers that need your approval.
 
 	Lists policies, state rule tables and membership changes that other members proposed; debts that a person may
-	release for suit; consumers' counteroffers; and debts offered to you. With --json, each item has the command
-	that answers it.
+	release for suit; consumers' counteroffers; debts offered to you; and other owners' reports about a person.
+	With --json, each item has the command that answers it.
 
 *tally letterhead* [--name NAME] [--address ADDRESS]
 	Set your name, address and disclosures for exported letters.
