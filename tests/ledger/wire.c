@@ -60,6 +60,13 @@ extern const struct tl_record tl_wire_score_feature_record;
 extern const struct tl_record tl_wire_score_bin_record;
 extern const struct tl_record tl_wire_score_band_record;
 
+/* What an owner can undo, and who changed what: contracts/entries/review.c,
+ * lifecycle/known_since.c. */
+extern const struct tl_record tl_review_record;
+extern const struct tl_record tl_claim_record;
+extern const struct tl_record tl_known_change_record;
+extern const struct tl_record tl_known_changes_record;
+
 /* So are messages between members, by node/net/wire.c. */
 extern const struct tl_record tl_ask_block_record;
 extern const struct tl_record tl_ask_blocks_record;

@@ -85,7 +85,7 @@ static bool is_covered(struct recording *r, size_t debt)
     for (size_t i = 0; i < r->a.steps && ties.count > 0; i++) {
         const struct tl_ties other = tl_ties_of(debtor_on(r, &r->a.debt[r->a.step[i].debt].c));
 
-        if (tl_ties_meet(&ties, &other))
+        if (r->a.step[i].type != TL_ENTRY_OVERRULE && tl_ties_meet(&ties, &other))
             return true;
     }
     return false;
