@@ -115,7 +115,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	The options together make one change: the plan for the next epoch. It takes effect once a quorum of the
 	members has approved its hash. Proposing counts as your approval. A new member starts its node with the plan
-	as "peers" in tallyd.conf.
+	as "peers" in tallyd.conf. Every member with a node can read the amounts, dates, rates and stages of all
+	debts.
 
 *tally members approve* PLAN
 	Approve a proposed change.
@@ -133,6 +134,14 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 *tally members verify* FILE [--checkpoint NOTE]
 	Verify an epoch file and a checkpoint offline.
+
+*tally rules adopt* [--shipped-policy none|new|all] [--yes | --dry-run]
+	Adopt this release's rules, if you are the only member.
+
+	It shows what will happen and asks. It makes a backup, and only then raises the rules. That cannot be undone,
+	and earlier releases can no longer run the ledger. It also offers a newer shipped version of your policy.
+	After a failure, run it again. Run it on the node's machine, with the rights govern, operate and policy.
+	Several members use: tally members propose --rules N.
 
 *tally version*
 	Show the version of this program.

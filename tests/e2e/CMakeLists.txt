@@ -8,7 +8,7 @@ set(more later_debts portal_contact portal_validation portal_links portal_autopa
     powercuts bookkill prunekill list_crash send_crash debit_crash metro2 newcomer pages_successor portal_user
     assistant_answers assistant_collector assistant_recall case_story meant_debts portal_card_charges
     portal_card_returns report_figures second_words send_crossings tradelines two_creditors work_between
-    joint_debtor portal_reach)
+    joint_debtor portal_reach rules_released rules_by_plan)
 
 # tl_e2e([LARGE] [COST seconds] [LABELS label...] TESTS name...)
 # CTest starts tests with a higher COST first. LARGE adds e2e_NAME_large, which runs with --large in `make long`.
@@ -77,7 +77,7 @@ tl_e2e(LARGE COST 60 TESTS demo tour life fines policydiff reimport metro2 metro
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers
        flip replay archive opinions censor censorepochs join liars newcomer pruned prunekill remittances library
        quarter list_crash debit_crash send_crash debits bank_quarter run_quarter webhooks bank_crash shared_envelopes api_entries
-       portal_cards)
+       portal_cards rules_alone rules_by_plan)
 tl_e2e(LARGE COST 60 LABELS part-api-schema TESTS api_schema)
 tl_e2e(LARGE COST 60 LABELS part-half-year TESTS half_year)
 # Two half years, each with other debtors.

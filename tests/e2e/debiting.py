@@ -140,7 +140,7 @@ class Office:
 
 @contextlib.contextmanager
 def office(build, roles="creditor,admin", **environment):
-    with Consortium(build, members=(("creditor", roles),), rules=15) as consortium:
+    with Consortium(build, members=(("creditor", roles),)) as consortium:
         clock = pathlib.Path(consortium.base, "clock")
         clock.write_bytes(bytes(STEPS_LEFT + 8))
         faults = {"LD_PRELOAD": f"{consortium.build}/tests/e2e/libtally_faults.so", "TALLY_FAULTS": str(clock)}

@@ -26,7 +26,7 @@ def invoices(amounts, customer="Alder Cafe", due="2020-02-15"):
 
 @contextlib.contextmanager
 def creditor(build, policy=POLICY, members=(("creditor", "creditor,admin"),), **options):
-    with Consortium(build, members=members, rules=15, **options) as consortium:
+    with Consortium(build, members=members, **options) as consortium:
         node = consortium.start()["creditor"]
         node.run("policy", "publish", written(node, "policy.yaml", policy))
         yield node

@@ -187,7 +187,7 @@ def nothing_in_the_clear(consortium):
 def documents(build, rng):
     """One contract and one judgment, from the creditor to a buyer's agency."""
     members = (*MEMBERS[:3], ("buyer", "debt_buyer"))
-    with Consortium(build, members=members, after_keys=privacy.with_clerks, rules=15) as consortium:
+    with Consortium(build, members=members, after_keys=privacy.with_clerks) as consortium:
         consortium.start()
         privacy.prepare(consortium)
         privacy.agreement(consortium, CASE)

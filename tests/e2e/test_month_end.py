@@ -169,7 +169,7 @@ def before_rules_15(build):
 
 def several_pages(build):
     """A node lists 4,096 payments at a time."""
-    with Consortium(build, members=MEMBERS[:3], after_keys=privacy.with_clerks, rules=15) as consortium:
+    with Consortium(build, members=MEMBERS[:3], after_keys=privacy.with_clerks) as consortium:
         consortium.start()
         creditor, agency, _ = begin(consortium, [])
         rows, mapping = pathlib.Path(consortium.base, "rows.csv"), pathlib.Path(consortium.base, "rows.yaml")
@@ -187,7 +187,7 @@ def several_pages(build):
 
 def month_end(build, _rng):
     """Two agencies' January, from the payments to the paid invoice."""
-    with Consortium(build, members=MEMBERS[:3], after_keys=privacy.with_clerks, rules=15) as consortium:
+    with Consortium(build, members=MEMBERS[:3], after_keys=privacy.with_clerks) as consortium:
         consortium.start()
         creditor, north, south = begin(consortium, [(A1, "agency-a"), (A2, "agency-a"), (B1, "agency-b")])
         close(consortium, "2000-01-09")

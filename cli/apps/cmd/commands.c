@@ -34,6 +34,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_members_changes,
          &tl_cmd_members_history,
          &tl_cmd_members_verify,
+         &tl_cmd_rules_adopt,
          &tl_cmd_version,
      }},
     {"policies and compliance rules",

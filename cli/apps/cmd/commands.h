@@ -225,6 +225,7 @@ extern const struct tl_cmd tl_cmd_members_name;
 extern const struct tl_cmd tl_cmd_members_changes;
 extern const struct tl_cmd tl_cmd_members_history;
 extern const struct tl_cmd tl_cmd_members_verify;
+extern const struct tl_cmd tl_cmd_rules_adopt;
 extern const struct tl_cmd tl_cmd_version;
 
 #endif

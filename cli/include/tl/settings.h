@@ -4,7 +4,7 @@
  * change in the member's records, and the daily routine checks it again and carries it out.  The
  * routine also leaves a copy of the settings there, without passwords.
  * tl/workspace.h has the rules for errors, ownership and threads.  Trees are the caller's to free.
- * Only the schedule needs the node. */
+ * Only the schedule and the rules need the node. */
 #ifndef TL_SETTINGS_H
 #define TL_SETTINGS_H
 
@@ -29,7 +29,10 @@ enum tl_setting {
     /* login: microsoft or google; account, client_id, tenant, client_password (the secret).  It
      * takes the place of MAIL, as MAIL does of it, and begins a sign-in. */
     TL_SETTING_LOGIN,
-    TL_SETTING_SIGN_IN /* ended_on: the address that the browser ended on */
+    TL_SETTING_SIGN_IN, /* ended_on: the address that the browser ended on */
+    /* A member alone backs up and adopts the newest rules.  shipped_policy: none, new or all;
+     * replace_edits: not empty for yes. */
+    TL_SETTING_RULES
 };
 /* The names of a setting's values, NULL-ended and static. */
 const char *const *tl_setting_keys(enum tl_setting setting);

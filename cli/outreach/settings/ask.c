@@ -17,6 +17,8 @@ static enum tl_status check(const struct tl_checking *c, struct tl_why *why)
         return tl_template_check(c, why);
     case TL_SETTING_SCHEDULE:
         return tl_schedule_check(c, why);
+    case TL_SETTING_RULES:
+        return tl_rules_check(c, why);
     case TL_SETTING_SENDER:
     case TL_SETTING_MAIL:
     case TL_SETTING_MODE:

@@ -17,6 +17,7 @@ struct tl_checking {
 TL_MUST_USE enum tl_status tl_sending_check(const struct tl_checking *c, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_template_check(const struct tl_checking *c, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_schedule_check(const struct tl_checking *c, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_rules_check(const struct tl_checking *c, struct tl_why *why);
 
 /* typed.c.  tl_typed_values gives the caller `typed`.  TL_ERR_USAGE: a value is too long or has
  * control characters. */

@@ -29,7 +29,8 @@ const char *const *tl_setting_keys(enum tl_setting setting)
         [TL_SETTING_TEST_EMAIL] = {"to"},
         [TL_SETTING_COUNT] = {NULL},
         [TL_SETTING_LOGIN] = {"login", "account", "client_id", "tenant", "client_password"},
-        [TL_SETTING_SIGN_IN] = {"ended_on"}};
+        [TL_SETTING_SIGN_IN] = {"ended_on"},
+        [TL_SETTING_RULES] = {"shipped_policy", "replace_edits"}};
 
     return keys[setting];
 }

@@ -1,6 +1,7 @@
 /* Genesis files: made of members' public files and a plan, and shown. */
 #include "commands.h"
 #include "genesis_make.h"
+#include "rules_notes.h"
 #include "workspace/inside.h"
 
 #include "tl/memberdir.h"
@@ -157,6 +158,10 @@ static enum tl_status run_create(struct tl_call *call, struct tl_why *why)
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot create genesis file '%s'", out);
     tl_rules_note(plan.rules);
+    if (call->args.words > 1)
+        tl_warning(TL_MEMBERS_SEE);
+    else
+        tl_note("if others join, " TL_MEMBERS_SEE);
     tl_day_end_warn(&(struct tl_epoch){.genesis = {.rules = plan.rules,
                                                    .utc_offset_min = plan.utc_offset_min,
                                                    .members.count = (uint32_t)call->args.words}},

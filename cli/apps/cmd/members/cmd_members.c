@@ -8,6 +8,7 @@
 #include "genesis_make.h"
 #include "plan_make.h"
 #include "programs.h"
+#include "rules_notes.h"
 #include "workspace/inside.h"
 
 #include "tl/case.h"
@@ -182,6 +183,15 @@ static void warn_of_change(const struct tl_epoch *now, const struct tl_epoch *ne
                    "restore an earlier one with --alone: that would start a second history");
 }
 
+/* Only a plan that admits somebody shows the debts to new eyes. */
+static void tell_what_members_see(const struct tl_epoch *now, const struct tl_epoch *next)
+{
+    if (next->genesis.members.count > now->genesis.members.count)
+        tl_warning(TL_MEMBERS_SEE "; a new member also gets the whole past");
+    else
+        tl_note(TL_MEMBERS_SEE);
+}
+
 /* UTC is taken as chosen once the members have lived with it, until another one joins. */
 static void warn_of_day_end(const struct tl_epoch *now, const struct tl_epoch *next, bool given)
 {
@@ -222,6 +232,8 @@ static enum tl_status propose(struct tl_call *call, struct tl_workspace *ws,
     tl_out_one(&call->out, epoch_columns, row);
     tl_json_free(row);
     warn_of_change(now, &next);
+    tell_what_members_see(now, &next);
+    tl_rules_prepare(ws, now, &next);
     warn_of_day_end(now, &next, tl_opt_given(&call->args, "utc-offset"));
     return TL_OK;
 }
@@ -313,6 +325,10 @@ static enum tl_status rules_known(struct tl_call *call, struct tl_workspace *ws,
         status = present_epoch(ws, &now, &chain, NULL, why);
     if (status == TL_OK)
         status = all_know_rules(call, ws->client, &now, &next, why);
+    if (status == TL_OK) {
+        tell_what_members_see(&now, &next);
+        tl_rules_prepare(ws, &now, &next);
+    }
     tl_mem_free(memory);
     /* The contract says what is wrong with a change that is not open. */
     return status == TL_ERR_NOT_FOUND ? TL_OK : status;
@@ -518,7 +534,8 @@ const struct tl_cmd tl_cmd_members_propose = {
     .summary = "propose a change of members, keys, limits or rules",
     .more = "The options together make one change: the plan for the next epoch. It takes effect "
             "once a quorum of the members has approved its hash. Proposing counts as your "
-            "approval. A new member starts its node with the plan as \"peers\" in tallyd.conf.",
+            "approval. A new member starts its node with the plan as \"peers\" in tallyd.conf. "
+            "Every member with a node can read the amounts, dates, rates and stages of all debts.",
     .example = "tally members propose --add newcomer/member.txt --out plan.tally",
     .options = propose_options,
     .act = run_propose};

@@ -9,6 +9,7 @@
 #include "programs.h"
 #include "records_status.h"
 #include "routine_status.h"
+#include "rules_notes.h"
 #include "show/show.h"
 #include "webhook_status.h"
 #include "workspace/inside.h"
@@ -159,6 +160,7 @@ static const struct tl_column status_columns[] = {
     TL_COLUMN("ledger", "ledger", TEXT),
     TL_COLUMN("member", "member", MEMBER),
     TL_COLUMN("version", "version", TEXT),
+    TL_COLUMN("rules", "rules", NUMBER, .in = TL_IN_TABLE | TL_IN_JSON),
     TL_COLUMN("height", "height", NUMBER),
     TL_COLUMN("view", "view", NUMBER),
     TL_COLUMN("log_size", "records", NUMBER),
@@ -179,6 +181,8 @@ static const struct tl_column status_columns[] = {
     TL_COLUMN("webhook_problems", "webhooks' problems", TREE, .in = TL_IN_JSON),
     TL_COLUMN("contract_problems", "contract's problems", TREE, .in = TL_IN_JSON),
     TL_COLUMN("records_problems", "records' problems", TREE, .in = TL_IN_JSON),
+    TL_COLUMN("rules_open_to", "what older rules are open to", TREE, .in = TL_IN_JSON),
+    TL_COLUMN("rules_advice", "advice on the rules", TEXT, .in = TL_IN_JSON),
     TL_COLUMN("room_left", "free disk space", TEXT),
     TL_COLUMN("blocks_from", "keeps blocks from", NUMBER),
     TL_COLUMN("leaves_from", "keeps records from", LEAF),
@@ -187,12 +191,14 @@ static const struct tl_column status_columns[] = {
     TL_COLUMN_END};
 static const struct tl_column problem_columns[] = {TL_COLUMN("text", "problem", PROSE),
                                                    TL_COLUMN_END};
+static const struct tl_column rules_columns[] = {TL_COLUMN("text", "rules", PROSE), TL_COLUMN_END};
 static const struct tl_shape status_shape = {
     "status",
     "Node status",
     {{.columns = status_columns, .record = &tl_node_status_record},
      {.list = true, .in = TL_IN_TABLE, .columns = member_columns, .record = &tl_peer_record},
-     {.list = true, .in = TL_IN_TABLE, .columns = problem_columns}}};
+     {.list = true, .in = TL_IN_TABLE, .columns = problem_columns},
+     {.list = true, .in = TL_IN_TABLE, .columns = rules_columns}}};
 
 static void problems_add(struct tl_json *rows, const struct tl_json *all)
 {
@@ -245,9 +251,10 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
         tl_records_status(row, call->ws);
         tl_routine_status(row, call->ws);
         tl_webhook_status(row, call->ws);
+        tl_rules_status(row, call->ws);
         result = tl_emit(call->sink, &status_shape,
                          (struct tl_json *const[]){row, tl_json_keep(tl_json_get(row, "members")),
-                                                   problems(row)},
+                                                   problems(row), tl_rules_status_rows(row)},
                          why);
     }
     return result;

@@ -23,6 +23,7 @@ struct making {
     uint32_t count;
     uint32_t suspended;
     uint32_t removed;
+    int64_t from_height;
     uint32_t rules;  /* in force: what the plan is written by */
     uint8_t *memory; /* of member files */
     size_t used;
@@ -189,6 +190,9 @@ static enum tl_status change(struct making *m)
     if (status == TL_OK)
         status = mark(m, "remove", &m->removed, true);
     m->suspended &= ~m->removed;
+    if (status == TL_OK)
+        status = tl_opt_between(m->args, "from-height", (struct tl_bounds){0, INT64_MAX}, 0,
+                                &m->from_height);
     return status == TL_OK ? set_numbers(m) : status;
 }
 
@@ -199,11 +203,9 @@ static enum tl_status write(struct making *m, const struct tl_epoch *now, struct
     struct tl_buf config = tl_buf_by(m->rules, memory + TL_EPOCH_PLAN_MAX, TL_EPOCH_PLAN_MAX);
     struct tl_epoch_plan plan = {
         .number = now->number + 1, .suspended = m->suspended, .removed = m->removed};
-    int64_t from = 0;
-    enum tl_status status =
-        tl_opt_between(m->args, "from-height", (struct tl_bounds){0, INT64_MAX}, 0, &from);
+    enum tl_status status = TL_OK;
 
-    plan.from_height = (uint64_t)from;
+    plan.from_height = (uint64_t)m->from_height;
     m->genesis.members = (struct tl_list){0};
     for (uint32_t i = 0; i < m->count; i++)
         tl_list_add(&m->genesis.members, &list, &tl_member_record, &m->member[i]);
@@ -235,8 +237,9 @@ static enum tl_status check(const struct tl_buf *out, const struct tl_epoch *now
     return status == TL_OK ? TL_OK : tl_why_set(why, status, "%s", rule);
 }
 
-enum tl_status tl_plan_make(struct tl_buf *out, const struct tl_epoch *now,
-                            const struct tl_args *args, struct tl_why *why)
+/* `args` may be NULL. */
+static enum tl_status make(struct tl_buf *out, const struct tl_epoch *now,
+                           const struct tl_args *args, uint32_t rules, struct tl_why *why)
 {
     struct making *m = tl_mem_new(1, sizeof *m);
     struct tl_member member;
@@ -251,7 +254,8 @@ enum tl_status tl_plan_make(struct tl_buf *out, const struct tl_epoch *now,
                          .why = why};
     for (; tl_genesis_member(&now->genesis, m->count, &member); m->count++)
         m->member[m->count] = member;
-    status = change(m);
+    m->genesis.rules = rules;
+    status = args != NULL ? change(m) : TL_OK;
     if (status == TL_OK)
         status = write(m, now, out);
     if (status == TL_OK)
@@ -259,4 +263,16 @@ enum tl_status tl_plan_make(struct tl_buf *out, const struct tl_epoch *now,
     tl_mem_free(m->memory);
     tl_mem_free(m);
     return status;
+}
+
+enum tl_status tl_plan_make(struct tl_buf *out, const struct tl_epoch *now,
+                            const struct tl_args *args, struct tl_why *why)
+{
+    return make(out, now, args, now->genesis.rules, why);
+}
+
+enum tl_status tl_plan_raise(struct tl_buf *out, const struct tl_epoch *now, uint32_t rules,
+                             struct tl_why *why)
+{
+    return make(out, now, NULL, rules, why);
 }

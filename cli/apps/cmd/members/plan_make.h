@@ -34,5 +34,8 @@
  * it may follow `now`.  Each option may be given several times. */
 TL_MUST_USE enum tl_status tl_plan_make(struct tl_buf *out, const struct tl_epoch *now,
                                         const struct tl_args *args, struct tl_why *why);
+/* The same of a plan that changes only the rules, at once. */
+TL_MUST_USE enum tl_status tl_plan_raise(struct tl_buf *out, const struct tl_epoch *now,
+                                         uint32_t rules, struct tl_why *why);
 
 #endif

@@ -339,6 +339,65 @@ static enum tl_status schedule_change(struct changing *c, const struct tl_json *
     return status;
 }
 
+/* ---- the rules ---- */
+
+static void policy_see(void *host, const char *list, const struct tl_json *row)
+{
+    char *said = host;
+    const char *name = tl_json_get_str(row, "policy");
+    const int64_t moved = tl_json_get_int(row, "moved");
+
+    (void)list;
+    if (strcmp(tl_json_get_str(row, "state"), "current") != 0) {
+        tl_run_append(said, " You kept your own version of %s.", name);
+        return;
+    }
+    tl_run_append(said, " New debts follow the shipped %s.", name);
+    if (moved > 0)
+        tl_run_append(said, " %" PRId64 " open debt%s moved to it.", moved, tl_run_plural(moved));
+    if (tl_json_get_int(row, "denied") > 0)
+        tl_run_append(said, " %" PRId64 " could not move; your operator can see why.",
+                      tl_json_get_int(row, "denied"));
+}
+
+static void adoption_say(struct changing *c, const struct tl_json *done, const char *policies)
+{
+    tl_run_append(c->outcome, "The ledger has rules %" PRId64 ".%s", tl_json_get_int(done, "rules"),
+                  policies);
+    if (tl_json_get(done, "backup") != NULL)
+        tl_run_append(c->outcome, " The backup from before is '%s'.",
+                      tl_json_get_str(done, "backup"));
+    if (tl_json_get(done, "backup_secret") != NULL)
+        tl_run_append(c->outcome, " Its key is on the same machine, and erasures do not reach it, "
+                                  "so have your operator delete both once all is well.");
+}
+
+/* TL_ERR_UNREACHABLE: it was interrupted, and the next round goes on with it. */
+static enum tl_status rules_adopt(struct changing *c, const struct tl_json *values,
+                                  struct tl_why *why)
+{
+    const char *uptake = tl_json_get_str(values, "shipped_policy");
+    struct tl_run_words words = tl_run_words_of("rules adopt --yes");
+    char policies[TL_ROUTINE_TEXT] = "";
+    struct tl_run_result *result;
+    enum tl_status status = TL_OK;
+
+    tl_run_option(&words, "shipped-policy", uptake);
+    if (tl_json_get_str(values, "replace_edits")[0] != '\0' && strcmp(uptake, "none") != 0)
+        tl_run_word(&words, "--replace-edits");
+    tl_run_option(&words, "backup-key", c->round->plan->backup.key);
+    tl_run_option(&words, "backup-folder", c->round->plan->backup.folder);
+    result = tl_round_call(c->round, &words, (struct tl_rows_visitor){policy_see, policies});
+    if (tl_result_is_whole(result))
+        adoption_say(c, result->child.result, policies);
+    else
+        status = child_failed(result, why);
+    if (result->child.end == TL_CHILD_INTERRUPTED)
+        status = TL_ERR_UNREACHABLE;
+    tl_result_free(result);
+    return status;
+}
+
 /* ---- one change ---- */
 
 static bool is_in_files(enum tl_setting setting)
@@ -365,7 +424,7 @@ static enum tl_status carry_out(struct changing *c, const struct tl_setting_chan
 {
     enum tl_status status = TL_OK;
 
-    if (change->values == NULL || change->setting > TL_SETTING_SIGN_IN)
+    if (change->values == NULL || change->setting > TL_SETTING_RULES)
         return tl_why_set(why, TL_ERR_CORRUPT, "the request cannot be read; make the change again");
     if (tl_now_s() - change->at_s > TL_SETTING_WAIT_S)
         return tl_why_set(why, TL_ERR_REFUSED,
@@ -385,6 +444,8 @@ static enum tl_status carry_out(struct changing *c, const struct tl_setting_chan
         return tl_why_set(why, TL_ERR_USAGE, "the settings have an error: %s", c->broken.text);
     if (change->setting == TL_SETTING_SCHEDULE)
         return schedule_change(c, change->values, why);
+    if (change->setting == TL_SETTING_RULES)
+        return rules_adopt(c, change->values, why);
     if (change->setting == TL_SETTING_SIGN_IN)
         return sign_in_finish(c, tl_json_get_str(change->values, "ended_on"), why);
     return change->setting == TL_SETTING_COUNT
@@ -411,9 +472,10 @@ static void take(void *host, const struct tl_setting_change *change)
     }
     if (status == TL_OK)
         status = carry_out(c, change, &why);
-    if (change->setting == TL_SETTING_SCHEDULE &&
+    if ((change->setting == TL_SETTING_SCHEDULE || change->setting == TL_SETTING_RULES) &&
         (status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT || status == TL_ERR_FULL)) {
-        tl_warning("a change of the schedule waits: %s", why.text);
+        tl_warning("a change of the %s waits: %s",
+                   change->setting == TL_SETTING_RULES ? "rules" : "schedule", why.text);
         return;
     }
     if (status != TL_OK) {

@@ -46,4 +46,6 @@ const struct tl_page_route tl_settings_routes[] = {
     {"POST", TEMPLATE, tl_template_post, TL_CAN_MANAGE, 0},
     {"GET", "/settings/members", tl_members_page, TL_CAN_MANAGE, 0},
     {"POST", "/settings/members", tl_members_post, TL_CAN_MANAGE, 0},
+    {"GET", "/settings/rules", tl_rules_page, TL_CAN_ADMIN, 0},
+    {"POST", "/settings/rules", tl_rules_post, TL_CAN_ADMIN, 0},
     {.method = NULL}};

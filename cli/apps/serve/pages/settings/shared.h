@@ -40,6 +40,9 @@ void tl_templates_page(struct tl_page *page);
 void tl_template_page(struct tl_page *page);
 void tl_template_post(struct tl_page *page);
 
+void tl_rules_page(struct tl_page *page);
+void tl_rules_post(struct tl_page *page);
+
 void tl_members_page(struct tl_page *page);
 void tl_members_post(struct tl_page *page);
 

@@ -2,6 +2,7 @@
 #include "today.h"
 
 #include "base/today.h"
+#include "settings/rules.h"
 
 #include "tl/entry.h"
 
@@ -106,6 +107,21 @@ static bool add_needs(struct tl_page *page, const struct tl_json *survey)
     return true;
 }
 
+/* Only an admin can act on it.  The page is more urgent than this notice, so a failure hides it. */
+static void add_older_rules(struct tl_page *page)
+{
+    struct tl_rules_standing standing;
+    struct tl_why ignored = {0};
+    struct tl_json *older;
+
+    if ((page->can & TL_CAN_ADMIN) == 0 ||
+        tl_rules_standing(page->ws, &standing, &ignored) != TL_OK || !standing.older)
+        return;
+    older = tl_json_object();
+    tl_json_set(older, "alone", tl_json_bool(standing.alone));
+    tl_json_set(page->data, "older_rules", older);
+}
+
 void tl_desk_today(struct tl_page *page)
 {
     const struct tl_json *survey;
@@ -126,6 +142,7 @@ void tl_desk_today(struct tl_page *page)
         !tl_desk_add_reviews(page))
         return;
     tl_desk_add_guesses(page);
+    add_older_rules(page);
     approvals = tl_desk_add_approvals(
         page, &(struct tl_today_part){.survey = survey, .count = APPROVALS_SHOWN});
     if (approvals < 0)

@@ -1,0 +1,73 @@
+/* The ledger's rules: what older ones are open to, and the request to adopt the newest. */
+#include "shared.h"
+
+#include "adopt/offers.h"
+#include "settings/rules.h"
+
+#include "tl/entry.h"
+
+#define HERE "/settings/rules"
+
+static enum tl_status offers_set(struct tl_page *page, struct tl_why *why)
+{
+    struct tl_policy_offers offers;
+    struct tl_json *rows = tl_json_array();
+    const enum tl_status status = tl_policy_offers_find(page->ws, &offers, why);
+    bool edited = false;
+
+    for (size_t i = 0; i < offers.count; i++) {
+        const struct tl_policy_offer *offer = &offers.at[i];
+        struct tl_json *row;
+
+        if (offer->state == TL_OFFER_TAKEN)
+            continue;
+        row = tl_json_object();
+        edited = edited || offer->state == TL_OFFER_EDITED;
+        tl_json_set_str(row, "name", offer->name);
+        tl_json_set_int(row, "version", offer->version);
+        tl_json_set(row, "own_edits", tl_json_bool(offer->state == TL_OFFER_EDITED));
+        tl_json_add(rows, row);
+    }
+    tl_json_set(page->data, "offered", tl_json_bool(tl_json_count(rows) > 0));
+    tl_json_set(page->data, "edited", tl_json_bool(edited));
+    tl_json_set(page->data, "offers", rows);
+    tl_policy_offers_free(&offers);
+    return status;
+}
+
+void tl_rules_page(struct tl_page *page)
+{
+    struct tl_json *shown = tl_settings_frame(page, "rules");
+    struct tl_rules_standing standing;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    if (shown == NULL)
+        return;
+    tl_json_free(shown);
+    status = tl_rules_standing(page->ws, &standing, &why);
+    if (status == TL_OK && standing.alone)
+        status = offers_set(page, &why);
+    if (status != TL_OK) {
+        (void)tl_page_fail(page, status, &why);
+        return;
+    }
+    tl_json_set_int(page->data, "rules", standing.rules);
+    tl_json_set_int(page->data, "newest", TL_RULES_RELEASED);
+    tl_json_set(page->data, "older", tl_json_bool(standing.older));
+    tl_json_set(page->data, "alone", tl_json_bool(standing.alone));
+    tl_json_set(page->data, "asks",
+                tl_json_bool(standing.alone &&
+                             (standing.older || tl_json_get_bool(page->data, "offered"))));
+    tl_json_set(page->data, "gaps", tl_rules_open_to(&standing));
+    if (tl_last_change_set(page, "last", TL_SETTING_RULES, NULL))
+        tl_page_show(page, "settings/rules", "Rules of the ledger");
+}
+
+void tl_rules_post(struct tl_page *page)
+{
+    if (tl_change_tell(page, TL_SETTING_RULES, tl_form_values(page, TL_SETTING_RULES), "Done."))
+        tl_page_go(page, HERE);
+    else
+        tl_rules_page(page);
+}

@@ -1,0 +1,38 @@
+"""The directories that releases 0.2.0 and 0.3.0 left to a member alone adopt the newest rules in one step."""
+import pathlib
+import subprocess
+
+from agencies import same
+from consortium import Consortium, shared
+
+
+class Stored(Consortium):
+    def __init__(self, build, archive):
+        super().__init__(build, (("acme", "creditor"),))
+        self.archive, self.genesis = archive, f"{self.base}/acme/genesis.tally"
+        self.environment["XDG_DATA_HOME"] = f"{self.base}/home/.local/share"
+
+    def create(self):
+        subprocess.run(["tar", "xf", self.archive, "-C", self.base, "--strip-components=1", "--no-same-owner"], check=True)
+        pathlib.Path(self["acme"].dir, "tallyd.conf").write_text(f'listen: "127.0.0.1:{self["acme"].port}"\n')
+        self.start()
+
+
+def owed(node):
+    return {row["case"]: row["owed_minor"] for row in node.ask("case", "list", limit=1000)}
+
+
+def rules_released(build, _):
+    for release, rules, state in (("v2-bba9788", 14, "older"), ("v3-d071170", 15, "current")):
+        with Stored(build, shared(f"released/{release}/alone.tar.xz")) as ledger:
+            node = ledger["acme"]
+            same([row["state"] for row in node.ask("rules", "adopt", "--dry-run")["policies"]], [state], f"the policy of {release}")
+            before = owed(node)
+            done = node.ask("rules", "adopt", "--yes", shipped_policy="all")
+            same((done["rules_before"], node.status()["rules"]), (rules, 16), f"the rules of {release}")
+            same([(row["state"], row["denied"]) for row in done["policies"]], [("current", 0)], "the policies")
+            same(owed(node), before, "the balances")
+            ledger.tool("backup", "verify", done["backup"], "--secret", done["backup_secret"])
+            node.stop()
+            ledger.tool("audit", node.dir)
+            print(f"{release}: {len(before)} balances, {done['policies'][0]['moved']} debts moved")
