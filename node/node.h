@@ -388,6 +388,7 @@ struct tl_node {
     bool stopping;
     bool again; /* stopped to be opened anew, on another ledger of ours */
     enum tl_status failed;
+    bool disk_full; /* is named as the cause of that */
 };
 
 /* verify.c */
@@ -683,6 +684,8 @@ void tl_evidence_tick(struct tl_node *node, uint64_t now_ms);
 void tl_evidence_each(const struct tl_node *node,
                       void (*visit)(void *host, struct tl_bytes key, struct tl_bytes body),
                       void *host);
+/* A group of writes is on disk: reports the evidence that was in it. */
+void tl_evidence_durable(struct tl_node *node);
 void tl_evidence_free(struct tl_node *node);
 
 /* notes_past.c */

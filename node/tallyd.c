@@ -1,18 +1,27 @@
 /* tallyd: one member's node.  Reads its arguments and configuration, opens the
  * node, runs it until it is told to stop. */
 #include "node.h"
+#include "state/disk_full.h"
 
+#include "tl/clock.h"
 #include "tl/logline.h"
 #include "tl/vault_box.h"
 
+#include <inttypes.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
+#include <unistd.h>
 
 #define FILES_MAX 16384u
+/* Between two tries to open on a disk that keeps filling up. */
+#define PAUSE_MIN_MS   500u
+#define PAUSE_MAX_MS   30000u
+#define PAUSE_VARIABLE "TALLYD_DISK_FULL_PAUSE_MS"
 
 static const char usage[] =
     "usage: tallyd [options] [DIR]\n\n"
@@ -30,6 +39,8 @@ struct arguments {
     bool check;
     bool help;
     bool version;
+    char **argv;
+    uint64_t pause_ms; /* the least time to wait for room; 0: do not wait */
 };
 
 static bool is_option(const char *arg, const char *brief, const char *full)
@@ -39,7 +50,7 @@ static bool is_option(const char *arg, const char *brief, const char *full)
 
 static bool read_arguments(struct arguments *args, int argc, char **argv)
 {
-    *args = (struct arguments){.dir = NULL};
+    *args = (struct arguments){.argv = argv};
     for (int i = 1; i < argc; i++) {
         if (is_option(argv[i], "-h", "--help"))
             args->help = true;
@@ -144,12 +155,61 @@ static int finish(enum tl_status st, const struct tl_why *why)
     return tl_status_exit(st);
 }
 
+/* Some failures come without their cause. */
+static bool lacks_room(const struct tl_node *node, enum tl_status st, const struct tl_why *why)
+{
+    return st != TL_OK &&
+           (node->disk_full || tl_disk_full_is_named(why->text) ||
+            ((st == TL_ERR_IO || st == TL_ERR_STORE) && tl_disk_full_where(&node->config) != NULL));
+}
+
+/* RocksDB cannot be closed after a failed write, so the process becomes a new tallyd, which first
+ * waits.  The pause grows while the node's lives are short.  Returns only if that fails. */
+static void begin_anew(const struct arguments *args, const struct tl_node *closed)
+{
+    const bool short_life = tl_clock_mono_ms() - closed->started_ms < PAUSE_MAX_MS;
+    const uint64_t pause_ms = (short_life ? 2u * args->pause_ms : 0) + PAUSE_MIN_MS;
+    char text[24];
+
+    (void)snprintf(text, sizeof text, "%" PRIu64, pause_ms);
+    if (setenv(PAUSE_VARIABLE, text, 1) == 0)
+        (void)execv("/proc/self/exe", args->argv);
+}
+
+/* 0: this process has not met a full disk. */
+static uint64_t inherited_pause_ms(void)
+{
+    const char *text = getenv(PAUSE_VARIABLE);
+    const uint64_t pause_ms = text != NULL ? strtoull(text, NULL, 10) : 0;
+
+    if (pause_ms != 0)
+        (void)prctl(PR_SET_NAME, "tallyd"); /* instead of "exe" */
+    return pause_ms < PAUSE_MAX_MS ? pause_ms : PAUSE_MAX_MS;
+}
+
+/* False: the node is to stop. */
+static bool wait_for_room(const struct tl_config *config, struct signals *signals,
+                          uint64_t pause_ms)
+{
+    struct tl_mailbox *mailbox = tl_mailbox_new(2u * (size_t)TL_API_REQUEST_MAX);
+
+    if (mailbox == NULL)
+        return true;
+    tl_log_open(config->level, NULL);
+    start_signals(signals, mailbox);
+    tl_disk_full_wait(config, mailbox, pause_ms);
+    stop_signals(signals);
+    tl_mailbox_free(mailbox);
+    return !signals->stop_asked;
+}
+
 /* One life of a node; *again asks for another, on the ledger that replaced this. */
 static int run(const struct arguments *args, bool *again)
 {
     struct tl_node *node = calloc(1, sizeof *node);
     struct tl_why why = {0};
     struct signals signals = {.running = false};
+    const bool waits = args->pause_ms != 0 && !*again;
     enum tl_status st;
 
     *again = false;
@@ -161,11 +221,16 @@ static int run(const struct arguments *args, bool *again)
         free(node);
         return 0;
     }
-    if (st == TL_OK) {
+    if (st == TL_OK)
         block_signals(&signals);
+    if (st == TL_OK && (!waits || wait_for_room(&node->config, &signals, args->pause_ms))) {
         st = serve(node, &signals, &why);
         *again = st == TL_OK && node->again && !signals.stop_asked;
         tl_node_close(node);
+        if (!signals.stop_asked && lacks_room(node, st, &why)) {
+            tl_log(TL_LOG_INFO, "closed", tl_log_str("reason", why.text));
+            begin_anew(args, node);
+        }
     }
     free(node);
     return finish(st, &why);
@@ -203,6 +268,7 @@ int main(int argc, char **argv)
         return fputs(usage, stdout) < 0;
     if (args.version)
         return printf("tallyd %s\n", TL_VERSION) < 0;
+    args.pause_ms = inherited_pause_ms();
     write_no_core();
     allow_files();
     tl_vault_box_start();

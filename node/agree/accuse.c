@@ -169,6 +169,8 @@ void tl_evidence_tick(struct tl_node *node, uint64_t now_ms)
     for (uint32_t i = all->count; i > 0; i--) {
         struct accused *a = &all->held[i - 1];
 
+        if (a->ticket != 0)
+            continue;
         if (tl_evidence_is_recorded(node, a) || is_enough(node, a))
             forget(node, i - 1);
         else if (a->turn_ms == 0)

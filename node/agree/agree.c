@@ -255,9 +255,6 @@ static void carry_out(struct tl_node *node, const struct tl_bft_effect *effect)
         tl_final_block(node, &effect->hash, effect->cert, TL_BYTES_NONE);
         break;
     case TL_BFT_EVIDENCE:
-        node->count.evidence++;
-        tl_log(TL_LOG_BROKEN, "double-vote", tl_log_uint("member", effect->evidence->member),
-               tl_log_uint("view", effect->evidence->view));
         tl_evidence_found(node, effect->evidence);
         break;
     case TL_BFT_ALARM:

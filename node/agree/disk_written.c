@@ -49,6 +49,7 @@ void tl_written(struct tl_node *node, struct tl_job *job, enum tl_status status)
     if (!tl_durable_done(node, job, status, &group))
         return;
     tl_outbox_release(node);
+    tl_evidence_durable(node);
     /* A step of the core now would promise what the new ledger does not hold. */
     if (!tl_join_settling(node))
         tell_signed(node, &group);

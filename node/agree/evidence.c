@@ -4,6 +4,7 @@
 #include "node.h"
 
 #include "tl/blame.h"
+#include "tl/logline.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -51,20 +52,24 @@ bool tl_evidence_is_recorded(struct tl_node *node, const struct accused *a)
 
 /* ---- finding ---- */
 
-static bool is_held(const struct tl_accusing *all, const struct accused *a)
+static struct accused *held_for(struct tl_accusing *all, const struct tl_evidence *e)
+{
+    for (uint32_t i = 0; i < all->count; i++) {
+        struct accused *a = &all->held[i];
+
+        if (a->member == e->member && a->epoch == e->epoch && a->view == e->view)
+            return a;
+    }
+    return NULL;
+}
+
+static bool has_room(const struct tl_accusing *all, uint32_t member)
 {
     uint32_t of_one = 0;
 
-    for (uint32_t i = 0; i < all->count; i++) {
-        const struct accused *other = &all->held[i];
-
-        if (other->member != a->member)
-            continue;
-        if (other->epoch == a->epoch && other->view == a->view)
-            return true;
-        of_one++;
-    }
-    return of_one >= HELD_OF_ONE;
+    for (uint32_t i = 0; i < all->count; i++)
+        of_one += all->held[i].member == member;
+    return all->count < TL_EVIDENCE_HELD_MAX && of_one < HELD_OF_ONE;
 }
 
 /* The header of a proposal, copied; empty for a vote.  False: it is not here. */
@@ -110,25 +115,60 @@ static bool encode(struct tl_node *node, const struct tl_evidence *e, struct acc
     return !buf.full;
 }
 
-void tl_evidence_found(struct tl_node *node, const struct tl_evidence *evidence)
+/* NULL: it is not kept. */
+static struct accused *hold(struct tl_node *node, const struct tl_evidence *evidence)
 {
     struct tl_accusing *all = accusing_of(node);
-    struct accused *a;
+    struct accused *a = all != NULL ? held_for(all, evidence) : NULL;
     uint8_t key[TL_EVIDENCE_KEY_BYTES];
 
     /* Who finds its own signature where it did not put it hears another alarm. */
-    if (all == NULL || all->count == TL_EVIDENCE_HELD_MAX || evidence->member == node->self)
-        return;
+    if (all == NULL || a != NULL || !has_room(all, evidence->member) ||
+        evidence->member == node->self)
+        return a;
     a = &all->held[all->count];
-    *a = (struct accused){
-        .epoch = evidence->epoch, .view = evidence->view, .member = (uint8_t)evidence->member};
-    if (is_held(all, a) || tl_evidence_is_recorded(node, a) || !encode(node, evidence, a))
-        return;
+    *a = (struct accused){.epoch = evidence->epoch,
+                          .view = evidence->view,
+                          .member = (uint8_t)evidence->member,
+                          .ticket = node->ticket_given + 1};
+    if (tl_evidence_is_recorded(node, a) || !encode(node, evidence, a))
+        return NULL;
     if (tl_store_put(node->store, tl_evidence_key(key, a->epoch, a->view, a->member),
                      tl_bytes(a->body, a->len)) != TL_OK)
         tl_node_fail(node, TL_ERR_STORE, "storing evidence");
     tl_durable_store(node);
+    node->gathering.urgent = true;
     all->count++;
+    return a;
+}
+
+static void report(struct tl_node *node, uint32_t member, uint64_t view)
+{
+    node->count.evidence++;
+    tl_log(TL_LOG_BROKEN, "double-vote", tl_log_uint("member", member), tl_log_uint("view", view));
+}
+
+void tl_evidence_found(struct tl_node *node, const struct tl_evidence *evidence)
+{
+    struct accused *a = hold(node, evidence);
+
+    if (a != NULL && a->ticket != 0)
+        a->found++;
+    else
+        report(node, evidence->member, evidence->view);
+}
+
+void tl_evidence_durable(struct tl_node *node)
+{
+    for (uint32_t i = 0; node->accusing != NULL && i < node->accusing->count; i++) {
+        struct accused *a = &node->accusing->held[i];
+
+        if (a->ticket > node->ticket_durable)
+            continue;
+        a->ticket = 0;
+        for (; a->found > 0; a->found--)
+            report(node, a->member, a->view);
+    }
 }
 
 static bool restore_one(void *context, struct tl_bytes key, struct tl_bytes value)
@@ -166,6 +206,8 @@ void tl_evidence_each(const struct tl_node *node,
         const struct accused *a = &node->accusing->held[i];
         uint8_t key[TL_EVIDENCE_KEY_BYTES];
 
-        visit(host, tl_evidence_key(key, a->epoch, a->view, a->member), tl_bytes(a->body, a->len));
+        if (a->ticket == 0)
+            visit(host, tl_evidence_key(key, a->epoch, a->view, a->member),
+                  tl_bytes(a->body, a->len));
     }
 }

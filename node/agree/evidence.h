@@ -2,6 +2,7 @@
  *
  * What the core finds is kept in the store, once for a member and view (evidence.c), and put on
  * record by an entry of the node's own key (accuse.c; memberdir.h), which can write nothing else.
+ * It is not listed, logged, counted or submitted before it is on disk.
  * The contract holds both signatures to the key the member had in that epoch, so
  * neither a node that lies nor a ledger that is copied can accuse anybody falsely. */
 #ifndef TL_NODE_EVIDENCE_H
@@ -20,6 +21,8 @@ struct accused {
     uint64_t view;
     uint8_t member;
     uint64_t turn_ms; /* when it is ours to put it on record; 0: not worked out yet */
+    uint64_t ticket;  /* of the group of writes that has it; 0: it is on disk */
+    uint32_t found;   /* contradictions to report once it is */
     size_t len;
     uint8_t body[TL_EVIDENCE_BYTES]; /* tl_body_evidence */
 };

@@ -1,6 +1,6 @@
 /* disk_room.h -- how much room is left on the disks of a member's directories.
  *
- * A node ends when its disk is full, so it says so before: once when room becomes
+ * A node pauses when its disk is full, so it says so before: once when room becomes
  * scarce, by a plain figure or by how fast the last days used it up, and once more
  * when hardly any is left.  Looked at every minute, on the thread for tasks: a disk
  * that hangs does not keep the loop. */

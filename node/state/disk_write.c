@@ -24,7 +24,7 @@ struct write_job {
     struct tl_signer_group group;
 };
 
-/* One copy of the journal, for the thread that syncs it. */
+/* The store or one copy of the journal, for the thread that syncs it. */
 struct copy_call {
     const struct write_job *job;
     size_t copy;
@@ -65,7 +65,9 @@ static enum tl_status sync_copy(void *arg)
 
 static enum tl_status sync_store(void *arg)
 {
-    return tl_store_rocksdb_sync(arg, NULL);
+    struct copy_call *c = arg;
+
+    return tl_store_rocksdb_sync(c->job->node->store, &c->why);
 }
 
 /* On the disk thread.  Nothing of the group is signed, counted or sent before all of it is
@@ -76,17 +78,20 @@ static enum tl_status run(struct tl_job *job)
 {
     struct write_job *w = (struct write_job *)job;
     struct copy_call copy[2] = {{w, 0, {.text = ""}}, {w, 1, {.text = ""}}};
+    struct copy_call store = {w, 0, {.text = ""}};
     struct tl_call call[3];
     size_t count = 0;
 
-    if (w->gathered.stored && !w->gathered.store_first)
-        call[count++] = (struct tl_call){sync_store, w->node->store, TL_OK};
-    else if (w->gathered.stored && (w->journal = sync_store(w->node->store)) != TL_OK)
+    if (w->gathered.stored && !w->gathered.store_first) {
+        call[count++] = (struct tl_call){sync_store, &store, TL_OK};
+    } else if (w->gathered.stored && (w->journal = sync_store(&store)) != TL_OK) {
+        job->why = store.why;
         return w->journal;
+    }
     for (size_t i = 0; i < 2 && w->has_group; i++)
         call[count++] = (struct tl_call){sync_copy, &copy[i], TL_OK};
     tl_together_run(w->node->together, call, count);
-    job->why = copy[copy[0].why.text[0] == '\0'].why;
+    job->why = store.why.text[0] != '\0' ? store.why : copy[copy[0].why.text[0] == '\0'].why;
     if (w->has_group)
         w->journal =
             call[count - 1].status != TL_OK ? call[count - 1].status : call[count - 2].status;

@@ -1,4 +1,5 @@
 /* The machine failed: the node says so, and stops. */
+#include "disk_full.h"
 #include "node.h"
 
 #include "tl/logline.h"
@@ -9,6 +10,8 @@ void tl_node_fail(struct tl_node *node, enum tl_status status, const char *what)
     if (node->failed != TL_OK)
         return;
     node->failed = status;
+    node->disk_full =
+        tl_disk_full_is_named(what) || tl_disk_full_is_named(tl_store_rocksdb_fault(node->store));
     node->stopping = true;
     tl_log(TL_LOG_BROKEN, "machine-failed", tl_log_str("while", what),
            tl_log_str("reason", tl_status_text(status)),

@@ -64,9 +64,9 @@ static void report(struct tl_workers *w, struct tl_job *jobs, enum tl_status set
 static enum tl_status logged(enum tl_status status, struct tl_why *why)
 {
     tl_why_catch(NULL);
-    if (status != TL_ERR_IO)
+    if (status != TL_ERR_IO && status != TL_ERR_STORE)
         why->text[0] = '\0';
-    else if (why->text[0] != '\0')
+    else if (status == TL_ERR_IO && why->text[0] != '\0')
         tl_log(TL_LOG_BROKEN, "disk-failed", tl_log_str("reason", why->text));
     return status;
 }

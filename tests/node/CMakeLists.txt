@@ -4,7 +4,7 @@ target_include_directories(tl_test_scratch PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(tl_test_scratch PRIVATE tl_flags tl_host)
 
 tl_suites(node_tests LABELS node
-    EXCEPT test_parts test_answers test_vault_ask test_document_transfer test_resolve test_disk_faults test_disk_faults_member
+    EXCEPT test_evidence test_parts test_answers test_vault_ask test_document_transfer test_resolve test_disk_faults test_disk_faults_member
     LINK tl_node tl_commands tl_signer tl_test_scratch tl_test_chain_world nng::nng)
 target_include_directories(node_tests PRIVATE ${CMAKE_SOURCE_DIR}/node ${CMAKE_SOURCE_DIR}/node/host)
 add_dependencies(node_tests tallyd)
@@ -25,6 +25,10 @@ tl_test(test_answers LINK tl_node tl_test_case_world LABELS node)
 target_include_directories(test_answers PRIVATE ${CMAKE_SOURCE_DIR}/node)
 target_link_options(test_answers PRIVATE LINKER:--wrap=tl_vaults_give LINKER:--wrap=tl_overlay_scan
     LINKER:--wrap=tl_api_answer LINKER:--wrap=tl_join_settling)
+tl_test(test_evidence LINK tl_node tl_test_case_world LABELS node)
+target_include_directories(test_evidence PRIVATE ${CMAKE_SOURCE_DIR}/node)
+target_link_options(test_evidence PRIVATE LINKER:--wrap=tl_store_rocksdb_sync LINKER:--wrap=tl_store_rocksdb_fault
+    LINKER:--wrap=tl_bft_status LINKER:--wrap=tl_signer_cut)
 tl_test(test_vault_ask LINK tl_node LABELS node)
 target_include_directories(test_vault_ask PRIVATE ${CMAKE_SOURCE_DIR}/node)
 target_link_options(test_vault_ask PRIVATE LINKER:--wrap=tl_clock_mono_ms LINKER:--wrap=tl_level
