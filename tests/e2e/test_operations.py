@@ -98,7 +98,7 @@ def story():
              b | {"installments": 3, "first_on": soon, "every": "week", "grace_days": 2}),
         Step(f"hold {{K}} --date {soon}", k | {"date": soon}, refused="in the future"),
         Step("hold {K} --kind hardship", k | {"kind": "hardship"}),
-        Step("hold release {B} --kind hardship", b | {"kind": "hardship"}, refused="the hold is on all debts of customer"),
+        Step("hold release {B} --kind hardship", b | {"kind": "hardship"}, refused="the hold is on all of the customer's debts"),
         Step("hold release {K} --kind hardship", k | {"kind": "hardship"}),
         Step("person report {K} bankrupt --chapter 8", k | {"fact": "bankrupt", "chapter": 8}, refused="the chapter is 7, 9"),
         Step("person undo {K} cease error", k | {"fact": "cease", "reason": "error"}, refused="is not on record"),

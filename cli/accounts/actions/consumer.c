@@ -121,9 +121,9 @@ static void warn_of_others(struct recording *r, bool by_contract)
     a->status = tl_act_free(&all);
     if (missed > 0)
         tl_warn(tl_workspace_listener(a->ws), NULL,
-                "this does not cover %zu other open %s of customer '%s'; to cover all, give the "
+                "this does not cover %zu other open %s of the customer; to cover all, give the "
                 "customer number",
-                missed, missed == 1 ? "debt" : "debts", a->customer);
+                missed, missed == 1 ? "debt" : "debts");
 }
 
 /* ---- facts ---- */

@@ -222,8 +222,8 @@ static void warn_of_rest(const struct tl_action_session *a, const struct tl_act_
 
         if (!one->reversed && is_same(one, meant) && strcmp(number, a->debt[0].number) != 0)
             tl_warn(tl_workspace_listener(a->ws), NULL,
-                    "payment '%s' still stands on %s; to reverse all of it, name the customer, %s",
-                    meant->name, number, a->customer);
+                    "payment '%s' still stands on %s; to reverse all of it, name the customer",
+                    meant->name, number);
     }
     warn_of_other_days(&all, &entries, meant);
     tl_mem_free(entries.item);

@@ -263,7 +263,7 @@ enum tl_status tl_hold(struct tl_workspace *ws, const struct tl_hold_request *re
         held = tl_held_customer_holds(a.records, held_customer(&a));
     if (!a.whole && request->release && (held >> kind & 1u) != 0)
         tl_act_fail(&a, TL_ERR_REFUSED, NULL,
-                    "the hold is on all debts of customer '%s'; release the customer", a.customer);
+                    "the hold is on all of the customer's debts; release the customer");
     tl_act_name(&a, request->release ? "release" : "hold", kind);
     if (!request->release)
         tl_act_doubt_closed(&a);

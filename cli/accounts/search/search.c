@@ -9,6 +9,7 @@
 #include "client/vault_read.h"
 #include "db/db_json.h"
 #include "people/person.h"
+#include "records/customer_keys.h"
 #include "records/labels.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
@@ -82,6 +83,15 @@ static bool take_sums(void *host, const struct tl_db_row *row)
     return false;
 }
 
+static bool is_name(const struct search *s, const struct tl_db_row *row)
+{
+    struct tl_records *records;
+
+    return tl_workspace_records(s->ws, &records, &(struct tl_why){0}) != TL_OK ||
+           tl_customer_key_is_name(records, s->book, (const char *)row->cell[2].bytes.ptr,
+                                   (const char *)row->cell[0].bytes.ptr);
+}
+
 /* An account number finds its case; all else finds the whole customer, once.  Each
  * creditor has its own customer numbers. */
 static bool take_case(void *host, const struct tl_db_row *row)
@@ -91,6 +101,9 @@ static bool take_case(void *host, const struct tl_db_row *row)
     char key[TL_MEMBER_ID_MAX + TL_VAULT_VALUE_MAX + 2u];
     size_t len;
 
+    /* A hit would confirm the name to someone who may not see it. */
+    if (whole && s->purpose == NULL && is_name(s, row))
+        return true;
     tl_cell_copy(key, TL_MEMBER_ID_MAX + 1u, &row->cell[6]);
     len = strlen(key);
     key[len++] = whole ? ':' : ' ';

@@ -9,6 +9,7 @@
 #include "base/words.h"
 #include "client/requests.h"
 #include "import/own_data.h"
+#include "records/customer_keys.h"
 #include "records/labels.h"
 #include "requests/request.h"
 
@@ -42,19 +43,7 @@ static const char *part_of(const struct tl_open_customer *customer, size_t part)
 /* 0: all are empty. */
 static int64_t hash_of(const struct tl_reconcile *r, const char *const *texts, size_t count)
 {
-    struct tl_hash hash = {{0}};
-    struct tl_hasher hasher;
-    size_t len = 0;
-
-    tl_hasher_init(&hasher);
-    for (size_t i = 0; i < count; i++) {
-        len += strlen(texts[i]);
-        tl_hasher_put(&hasher, tl_bytes(texts[i], strlen(texts[i]) + 1u));
-    }
-    tl_hasher_done(&hasher, &hash);
-    tl_records_derive(&hash, tl_bytes(r->records->key.b, sizeof r->records->key.b), "person",
-                      tl_bytes(hash.b, TL_HASH_BYTES));
-    return len > 0 ? (int64_t)(tl_get_u64be(hash.b) >> 1 | 1u) : 0;
+    return tl_person_hash(r->records, texts, count);
 }
 
 static struct tl_list_customer customer_from(const struct tl_reconcile *r,

@@ -2,6 +2,7 @@
 #include "entries.h"
 
 #include "entry_schema.h"
+#include "veil.h"
 
 #include "base/mem.h"
 #include "client/findings.h"
@@ -41,13 +42,17 @@ static void hear(void *host, const struct tl_message *message)
 }
 
 /* `place` counts from 1 in a list, and is 0 for an entry alone. */
-static void item_read(struct item *item, const struct tl_json *entry, const char *ref, size_t place)
+static void item_read(struct item *item, const struct tl_api_request *r,
+                      const struct tl_json *entry, size_t place)
 {
+    const char *ref = r->in.ref;
     struct tl_post_job *job = &item->job;
 
     job->sink = tl_sink_tree();
     job->listener = (struct tl_listener){.message = hear, .host = item->warnings};
     job->status = tl_post_request_read(&job->request, entry, &job->why);
+    if (job->status == TL_OK)
+        job->status = tl_veil_entry(r, job->request.type, &job->why);
     if (job->status == TL_OK)
         job->status = tl_entry_schema_check(&job->request, &job->why);
     if (ref == NULL || (job->request.ref != NULL && job->request.ref[0] != '\0'))
@@ -117,7 +122,7 @@ static void post_one(struct tl_api_request *r)
 {
     struct item item = {.warnings = r->warnings};
 
-    item_read(&item, r->body, r->in.ref, 0);
+    item_read(&item, r, r->body, 0);
     post(r, &item, 1);
     tl_api_conclude(r, item.job.status, &item.job.why, tl_sink_tree_value(item.job.sink));
     tl_sink_free(item.job.sink);
@@ -152,7 +157,7 @@ static void post_list(struct tl_api_request *r, size_t count)
 
     for (size_t i = 0; i < count; i++) {
         items[i].warnings = tl_json_array();
-        item_read(&items[i], tl_json_at(r->body, i), r->in.ref, i + 1u);
+        item_read(&items[i], r, tl_json_at(r->body, i), i + 1u);
     }
     post(r, items, count);
     r->settled = true;

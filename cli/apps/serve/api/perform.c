@@ -1,6 +1,7 @@
 /* Runs a route's operation on a workspace of the token's key. */
 #include "listings.h"
 #include "steps.h"
+#include "veil.h"
 
 #include "base/mem.h"
 #include "workspace/find_case.h"
@@ -26,7 +27,7 @@ static enum tl_status run(struct tl_api_request *r, struct tl_sink *sink, FILE *
 
     if (status != TL_OK)
         return status;
-    status = tl_operation_run(lease->ws, &r->in, sink, file, why);
+    status = tl_veil_run(r, lease, sink, file, why);
     if (tl_status_fault(status) != TL_FAULT_ENV)
         note_case(r, lease->ws);
     tl_pool_give_back(lease);

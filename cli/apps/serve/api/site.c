@@ -2,6 +2,7 @@
 #include "site.h"
 
 #include "steps.h"
+#include "veil.h"
 
 #include "call/say.h"
 #include "health/health.h"
@@ -86,6 +87,7 @@ static void answer_request(struct tl_api_request *r)
         return;
     if (has_rights(r))
         tl_api_once(r, tl_api_perform);
+    tl_veil_answer(r);
     log_read(r);
 }
 

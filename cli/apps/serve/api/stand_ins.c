@@ -1,0 +1,159 @@
+/* Makes stand-ins for names, and finds the customer of one. */
+#include "stand_ins.h"
+
+#include "base/mem.h"
+#include "customer/match.h"
+#include "records/customer_keys.h"
+#include "records/links.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include <string.h>
+
+#define PREFIX     "unnamed-"
+#define MARK_BYTES 8u
+#define TEXT_BYTES (sizeof PREFIX + 2u * MARK_BYTES)
+
+enum tl_status tl_stand_ins_open(struct tl_stand_ins *out, struct tl_workspace *ws, bool current,
+                                 struct tl_why *why)
+{
+    const enum tl_status status =
+        (current ? tl_workspace_book : tl_workspace_book_as_is)(ws, &out->book, why);
+
+    return status == TL_OK ? tl_workspace_records(ws, &out->records, why) : status;
+}
+
+static const char *stand_in(char out[TEXT_BYTES], const struct tl_stand_ins *all, const char *key)
+{
+    struct tl_hash mark;
+
+    tl_records_derive(&mark, tl_bytes(all->records->key.b, sizeof all->records->key.b), "stand-in",
+                      tl_bytes_str(key));
+    (void)memcpy(out, PREFIX, sizeof PREFIX);
+    tl_hex(out + strlen(PREFIX), tl_bytes(mark.b, MARK_BYTES));
+    return out;
+}
+
+static bool is_name(const struct tl_stand_ins *all, const char *key, const char *case_id)
+{
+    return tl_customer_key_is_name(all->records, all->book->db, key, case_id);
+}
+
+static bool has(const struct tl_stand_ins *all, const char *sql, const char *text)
+{
+    const struct tl_cell cell = tl_cell_text(text);
+
+    return tl_db_number(all->book->db, sql, &cell, 1, 0) == 1;
+}
+
+static bool is_customer(const struct tl_stand_ins *all, const char *text)
+{
+    return has(all, "SELECT 1 FROM name WHERE customer = ? LIMIT 1", text);
+}
+
+/* A debt without a customer goes by its own number. */
+static bool is_case(const struct tl_stand_ins *all, const char *text)
+{
+    return has(all, "SELECT 1 FROM name WHERE number = ? LIMIT 1", text) ||
+           has(all, "SELECT 1 FROM case_now WHERE case_id = ?", text);
+}
+
+struct tl_json *tl_stand_in_for(const struct tl_stand_ins *all, const char *key,
+                                const char *case_id)
+{
+    char text[TEXT_BYTES];
+
+    if (key[0] == '\0' || !is_name(all, key, case_id))
+        return tl_json_str(key);
+    /* Reports call their last row so. */
+    if (!is_customer(all, key) && (strcmp(key, "Total") == 0 || is_case(all, key)))
+        return tl_json_str(key);
+    return tl_json_str(stand_in(text, all, key));
+}
+
+/* ---- requests ---- */
+
+struct search {
+    const struct tl_stand_ins *all;
+    const char *text;
+    char *found;
+    size_t matches;
+};
+
+static bool match(void *host, const struct tl_db_row *row)
+{
+    struct search *s = host;
+    const char *key = (const char *)row->cell[0].bytes.ptr;
+    char text[TEXT_BYTES];
+    const bool same = strncmp(s->text, PREFIX, strlen(PREFIX)) == 0
+                          ? strcmp(stand_in(text, s->all, key), s->text) == 0
+                          : tl_customer_text_same(key, s->text) && !is_name(s->all, key, NULL);
+
+    if (same && s->matches++ == 0)
+        s->found = tl_mem_copy(key, strlen(key));
+    return true;
+}
+
+static bool is_linked(const struct tl_stand_ins *all, const char *text)
+{
+    char *linked = tl_link_of(all->records, tl_bytes_str(text), NULL);
+    const bool found = linked != NULL;
+
+    tl_mem_free(linked);
+    return found;
+}
+
+/* Only what the token may know is passed on, because an operation would also accept a name that is
+ * spelled a little differently.  NULL: there is none. */
+static char *customer_of(const struct tl_stand_ins *all, const char *text)
+{
+    struct search s = {all, text, NULL, 0};
+
+    if (((is_customer(all, text) || is_linked(all, text)) && !is_name(all, text, NULL)) ||
+        is_case(all, text))
+        return tl_mem_copy(text, strlen(text));
+    tl_db_each(all->book->db, "SELECT DISTINCT customer FROM name WHERE customer IS NOT NULL", NULL,
+               0, &(struct tl_db_visitor){match, &s});
+    if (s.matches == 1)
+        return s.found;
+    tl_mem_free(s.found);
+    return NULL;
+}
+
+/* "bank:C-204" names the creditor too. */
+static char *creditors_customer_of(const struct tl_stand_ins *all, const char *text)
+{
+    uint32_t creditor;
+    const char *rest = tl_creditors_customer(all->book->names, text, &creditor);
+    char *key = rest != NULL ? customer_of(all, rest) : NULL;
+    char *both;
+    size_t cap;
+
+    if (key == NULL)
+        return NULL;
+    cap = strlen(text) + strlen(key) + 1u;
+    both = tl_mem_new(cap, 1);
+    (void)snprintf(both, cap, "%.*s%s", (int)(rest - text), text, key);
+    tl_mem_free(key);
+    return both;
+}
+
+enum tl_status tl_stand_in_read(const struct tl_stand_ins *all, const char *text, char **out,
+                                struct tl_why *why)
+{
+    enum tl_status status;
+
+    *out = customer_of(all, text);
+    if (*out == NULL)
+        *out = creditors_customer_of(all, text);
+    if (*out != NULL)
+        return TL_OK;
+    status = tl_casebook_status(all->book, why);
+    if (status == TL_OK)
+        status = tl_db_status(all->records->db, why);
+    return status != TL_OK ? status
+                           : tl_why_field(why, TL_ERR_NOT_FOUND, "customer",
+                                          "no customer has the number '%.100s'; to find one by "
+                                          "name, a token needs the right vault",
+                                          text);
+}

@@ -1,0 +1,101 @@
+/* Finds out where a customer's key came from. */
+#include "customer_keys.h"
+
+#include "labels.h"
+
+#include "tl/records_place.h"
+
+#include <string.h>
+
+int64_t tl_person_hash(const struct tl_records *records, const char *const *texts, size_t count)
+{
+    struct tl_hash hash = {{0}};
+    struct tl_hasher hasher;
+    size_t len = 0;
+
+    tl_hasher_init(&hasher);
+    for (size_t i = 0; i < count; i++) {
+        len += strlen(texts[i]);
+        tl_hasher_put(&hasher, tl_bytes(texts[i], strlen(texts[i]) + 1u));
+    }
+    tl_hasher_done(&hasher, &hash);
+    tl_records_derive(&hash, tl_bytes(records->key.b, sizeof records->key.b), "person",
+                      tl_bytes(hash.b, TL_HASH_BYTES));
+    return len > 0 ? (int64_t)(tl_get_u64be(hash.b) >> 1 | 1u) : 0;
+}
+
+enum origin { UNKNOWN, BESIDE_A_NAME, FROM_A_NAME };
+
+struct inquiry {
+    struct tl_records *records;
+    const char *key;
+    enum origin origin;
+};
+
+static int64_t hash_of(const struct inquiry *q, const char *number, const char *name)
+{
+    return tl_person_hash(q->records, (const char *[]){number, name}, 2);
+}
+
+static bool has_key(void *host, const struct tl_label *label)
+{
+    struct inquiry *q = host;
+
+    /* A linked case is filed under another customer's key, and says nothing about it. */
+    q->origin = tl_bytes_eq(label->customer, tl_bytes_str(q->key)) ? BESIDE_A_NAME : UNKNOWN;
+    return false;
+}
+
+static void ask_case(struct inquiry *q, const struct tl_cell *case_id)
+{
+    struct tl_db *db = q->records->db;
+    int64_t hash =
+        tl_db_number(db, "SELECT name_hash FROM list_case WHERE case_id = ?", case_id, 1, 0);
+    struct tl_id id;
+
+    if (hash == 0 && tl_db_has(db, "list_single"))
+        hash =
+            tl_db_number(db, "SELECT name_hash FROM list_single WHERE case_id = ?", case_id, 1, 0);
+    if (hash == hash_of(q, "", q->key) || hash == hash_of(q, q->key, q->key))
+        q->origin = FROM_A_NAME;
+    else if (hash % 2 != 0 && hash != hash_of(q, q->key, "") && tl_cell_to_case(&id, case_id))
+        tl_label_of(q->records, &id, &(struct tl_label_visitor){has_key, q});
+}
+
+static bool take_case(void *host, const struct tl_db_row *row)
+{
+    struct inquiry *q = host;
+
+    ask_case(q, &row->cell[0]);
+    return q->origin == UNKNOWN;
+}
+
+static enum origin origin_of(struct tl_records *records, struct tl_db *book, const char *key,
+                             const char *case_id)
+{
+    struct inquiry q = {records, key, UNKNOWN};
+    const struct tl_cell cells[] = {tl_cell_text(key), tl_cell_text(case_id)};
+
+    if (!tl_db_has(records->db, "list_case"))
+        return UNKNOWN;
+    if (case_id != NULL)
+        ask_case(&q, &cells[1]);
+    if (q.origin == UNKNOWN)
+        tl_db_few(book, "SELECT case_id FROM name WHERE customer = ? LIMIT 16", cells, 1,
+                  &(struct tl_db_visitor){take_case, &q});
+    return q.origin;
+}
+
+bool tl_customer_key_is_name(struct tl_records *records, struct tl_db *book, const char *key,
+                             const char *case_id)
+{
+    const enum origin origin = origin_of(records, book, key, case_id);
+    const bool digit = strpbrk(key, "0123456789") != NULL;
+    const bool one_word = strchr(key, ' ') == NULL;
+    struct tl_why why = {0};
+
+    if (origin == FROM_A_NAME || tl_db_status(records->db, &why) != TL_OK ||
+        tl_db_status(book, &why) != TL_OK)
+        return true;
+    return origin == BESIDE_A_NAME ? !digit && !one_word : !digit || !one_word;
+}

@@ -1,0 +1,20 @@
+/* customer_keys.h -- tells a customer's number from a name that serves as one.
+ *
+ * A list or an invoice without customer numbers files its debts under the customer's name.  Such a
+ * key is personal data.  Failures stay in the databases, and make a key count as a name. */
+#ifndef TL_RECORDS_CUSTOMER_KEYS_H
+#define TL_RECORDS_CUSTOMER_KEYS_H
+
+#include "records.h"
+
+/* tl_person_hash is the keyed hash by which lists and invoices remember a customer's number and
+ * name, or address.  It is stored.  It is odd, or 0 if all texts are empty. */
+int64_t tl_person_hash(const struct tl_records *records, const char *const *texts, size_t count);
+
+/* The list or invoice that brought the customer decides.  If there was none, as for a placed or
+ * imported debt, only a key with a digit and no blank is a number.  `book` is a reporting database;
+ * `case_id` is optional, and names a case of the customer that the book may lack. */
+bool tl_customer_key_is_name(struct tl_records *records, struct tl_db *book, const char *key,
+                             const char *case_id);
+
+#endif
