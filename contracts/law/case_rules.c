@@ -112,7 +112,7 @@ bool tl_breaks_held_by_policy(const struct law_view *v)
     asked.holds = v->holds & ~holds_passed(v);
     if ((holds_passed(v) & 1u << TL_HOLD_MANUAL) != 0) /* being set aside is such a pause */
         asked.aside = TL_ASIDE_NONE;
-    asked.unconfirmed = v->c->unconfirmed && !tl_law_acknowledges(v);
+    asked.unconfirmed = v->c->unconfirmed && !law_acknowledges(v);
     if (asked.unconfirmed && v->act->kind == TL_ACT_NOTICE)
         return true;
     return tl_policy_blocked(v->policy, &asked, (enum tl_class)class_of[v->act->kind]);

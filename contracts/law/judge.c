@@ -129,13 +129,6 @@ static int judge_one(struct law_view *v)
     return judge_by_rows(v);
 }
 
-bool tl_law_acknowledges(const struct law_view *v)
-{
-    return law_fixed(v, TL_LAW_FIX_VERDICT) && v->act->kind == TL_ACT_CONTACT &&
-           v->act->plan.person != TL_PERSON_THIRD_PARTY && law_marked(v, TL_MARK_CONFIRMS) &&
-           (law_replies(v) || tl_law_confirms(v));
-}
-
 /* What a consumer reported does not keep a member from saying that it was heard.  A court's stay,
  * a recorded death, a cease and an attorney have rules of their own. */
 static uint32_t holds_acknowledged(const struct law_view *v)
@@ -144,7 +137,7 @@ static uint32_t holds_acknowledged(const struct law_view *v)
                                1u << TL_HOLD_DECEASED | 1u << TL_HOLD_ATTORNEY) &
                               ~(v->c->fact_holds | v->d->holds);
 
-    if (!tl_law_acknowledges(v))
+    if (!law_acknowledges(v))
         return 0;
     return reported | 1u << TL_HOLD_FRAUD_INVESTIGATION | 1u << TL_HOLD_DISPUTE_VALIDATION |
            1u << TL_HOLD_DISPUTE_FCBA;

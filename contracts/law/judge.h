@@ -163,10 +163,6 @@ static inline bool law_collects(const struct law_view *v)
 LAW_JUDGES(J)
 #undef J
 
-/* judge.c */
-/* The contact only tells the consumer that a report or an opt-out was heard. */
-bool tl_law_acknowledges(const struct law_view *v);
-
 /* persons.c */
 /* The act answers the consumer, who wrote or called though he need not be spoken to. */
 bool tl_law_answers(const struct law_view *v);
@@ -191,5 +187,13 @@ void tl_law_clocks(struct tl_clocks *out, const struct law_view *v);
 bool tl_law_dispute_next(struct tl_list *list, uint8_t regime, struct tl_open_dispute *dispute);
 /* Which figure of a rule gives more days to answer what the consumer sent more about. */
 uint32_t tl_law_more_days(enum tl_law rule);
+
+/* The contact only tells the consumer that a report or an opt-out was heard. */
+static inline bool law_acknowledges(const struct law_view *v)
+{
+    return law_fixed(v, TL_LAW_FIX_VERDICT) && v->act->kind == TL_ACT_CONTACT &&
+           v->act->plan.person != TL_PERSON_THIRD_PARTY && law_marked(v, TL_MARK_CONFIRMS) &&
+           (law_replies(v) || tl_law_confirms(v));
+}
 
 #endif

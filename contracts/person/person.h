@@ -59,14 +59,14 @@ bool tl_reports_same_source(const struct tl_person_report *a, const struct tl_pe
 bool tl_reports_same_words(const struct tl_person_report *a, const struct tl_person_report *b);
 /* The member whose share of a key's room it takes. */
 uint8_t tl_report_payer(const struct tl_person_report *p);
-/* As a report of the author of the entry at hand. */
-struct tl_person_report tl_report_of_waiting(const struct run *r, const struct tl_waiting *waiting);
 
 /* reports.c */
 /* False: nothing is reported, or the store failed. */
 bool tl_reports_load(struct run *r, const struct tl_hash *key, struct reports *out);
 /* A report of the author of the entry at hand, without dates beyond `on`. */
 struct tl_person_report tl_report_new(const struct run *r, enum tl_report_kind kind, int32_t on);
+/* As a report of the author of the entry at hand. */
+struct tl_person_report tl_report_of_waiting(const struct run *r, const struct tl_waiting *waiting);
 /* Files a report under one key, in place of the last from that source.  It is from the
  * debt at hand. */
 void tl_report_file(struct run *r, struct work *w, const struct tl_hash *key,

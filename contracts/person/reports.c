@@ -61,6 +61,17 @@ struct tl_person_report tl_report_new(const struct run *r, enum tl_report_kind k
                                      .ended_owner = TL_REPORT_NOBODY};
 }
 
+struct tl_person_report tl_report_of_waiting(const struct run *r, const struct tl_waiting *waiting)
+{
+    struct tl_person_report report =
+        tl_report_new(r, (enum tl_report_kind)waiting->kind, waiting->on);
+
+    report.value = waiting->value;
+    report.from_on = waiting->from_on;
+    report.until_on = waiting->until_on;
+    return report;
+}
+
 static void report_drop(struct reports *reports, uint32_t at)
 {
     reports->count--;

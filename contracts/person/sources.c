@@ -81,14 +81,3 @@ uint8_t tl_report_payer(const struct tl_person_report *p)
         return p->via;
     return p->second_hand ? p->owner : p->by;
 }
-
-struct tl_person_report tl_report_of_waiting(const struct run *r, const struct tl_waiting *waiting)
-{
-    struct tl_person_report report =
-        tl_report_new(r, (enum tl_report_kind)waiting->kind, waiting->on);
-
-    report.value = waiting->value;
-    report.from_on = waiting->from_on;
-    report.until_on = waiting->until_on;
-    return report;
-}
