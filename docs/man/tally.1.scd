@@ -540,6 +540,25 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	If the debt has several open complaints, --ref is the reference of one of them.
 
+## ENTRIES BY OTHER PARTIES
+
+*tally review* [--undone]
+	List what other parties recorded on your debts.
+
+	It lists entries by former agencies, bureaus and processors, and the holder's entries that end a debt or lift
+	a protection. Each is in effect, and stays listed until you accept or undo it. It needs rules 16.
+
+*tally review accept* [RECORD]
+	Let another party's entry stand.
+
+	It only takes the entry off your list.
+
+*tally review undo* RECORD --reason TEXT
+	Undo another party's entry.
+
+	The debt is worked out as if the entry had never been made, but a placement that it ended stays ended. Your
+	reason stays in the debt's history.
+
 ## PLACEMENTS WITH AGENCIES
 
 *tally placement offer* NUMBER AGENCY
