@@ -1,7 +1,7 @@
 /* When a business day is over.  See days.h. */
 #include "tl/days.h"
 
-#include "run.h"
+#include "tl/entry.h"
 
 enum { DAY_S = 86400 };
 
@@ -17,10 +17,4 @@ int32_t tl_last_day_over(const struct tl_genesis *genesis, uint64_t time_ms)
 int64_t tl_day_end_s(const struct tl_genesis *genesis, int32_t day)
 {
     return ((int64_t)day + 1) * DAY_S - (int64_t)genesis->utc_offset_min * 60;
-}
-
-bool tl_days_must_be_over(const struct tl_epoch *epoch)
-{
-    return tl_rules_include(epoch->genesis.rules, FIX_DAY_IS_OVER) &&
-           epoch->genesis.members.count - tl_popcount32(epoch->removed) > 1;
 }

@@ -7,6 +7,7 @@
  * type of entry, a feature, is said here and nowhere else. */
 #include "run.h"
 
+#include "tl/days.h"
 #include "tl/law.h"
 #include "tl/policy_choice.h"
 
@@ -86,6 +87,12 @@ uint32_t tl_law_fixes(uint32_t rules)
 bool tl_rules_have_publishers(uint32_t version)
 {
     return tl_rules_include(version, FIX_PUBLISHER);
+}
+
+bool tl_days_must_be_over(const struct tl_epoch *epoch)
+{
+    return tl_rules_include(epoch->genesis.rules, FIX_DAY_IS_OVER) &&
+           epoch->genesis.members.count - tl_popcount32(epoch->removed) > 1;
 }
 
 bool tl_rules_have_room(uint32_t version)

@@ -99,7 +99,7 @@ static const struct tl_column fact_columns[] = {
     TL_COLUMN("block_bytes", "block size limit", NUMBER, .in = TL_IN_JSON),
     TL_COLUMN("rules", "rules", NUMBER),
     TL_COLUMN("member_day_mib", "daily limit per member, MiB", NUMBER, .in = TL_IN_JSON),
-    TL_COLUMN("utc_offset", "offset from UTC", TEXT),
+    TL_COLUMN("utc_offset", "UTC offset", TEXT),
     TL_COLUMN("tolerance", "tolerance", TREE),
     TL_COLUMN_END};
 static const struct tl_column member_columns[] = {

@@ -53,7 +53,7 @@ static const struct tl_column epoch_columns[] = {TL_COLUMN("epoch", "epoch", NUM
                                                  TL_COLUMN("rules", "rules", NUMBER),
                                                  TL_COLUMN("members", "members", TEXT),
                                                  TL_COLUMN("plan", "plan", TEXT),
-                                                 TL_COLUMN("utc_offset", "offset from UTC", TEXT),
+                                                 TL_COLUMN("utc_offset", "UTC offset", TEXT),
                                                  TL_COLUMN_END};
 
 /* ---- epochs as rows ---- */

@@ -167,7 +167,7 @@ static const struct tl_column status_columns[] = {
     TL_COLUMN("log_root", "log root", TEXT),
     TL_COLUMN("state_root", "state root", TEXT),
     TL_COLUMN("business_date", "days are closed until", DATE),
-    TL_COLUMN("next_day_over", "the ledger's day ends at", TEXT),
+    TL_COLUMN("next_day_over", "ledger's day ends at", TEXT),
     TL_COLUMN("final_age_ms", "last block, ms ago", NUMBER),
     TL_COLUMN("uptime_ms", "uptime, ms", NUMBER),
     TL_COLUMN("waiting_for", "waiting for", TEXT),
