@@ -66,6 +66,7 @@ static void policy_make(void)
                                    .moves = 2,
                                    .move_days = 10,
                                    .tries = 2,
+                                   .pause_days = 1,
                                    .settle_percent = 80};
 }
 
