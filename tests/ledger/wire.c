@@ -11,6 +11,7 @@
 #include "tl/chain.h"
 #include "tl/contract.h"
 #include "tl/documents.h"
+#include "tl/engagement.h"
 #include "tl/entry.h"
 #include "tl/envelope.h"
 #include "tl/epoch.h"
