@@ -76,6 +76,7 @@ def march(office):
     own = File(office, office.owner, "own-march.txt", numbers_of(OWN), only="SOLD", record=True)
     own.has("SOLD", status="84")
     File(office, office.owner, "late-march.txt", numbers_of(OWN), only="LATE", record=True)
+    File(office, office.owner, "dropped-march.txt", numbers_of(OWN), only="DROPPED", record=True)
     return placed.path, File(office, office.owner, "all-march.txt", numbers_of(OWN)).path
 
 
