@@ -144,6 +144,7 @@ def own_files(office, previous):
     file.has("CLOSED", march="6")
     file.skips("KEPT", "two base rows")
     expect(not file.doubts, f"doubtful histories after the correction: {file.doubts}")
+    File(office, office.owner, "dropped.txt", numbers_of(OWN), only="DROPPED", record=True).has("DROPPED", status="DA")
     file = File(office, office.owner, "own-may.txt", numbers_of(OWN))
     file.skips("DROPPED", "bureau's dispute")
     file.has("SOLD", status="84")
