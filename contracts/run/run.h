@@ -403,9 +403,6 @@ bool tl_run_ok(const struct run *r);
 void tl_run_fail(struct run *r, enum tl_status status);
 /* NULL: the store failed. */
 const struct tl_policy *tl_policy_cached(struct run *r, const struct tl_hash *hash);
-/* The version that members share under that name; false: there is none, or the store failed.  What
- * an owner's debts get is in run/policy_of.h. */
-bool tl_policy_named(struct run *r, struct tl_bytes name, struct tl_hash *hash);
 void tl_run_put(struct run *r, const struct tl_state_key *key, const struct tl_record *record,
                 const void *value);
 bool tl_member_find(const struct tl_contract *k, struct tl_bytes id, uint32_t *index);

@@ -46,8 +46,8 @@ def policies(k):
     publish(k, "bolt", POLICY.format(1, "") + TERMS.replace("2000", "3000"))
     publish(k, "agency", POLICY.format(9, "") + TERMS.replace("2000", "9500"))
     same(current(cove), [(1, "acme", "would copy")], "what a member without the policy would get")
-    for node in (acme, bolt, cove):
-        open_debt(node, node.member + "-1")
+    same(["take a copy" in open_debt(node, node.member + "-1").stderr for node in (acme, bolt, cove)], [False, False, True],
+         "who is warned of a copy")
     publish(k, "acme", POLICY.format(2, REMINDER) + TERMS)
     same([current(node) for node in (acme, bolt, cove)], [[(2, "acme", "own")], [(1, "bolt", "own")], [(1, "acme", "copied")]],
          "each owner's policy")

@@ -6,9 +6,11 @@
 #include "requests.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 
 #include "tl/check.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -194,6 +196,15 @@ bool tl_catalog_offers(const struct tl_catalog *catalog, const struct tl_catalog
 {
     return version->source != TL_POLICY_MISSING &&
            (version->source != TL_POLICY_TO_COPY || !catalog->has_any);
+}
+
+void tl_catalog_warn_of_copy(const struct tl_catalog_version *version, struct tl_client *client)
+{
+    if (version->source == TL_POLICY_TO_COPY)
+        tl_warn(tl_client_listener(client), NULL,
+                "you have no policy '%s', so your debts take a copy of another member's version "
+                "%" PRIu32 ", with its agencies and commissions; check it, or publish your own",
+                version->name, version->version);
 }
 
 void tl_catalog_decode(const struct tl_catalog_version *version, struct tl_policy *policy)

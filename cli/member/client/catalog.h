@@ -46,6 +46,8 @@ const struct tl_catalog_version *tl_catalog_numbered(const struct tl_catalog *ca
 /* Whether a list of the member's policies has this version: it is a current one, and another
  * member's only if the member has nothing else. */
 bool tl_catalog_offers(const struct tl_catalog *catalog, const struct tl_catalog_version *version);
+/* Tells the client's listener if the next debt under this version would copy it. */
+void tl_catalog_warn_of_copy(const struct tl_catalog_version *version, struct tl_client *client);
 void tl_catalog_decode(const struct tl_catalog_version *version, struct tl_policy *policy);
 
 #endif

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
+#include "copied_policy.h"
 #include "import_result.h"
 #include "records/label_index.h"
 #include "records/links.h"
@@ -317,6 +318,8 @@ static enum tl_status run_mapped(struct job *job, struct tl_sink *sink, struct t
         status = tl_ahead(&job->next, job->ws, &job->batch, job->map.take_over_on, why);
     if (status != TL_OK)
         return status;
+    if (job->mode == SEND || job->connected)
+        tl_copied_policies_warn(job->ws->client, job->ws->key.member, &job->batch);
     return job->mode == SEND ? send_batch(job, sink, why) : emit(job, NULL, sink, why);
 }
 

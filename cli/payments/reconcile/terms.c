@@ -66,6 +66,16 @@ static enum tl_status ask(struct tl_reconcile *r, struct tl_reconcile_question q
     return tl_why_field(why, TL_ERR_USAGE, question.field, "%s", question.text);
 }
 
+/* A sole policy is taken without a question. */
+static void warn_if_only(const struct tl_catalog *catalog, struct tl_client *client)
+{
+    const char *first = catalog->at[0].name;
+    const struct tl_catalog_version *only = tl_catalog_current(catalog, first);
+
+    if (only != NULL && strcmp(first, catalog->at[catalog->count - 1u].name) == 0)
+        tl_catalog_warn_of_copy(only, client);
+}
+
 /* The question offers the member's policies; *found: its debts can follow `wanted`. */
 static enum tl_status policies_read(struct tl_reconcile *r, const char *wanted, bool *found,
                                     struct tl_reconcile_question *question, struct tl_why *why)
@@ -74,6 +84,10 @@ static enum tl_status policies_read(struct tl_reconcile *r, const char *wanted, 
     const enum tl_status status = tl_catalog_read(&catalog, r->ws->client, r->ws->key.member, why);
 
     *found = tl_catalog_current(&catalog, wanted) != NULL;
+    if (*found)
+        tl_catalog_warn_of_copy(tl_catalog_current(&catalog, wanted), r->ws->client);
+    else if (!catalog.has_any && catalog.count > 0 && r->request->policy == NULL)
+        warn_if_only(&catalog, r->ws->client);
     for (size_t i = 0; i < catalog.count && question->count < TL_RECONCILE_CHOICES_MAX; i++) {
         if (!tl_catalog_offers(&catalog, &catalog.at[i]))
             continue;
