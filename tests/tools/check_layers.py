@@ -45,7 +45,7 @@ ROOMS = tuple(LAYERS)
 # Circles that stay: the files, and why.
 KNOWN_CIRCLES = {
     frozenset(f"contracts/engine/{name}.c" for name in (
-        "apply", "day", "executor", "recalculation", "relay", "removed_holders", "rerun", "timers", "unconfirmed")):
+        "apply", "day", "executor", "late_review", "recalculation", "relay", "removed_holders", "rerun", "timers", "unconfirmed")):
         "a late entry reruns its case, and a report reaches other debts, by the code that executes entries; once each",
 }
 # What only tests call and stays all the same: the name, and why.
