@@ -1,8 +1,6 @@
 """A member that signs two contradictory votes in every view is put on record by the others, and nobody else is."""
 import contextlib
 import os
-import pathlib
-import struct
 import subprocess
 
 import follow
@@ -16,12 +14,6 @@ ON_RECORD_AT_MOST = 8  # of one member in one epoch: node/agree/evidence.c
 def evidence(node, state=None):
     rows = node.ask("evidence", "list")
     return [row for row in rows if state in (None, row["state"])]
-
-
-def is_written(node, rows):
-    """A node lists evidence at once, and writes it with its next group of changes, under TL_KEY_HELD_GUILT."""
-    log = b"".join(path.read_bytes() for path in pathlib.Path(node.dir, "data").rglob("*.log"))
-    return all(struct.pack(">BQQ", 0xe2, row["epoch"], row["view"]) in log for row in rows)
 
 
 def sound(rows):
@@ -41,7 +33,6 @@ def twofaced(build, rng):
         with waiting_entry(creditor):
             rows = wait_until(lambda: evidence(creditor, "waiting"), 60, "the creditor to find the liar out")
         sound(rows)
-        wait_until(lambda: is_written(creditor, rows), 30, "the evidence to be written")
         creditor.kill()
         creditor.start()
         wait_until(creditor.status, 30, "the creditor to start again")

@@ -24,12 +24,13 @@ int64_t tl_person_hash(const struct tl_records *records, const char *const *text
     return len > 0 ? (int64_t)(tl_get_u64be(hash.b) >> 1 | 1u) : 0;
 }
 
-enum origin { UNKNOWN, BESIDE_A_NAME, FROM_A_NAME };
+enum origin { UNKNOWN, IMPORTED, BESIDE_A_NAME, FROM_A_NAME };
 
 struct inquiry {
     struct tl_records *records;
     const char *key;
     enum origin origin;
+    bool own; /* the member itself gave the key to a case, as in an import */
 };
 
 static int64_t hash_of(const struct inquiry *q, const char *number, const char *name)
@@ -37,29 +38,47 @@ static int64_t hash_of(const struct inquiry *q, const char *number, const char *
     return tl_person_hash(q->records, (const char *[]){number, name}, 2);
 }
 
-static bool has_key(void *host, const struct tl_label *label)
-{
-    struct inquiry *q = host;
+struct filing {
+    const char *key;
+    bool own;
+};
 
-    /* A linked case is filed under another customer's key, and says nothing about it. */
-    q->origin = tl_bytes_eq(label->customer, tl_bytes_str(q->key)) ? BESIDE_A_NAME : UNKNOWN;
+/* A linked case is filed under another customer's key, and says nothing about it. */
+static bool take_label(void *host, const struct tl_label *label)
+{
+    struct filing *f = host;
+
+    f->own = !label->learned && tl_bytes_eq(label->customer, tl_bytes_str(f->key));
     return false;
+}
+
+static int64_t stored_hash(const struct inquiry *q, const char *table,
+                           const struct tl_cell *case_id)
+{
+    const bool single = strcmp(table, "list_single") == 0;
+
+    if (!tl_db_has(q->records->db, table))
+        return 0;
+    return tl_db_number(q->records->db,
+                        single ? "SELECT name_hash FROM list_single WHERE case_id = ?"
+                               : "SELECT name_hash FROM list_case WHERE case_id = ?",
+                        case_id, 1, 0);
 }
 
 static void ask_case(struct inquiry *q, const struct tl_cell *case_id)
 {
-    struct tl_db *db = q->records->db;
-    int64_t hash =
-        tl_db_number(db, "SELECT name_hash FROM list_case WHERE case_id = ?", case_id, 1, 0);
+    const int64_t listed = stored_hash(q, "list_case", case_id);
+    const int64_t hash = listed != 0 ? listed : stored_hash(q, "list_single", case_id);
+    struct filing filing = {q->key, false};
     struct tl_id id;
 
-    if (hash == 0 && tl_db_has(db, "list_single"))
-        hash =
-            tl_db_number(db, "SELECT name_hash FROM list_single WHERE case_id = ?", case_id, 1, 0);
     if (hash == hash_of(q, "", q->key) || hash == hash_of(q, q->key, q->key))
         q->origin = FROM_A_NAME;
-    else if (hash % 2 != 0 && hash != hash_of(q, q->key, "") && tl_cell_to_case(&id, case_id))
-        tl_label_of(q->records, &id, &(struct tl_label_visitor){has_key, q});
+    else if (tl_cell_to_case(&id, case_id))
+        tl_label_of(q->records, &id, &(struct tl_label_visitor){take_label, &filing});
+    if (filing.own && hash % 2 != 0 && hash != hash_of(q, q->key, ""))
+        q->origin = BESIDE_A_NAME;
+    q->own = q->own || filing.own;
 }
 
 static bool take_case(void *host, const struct tl_db_row *row)
@@ -73,17 +92,15 @@ static bool take_case(void *host, const struct tl_db_row *row)
 static enum origin origin_of(struct tl_records *records, struct tl_db *book, const char *key,
                              const char *case_id)
 {
-    struct inquiry q = {records, key, UNKNOWN};
+    struct inquiry q = {records, key, UNKNOWN, false};
     const struct tl_cell cells[] = {tl_cell_text(key), tl_cell_text(case_id)};
 
-    if (!tl_db_has(records->db, "list_case"))
-        return UNKNOWN;
     if (case_id != NULL)
         ask_case(&q, &cells[1]);
     if (q.origin == UNKNOWN)
         tl_db_few(book, "SELECT case_id FROM name WHERE customer = ? LIMIT 16", cells, 1,
                   &(struct tl_db_visitor){take_case, &q});
-    return q.origin;
+    return q.origin == UNKNOWN && q.own ? IMPORTED : q.origin;
 }
 
 bool tl_customer_key_is_name(struct tl_records *records, struct tl_db *book, const char *key,
@@ -97,5 +114,7 @@ bool tl_customer_key_is_name(struct tl_records *records, struct tl_db *book, con
     if (origin == FROM_A_NAME || tl_db_status(records->db, &why) != TL_OK ||
         tl_db_status(book, &why) != TL_OK)
         return true;
+    if (origin == IMPORTED)
+        return !one_word;
     return origin == BESIDE_A_NAME ? !digit && !one_word : !digit || !one_word;
 }

@@ -11,8 +11,8 @@
  * name, or address.  It is stored.  It is odd, or 0 if all texts are empty. */
 int64_t tl_person_hash(const struct tl_records *records, const char *const *texts, size_t count);
 
-/* The list or invoice that brought the customer decides.  If there was none, as for a placed or
- * imported debt, only a key with a digit and no blank is a number.  `book` is a reporting database;
+/* The list or invoice that brought the customer decides.  If there was none, a key with a blank is
+ * a name, and so is one of a placed debt without a digit.  `book` is a reporting database;
  * `case_id` is optional, and names a case of the customer that the book may lack. */
 bool tl_customer_key_is_name(struct tl_records *records, struct tl_db *book, const char *key,
                              const char *case_id);
