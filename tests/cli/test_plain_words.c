@@ -65,6 +65,11 @@ static void a_statement_about_oneself_is_plain(void **state)
                  {"You have the wrong number.", "wrong_person"},
                  {"Please turn off autopay.", "stop_autopay"},
                  {"I would be glad if you could stop texting me.", "stop"},
+                 {"The shop is under Chapter 11 protection.", "bankruptcy"},
+                 {"Company is in bankruptcy, you'll get a proof of claim form.", "bankruptcy"},
+                 {"We do not owe any of this and won't be paying it.", "dispute"},
+                 {"You have reached the wrong company.", "wrong_person"},
+                 {"wheres the evidence? send it in writing", "proof"},
                  {OFFICE_NEWS "Also, this debt is not mine.", "dispute"},
                  {OFFICE_NEWS "Your letter came. It is not mine.", "dispute"}};
     char words[TL_INTENTS_WORDS];
@@ -101,6 +106,14 @@ static void a_mention_is_not_plain(void **state)
         "How do I dispute this?",
         "Why isn't my balance updated?",
         "Stop calling me at work.",
+        "My wife died in December and it's been just my check since.",
+        "Check is ready.\n\nAP Team\nFRAUD WARNING: Protect yourself from identity theft.",
+        "Is chapter 13 an option for me?",
+        "I typed the wrong number for my card, then it went through.",
+        "Could you send copies of the signed documents for our file?",
+        "Please send records that show the balance for the audit.",
+        "A customer of ours is in bankruptcy and we are waiting on their money.",
+        "I used my card and there was a fee.",
         "If you are not the intended recipient, copying it is unauthorized.",
         "Unless you dispute the validity of this debt, we assume that it is valid.",
         OFFICE_NEWS "The blue mug is not mine."};
@@ -143,6 +156,13 @@ static void a_long_text_on_another_subject_gets_no_guess(void **state)
     assert_false(read.understood);
 }
 
+static void a_question_on_another_subject_gets_no_guess(void **state)
+{
+    (void)state;
+    assert_false(read_text("Why was my top up declined?").is_protected);
+    assert_false(read_text("roll a six sided die").is_protected);
+}
+
 static void thanks_are_small_talk(void **state)
 {
     const struct tl_intents read = read_text("Thanks a lot, you have been a great help");
@@ -178,6 +198,7 @@ int main(void)
         cmocka_unit_test(everyday_words_are_no_safety_concern),
         cmocka_unit_test(an_indirect_warning_is_a_guess_that_comes_first),
         cmocka_unit_test(a_long_text_on_another_subject_gets_no_guess),
+        cmocka_unit_test(a_question_on_another_subject_gets_no_guess),
         cmocka_unit_test(thanks_are_small_talk),
         cmocka_unit_test(a_hint_of_a_payment_is_not_answered),
         cmocka_unit_test(a_changed_subject_must_be_plain_too)};

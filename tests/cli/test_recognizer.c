@@ -299,7 +299,9 @@ static void no_score_clears_a_phrase(void **state)
         read = tl_verdict(&reading, &scores);
         assert_int_equal(read.found & flags, flags);
         assert_int_equal(read.guessed & reading.plain, 0);
-        assert_int_equal(read.found & ~read.guessed & TL_INTENTS_GRAVE, reading.plain);
+        assert_int_equal(read.found & ~read.guessed & TL_INTENTS_GRAVE &
+                             ~(reading.firm | reading.firmly_hinted | reading.plain),
+                         0);
         assert_false(read.understood && (flags != 0 || reading.doubtful));
         tl_reading_fini(&reading);
     }

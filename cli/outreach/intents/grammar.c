@@ -253,7 +253,8 @@ static uint32_t class_named(struct reader *r, struct tl_bytes name)
 static void read_heading(struct reader *r)
 {
     static const char *const ends[TL_RULE_STRENGTHS] = {
-        "]", " takes]", " weak]", " hint]", " plain]", " implied]", " collection]"};
+        "]",         " takes]",      " weak]",   " hint]",  " plain]",
+        " implied]", " collection]", " anchor]", " unless]"};
     const struct tl_bytes name = take_name(r);
     size_t strength = 0;
     size_t intent = 0;

@@ -40,6 +40,8 @@ enum tl_strength {
     TL_RULE_PLAIN,      /* a statement on which the assistant may act */
     TL_RULE_IMPLIED,    /* plain if the message is short, or about a debt */
     TL_RULE_COLLECTION, /* plain if the message is about debt collection or a credit report */
+    TL_RULE_ANCHOR,     /* the words of an intent without a subject: plain in a firm clause */
+    TL_RULE_UNLESS, /* anywhere in the message, it leaves only plain rules to state the intent */
     TL_RULE_STRENGTHS
 };
 

@@ -59,6 +59,10 @@ static const char *const fixed[] = {
     "^ msg data rates|^ msg and data rates|^ message and data rates|^ message data rates",
     "^ if you or someone you know|^ if you or a loved one|^ if you are in crisis&call|text",
     "^ if you are not my client|^ if you are not a client",
+    "protect yourself|protect your|guard against|beware of|be aware of|be alert|to prevent|to "
+    "avoid|"
+    "to report|if you suspect|if you believe|if you think&identity theft|fraud|phishing|scam"
+    "&!i |my |me |we are |we were |we have |our ",
     "^ unless you &dispute the validity&assume",
     "intento de cobrar una deuda|es de un cobrador de deudas|informacion obtenida &^ est|^ "
     "cualquier|^ toda&!yo |mi |me |no ",
@@ -75,7 +79,7 @@ static const char *const notices[] = {
            "error|erroneously|mistakenly&notify|delete|destroy|contact|advise|inform|disregard|"
            "apolog|return|know|tell ",
     "prohibited|forbidden|unlawful|not permitted|not "
-    "authorized|unauthorized|unauthorised&dissemination|distribution|copying|disclosure|"
+    "authorized|unauthori&dissemination|distribution|copying|disclosure|"
     "retransmission|unauthorized review|unauthorized viewing|reproduction|anyone else is unauthori",
     "^ any unauthori|^ unauthori&prohibited|forbidden",
     "^ confidentiality notice $|^ confidentiality note $|^ confidentiality statement $|"

@@ -7,6 +7,7 @@
 
 #define SIGNATURE_MAX 12u /* lexemes */
 #define BRIEF_MAX     50u /* lexemes */
+#define NOTE_MAX      90u /* lexemes of a message in which an anchor needs no word about a debt */
 #define OVERLAP       24u /* lexemes that two windows of one long clause share */
 
 /* A word belongs to the first of these classes that has it. */
@@ -21,8 +22,8 @@ struct reader {
     struct tl_note *note; /* of the window's first lexeme */
     struct tl_reading *out;
     /* What is plain if the whole text turns out to be on the subject. */
-    uint32_t implied, of_collection;
-    bool about_collection;
+    uint32_t implied, of_collection, anchored;
+    uint64_t firm; /* the window's places at which a phrase without a subject may begin */
 };
 
 void tl_phrases_init(struct tl_phrases *phrases)
@@ -44,9 +45,11 @@ void tl_phrases_init(struct tl_phrases *phrases)
     phrases->sign_off = tl_grammar_class(&phrases->grammar, "@sign_off");
     phrases->negated = tl_grammar_class(&phrases->grammar, "@negated");
     phrases->supposed = tl_grammar_class(&phrases->grammar, "@supposed");
+    phrases->hedged = tl_grammar_class(&phrases->grammar, "@hedged");
     phrases->about_collection = tl_grammar_class(&phrases->grammar, "@about_collection");
     phrases->about_debt = tl_grammar_class(&phrases->grammar, "@about_debt");
     phrases->about_bill = tl_grammar_class(&phrases->grammar, "@about_bill");
+    phrases->everyday = tl_grammar_class(&phrases->grammar, "@everyday");
     for (size_t i = 0; i < TL_PHRASE_KINDS; i++)
         phrases->kind[i] = tl_grammar_class(&phrases->grammar, kinds[i]);
 }
@@ -124,10 +127,10 @@ static void note(struct reader *r, uint64_t places, struct tl_note what)
 }
 
 /* A real word that the tables lack can look like a slip: the name Marin is no marine. */
-static bool is_exact(struct tl_window w, enum tl_strength strength, unsigned intent)
+static bool is_exact(struct tl_window w, enum tl_strength strength, unsigned intent, uint64_t from)
 {
     w.words &= ~w.slips;
-    return match(&w, strength, intent, TL_EVERYWHERE) != 0;
+    return match(&w, strength, intent, from) != 0;
 }
 
 /* Applies the rules of the intents from `first` to before `end`, and hides their words from later
@@ -141,8 +144,10 @@ static uint64_t apply(struct reader *r, enum tl_strength strength, unsigned firs
         const uint64_t words = tl_window_matched(w, w->grammar->rule[strength][intent]);
 
         note(r, words, (struct tl_note){.found = TL_INTENT_BIT(intent)});
-        if (words != 0 && is_exact(*w, strength, intent))
+        if (words != 0 && is_exact(*w, strength, intent, TL_EVERYWHERE))
             r->out->exact |= TL_INTENT_BIT(intent);
+        if (words != 0 && is_exact(*w, strength, intent, r->firm))
+            r->out->firm |= TL_INTENT_BIT(intent);
         all |= words;
     }
     w->words &= ~all;
@@ -164,7 +169,26 @@ static void apply_plain(struct reader *r, uint32_t intents, uint64_t unsaid)
             r->implied |= TL_INTENT_BIT(intent);
         if (match(&w, TL_RULE_COLLECTION, intent, ~unsaid) != 0)
             r->of_collection |= TL_INTENT_BIT(intent);
+        if (match(&w, TL_RULE_ANCHOR, intent, r->firm) != 0)
+            r->anchored |= TL_INTENT_BIT(intent);
     }
+}
+
+/* All places of the clauses that have the pattern. */
+static uint64_t clauses_with(const struct tl_window *w, uint32_t pattern)
+{
+    uint64_t places = tl_window_clauses(w, tl_window_match(w, pattern, TL_EVERYWHERE));
+
+    for (uint64_t from = places; from != 0; places |= from)
+        from = (from >> 1) & ~w->ends;
+    return places;
+}
+
+static void apply_vetoes(struct reader *r)
+{
+    for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++)
+        if (match(&r->window, TL_RULE_UNLESS, intent, TL_EVERYWHERE) != 0)
+            r->out->vetoed |= TL_INTENT_BIT(intent);
 }
 
 /* Hides the words that ask for nothing, and those that a rule takes: "stop calling me at work" is
@@ -177,6 +201,8 @@ static void apply_statements(struct reader *r)
     const uint64_t negated = tl_window_match(w, r->phrases->negated, TL_EVERYWHERE);
     const uint64_t unsaid = negated | tl_window_match(w, r->phrases->supposed, TL_EVERYWHERE);
 
+    r->firm = ~(unsaid | clauses_with(w, r->phrases->hedged));
+    apply_vetoes(r);
     note(r, match(w, TL_RULE_SURE, TL_INTENT_SELF_HARM, TL_EVERYWHERE),
          (struct tl_note){.found = harm});
     apply_plain(r, harm, negated);
@@ -192,9 +218,13 @@ static void apply_hints(struct reader *r)
     struct tl_window w = r->window;
 
     w.words &= ~w.wild;
-    for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++)
-        note(r, match(&w, TL_RULE_HINT, intent, TL_EVERYWHERE),
-             (struct tl_note){.hinted = TL_INTENT_BIT(intent)});
+    for (unsigned intent = 0; intent < TL_INTENT_COUNT; intent++) {
+        const uint64_t ends = match(&w, TL_RULE_HINT, intent, TL_EVERYWHERE);
+
+        note(r, ends, (struct tl_note){.hinted = TL_INTENT_BIT(intent)});
+        if (ends != 0 && is_exact(w, TL_RULE_HINT, intent, r->firm))
+            r->out->firmly_hinted |= TL_INTENT_BIT(intent);
+    }
 }
 
 static void note_kinds(struct reader *r)
@@ -245,9 +275,10 @@ static void read_window(struct reader *r)
     w->joints = tl_window_matched(w, r->phrases->joint);
     out->doubtful |= tl_window_match(w, r->phrases->doubtful, TL_EVERYWHERE) != 0;
     tl_slots_add(&out->slots, w, covered);
-    r->about_collection |= tl_window_match(w, r->phrases->about_collection, TL_EVERYWHERE) != 0;
+    out->about_collection |= tl_window_match(w, r->phrases->about_collection, TL_EVERYWHERE) != 0;
     out->about_debt |= tl_window_match(w, r->phrases->about_debt, TL_EVERYWHERE) != 0;
     out->about_bill |= tl_window_match(w, r->phrases->about_bill, TL_EVERYWHERE) != 0;
+    out->everyday |= tl_window_match(w, r->phrases->everyday, TL_EVERYWHERE) != 0;
     apply_statements(r);
     apply_hints(r);
     (void)apply(r, TL_RULE_SURE, 0, TL_INTENT_CONSEQUENCES);
@@ -285,6 +316,22 @@ static void note_signature(struct tl_reading *reading)
     }
 }
 
+/* Decides what counts, now that the length and the subject of the whole text are known. */
+static void conclude(const struct reader *r)
+{
+    struct tl_reading *out = r->out;
+    const bool near = out->lexemes.count <= NOTE_MAX || out->about_debt;
+    uint32_t stated = near ? r->anchored : 0;
+
+    out->brief = out->lexemes.count <= BRIEF_MAX;
+    stated |= out->brief || out->about_debt ? r->implied : 0;
+    stated |= out->about_collection ? r->of_collection : 0;
+    out->plain |= stated & ~out->vetoed;
+    out->firm &= ~out->vetoed;
+    out->firmly_hinted &= ~out->vetoed;
+    out->found |= out->plain;
+}
+
 void tl_reading_init(struct tl_reading *reading, const struct tl_phrases *phrases,
                      struct tl_bytes text)
 {
@@ -299,10 +346,7 @@ void tl_reading_init(struct tl_reading *reading, const struct tl_phrases *phrase
     read_lexemes(&r, &reading->lexemes);
     tl_window_fini(&r.window);
     note_signature(reading);
-    reading->brief = reading->lexemes.count <= BRIEF_MAX;
-    reading->plain |= reading->brief || reading->about_debt ? r.implied : 0;
-    reading->plain |= r.about_collection ? r.of_collection : 0;
-    reading->found |= reading->plain;
+    conclude(&r);
 }
 
 void tl_reading_fini(struct tl_reading *reading)

@@ -23,9 +23,11 @@ struct tl_phrases {
     uint32_t sign_off; /* what stands before a signature */
     uint32_t negated;  /* what makes the next words no statement: "not going to" */
     uint32_t supposed; /* the same, but a threat of self-harm stays one: "if" and what follows */
+    uint32_t hedged;   /* what makes its whole clause a question, a wish or a possibility */
     uint32_t about_collection;
     uint32_t about_debt;
     uint32_t about_bill;
+    uint32_t everyday;
     uint32_t kind[TL_PHRASE_KINDS];
 };
 
@@ -52,13 +54,18 @@ struct tl_reading {
     uint32_t exact; /* those of `found` that need no mended slip */
     uint32_t plain; /* those of `found` that the writer states in so many words */
     uint32_t hinted;
-    bool brief;      /* the text is short enough to be about our message alone */
-    bool about_debt; /* it names a debt or its collection */
-    bool about_bill; /* it names a bill or a payment */
-    bool uncovered;  /* a clause is not covered */
-    bool doubtful;   /* a phrase or the length of a clause calls for a person */
-    bool polite;     /* a phrase is small talk */
-    bool more;       /* a clause is more than small talk */
+    /* Intents with a wide phrase, or a hint, that nothing negates, hedges or vetoes. */
+    uint32_t firm, firmly_hinted;
+    uint32_t vetoed;       /* intents with a phrase of their "unless" section */
+    bool brief;            /* the text is short enough to be about our message alone */
+    bool about_collection; /* it names the collection of a debt, or a credit report */
+    bool about_debt;       /* it names that, or a debt */
+    bool about_bill;       /* it names a bill or a payment */
+    bool everyday;         /* it names a subject of ordinary mail, such as a copy or a lost card */
+    bool uncovered;        /* a clause is not covered */
+    bool doubtful;         /* a phrase or the length of a clause calls for a person */
+    bool polite;           /* a phrase is small talk */
+    bool more;             /* a clause is more than small talk */
     struct tl_slots slots;
 };
 

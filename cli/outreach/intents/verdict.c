@@ -5,6 +5,7 @@
 
 #define BIT(name) TL_INTENT_BIT(TL_INTENT_##name)
 #define ROUTINE   ((BIT(OTHER) - 1u) & ~TL_INTENTS_FOR_PERSON)
+#define DISPUTING (BIT(IDENTITY_THEFT) | BIT(PROOF))
 
 /* Limits of the doubt score.  These and the next were chosen on messages outside the training. */
 enum {
@@ -26,6 +27,16 @@ enum {
     SCORE_LIKELY = 0,
     SCORE_BESIDE = 50, /* beside another of its kind */
     SCORE_STRONG = 70  /* self-harm without a hint */
+};
+
+/* What a score must exceed to confirm a phrase or a hint.  Scores grow with a text's length. */
+enum {
+    AGREE_PHRASE = 35,
+    AGREE_HINT = 135,
+    AGREE_DISPUTING = 100, /* more for what opens a dispute, unless collection is named */
+    AGREE_LEXEMES = 24,
+    AGREE_SLOPE = 14, /* more for each further lexeme */
+    SHOW_ALONE = 120  /* to show a guess that has no firm hint */
 };
 
 #define SLIPS_MAX   2u  /* in a message that counts as covered */
@@ -77,23 +88,66 @@ static bool suggests_harm(const struct tl_reading *reading, const struct tl_scor
 {
     const int32_t score = scores->of[TL_INTENT_SELF_HARM];
 
-    if (!reading->brief || scores->of[TL_SCORE_DOUBT] <= 0)
+    if (!reading->brief || scores->of[TL_SCORE_DOUBT] <= 0 ||
+        (reading->vetoed & BIT(SELF_HARM)) != 0)
         return false;
     if ((reading->hinted & BIT(SELF_HARM)) != 0)
         return score > SCORE_SAFETY;
     return reading->lexemes.count <= HUNCH_MAX && score > SCORE_STRONG;
 }
 
+/* The classifier's first choice.  A complaint can accompany anything, and one who reports a theft
+ * or wants proof also disputes. */
+static uint32_t first_choice(const struct tl_scores *scores)
+{
+    const uint32_t all = (TL_INTENTS_FOR_PERSON & ~BIT(COMPLAINT)) | ROUTINE | BIT(OTHER);
+    const uint32_t second = best_of(scores, all & ~BIT(DISPUTE));
+
+    return (second & DISPUTING) != 0 ? second : best_of(scores, all);
+}
+
+/* The intent of a short message on which the tables and the classifier agree.  Never a dispute,
+ * whose words everyday troubles share, or self-harm, whose wide phrases include veiled ones.
+ * Beside a routine phrase about paying, the rest is an aside. */
+static uint32_t agreed(const struct tl_reading *reading, const struct tl_scores *scores)
+{
+    const uint32_t business_as_usual =
+        BIT(PAYMENT_SENT) | BIT(PROMISE) | BIT(PLAN) | BIT(PAY) | BIT(BALANCE) | BIT(WHO);
+    const uint32_t choice =
+        first_choice(scores) & TL_INTENTS_GRAVE & ~(BIT(DISPUTE) | BIT(SELF_HARM));
+    const size_t count = reading->lexemes.count;
+    int32_t more;
+
+    if (!reading->brief || reading->everyday || reading->plain != 0 ||
+        (reading->found & business_as_usual) != 0)
+        return 0;
+    more = count > AGREE_LEXEMES ? (int32_t)(count - AGREE_LEXEMES) * AGREE_SLOPE : 0;
+    more += (choice & DISPUTING) != 0 && !reading->about_collection ? AGREE_DISPUTING : 0;
+    return choice & ((reading->firm & above(scores, AGREE_PHRASE + more)) |
+                     (reading->firmly_hinted & above(scores, AGREE_HINT + more)));
+}
+
+/* Staff can accept a guess at an act with one click, so it needs more than a likely score. */
+static uint32_t with_evidence(const struct tl_reading *reading, const struct tl_scores *scores,
+                              uint32_t flags)
+{
+    const uint32_t hinted =
+        reading->about_debt || reading->about_bill ? reading->hinted : reading->firmly_hinted;
+    const uint32_t strong = reading->lexemes.count <= HUNCH_MAX ? above(scores, SHOW_ALONE) : 0;
+
+    return flags & ~BIT(SELF_HARM) & (~TL_INTENTS_GRAVE | hinted | strong);
+}
+
 /* The labels of a message that goes to a person.  The classifier learned from short messages, and
  * its scores grow with the length.  A long text on another subject has some phrase by chance. */
-static uint32_t worth_showing(const struct tl_reading *reading, uint32_t flags)
+static uint32_t worth_showing(const struct tl_reading *reading, uint32_t guesses)
 {
     const uint32_t phrases = reading->found & TL_INTENTS_FOR_PERSON;
 
     if (reading->brief)
-        return phrases | (flags & ~BIT(SELF_HARM));
+        return phrases | guesses;
     if (reading->about_debt || reading->about_bill)
-        return phrases != 0 ? phrases : flags & ~BIT(SELF_HARM);
+        return phrases != 0 ? phrases : guesses;
     return reading->plain | (phrases & BIT(SELF_HARM));
 }
 
@@ -180,8 +234,9 @@ struct tl_intents tl_verdict(const struct tl_reading *reading, const struct tl_s
     /* One who has paid and asks what this is about doubts the debt. */
     const uint32_t puzzled = BIT(PAYMENT_SENT) | BIT(WHO);
     const uint32_t harm = suggests_harm(reading, scores) ? BIT(SELF_HARM) : 0;
-    const uint32_t flags = for_a_person(reading, scores) | harm;
-    const uint32_t said = reading->plain | (reading->exact & ~TL_INTENTS_GRAVE) |
+    const uint32_t confirmed = agreed(reading, scores);
+    const uint32_t flags = for_a_person(reading, scores) | harm | confirmed;
+    const uint32_t said = reading->plain | confirmed | (reading->exact & ~TL_INTENTS_GRAVE) |
                           (reading->found & ~TL_INTENTS_PROTECTED);
     const bool covered = is_covered(reading);
     uint32_t routine = routine_of(reading, scores, flags == 0 && !(covered && reading->found == 0));
@@ -189,7 +244,8 @@ struct tl_intents tl_verdict(const struct tl_reading *reading, const struct tl_s
 
     if (covered && routine == 0)
         routine = reading->found & ~TL_INTENTS_FOR_PERSON;
-    out.found = worth_showing(reading, flags) | harm | routine;
+    out.found =
+        worth_showing(reading, with_evidence(reading, scores, flags)) | confirmed | harm | routine;
     out.understood =
         flags == 0 && !reading->doubtful && ((routine | reading->found) & puzzled) != puzzled &&
         (covered ? scores->of[TL_SCORE_DOUBT] < DOUBT_COVERED : is_plain(reading, scores, routine));
