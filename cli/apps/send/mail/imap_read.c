@@ -103,7 +103,7 @@ static enum tl_status take_message(struct scan *scan, struct tl_why *why)
     return tl_visit_take(scan->visit,
                          &(struct tl_arrival){.folder = scan->folder,
                                               .first_reading = scan->afresh,
-                                              .delivered = !scan->afresh,
+                                              .delivered = !scan->afresh && !scan->folder->aside,
                                               .time_s = message->arrival_s,
                                               .size = message->size,
                                               .fetch = fetch,

@@ -62,6 +62,9 @@ static bool is_outgoing(const struct tl_email_settings *settings, struct tl_byte
 {
     const struct tl_bytes from = tl_mail_field(headers, "From");
 
+    /* A group passes a customer's email on under our own address. */
+    if (tl_mail_field(headers, "X-Original-Sender").len > 0)
+        return false;
     return is_address(from, settings->from) || is_address(from, settings->reply_to) ||
            is_address(from, settings->mailbox_access.user);
 }

@@ -27,8 +27,9 @@ struct tl_visit {
 struct tl_arrival {
     const struct tl_mail_folder *folder;
     bool first_reading; /* of that folder */
-    bool delivered;     /* since the last reading, so only its headers can show it to be old */
-    int64_t time_s;     /* by the server or the file; 0: not known */
+    bool delivered; /* since the last reading, and not moved here: only its headers can make it old
+                     */
+    int64_t time_s; /* by the server or the file; 0: not known */
     size_t size;
     /* Gives the first `most` bytes in visit->bytes, or all if it has fewer. */
     enum tl_status (*fetch)(void *host, size_t most, struct tl_bytes *out, struct tl_why *why);
