@@ -228,8 +228,8 @@ void tl_survey_sending(struct tl_json *survey, struct tl_casebook *book, struct 
     tl_json_set_int(c->sent, "count", 0);
     tl_db_each(records->db,
                "SELECT way, min(time_s) AS at_s, count(*) AS messages FROM message WHERE day = ?"
-               " AND" TL_WENT_OUT " AND state NOT IN ('" TL_BATCHED "', '" TL_PRINTED
-               "') GROUP BY way, time_s / 900",
+               " AND" TL_WENT_OUT " AND" TL_COUNTS " AND state NOT IN ('" TL_BATCHED
+               "', '" TL_PRINTED "') GROUP BY way, time_s / 900",
                &today, 1, &(struct tl_db_visitor){take_sent, c});
     tl_db_each(records->db,
                "SELECT case_id, retry_s, reason, lasting FROM message_wait WHERE day >= ? ORDER BY "
