@@ -96,10 +96,45 @@ static void a_guess_never_acts_and_is_never_spoken_of(void **state)
     }
 }
 
+static void a_debts_own_number_makes_a_dispute_plain(void **state)
+{
+    static const char *const plain[] = {"I dispute INV-005019.",           "We dispute inv005019",
+                                        "I dispute #INV-005019",           "I dispute inv. 5019",
+                                        "We dispute the invoice no. 5019", "INV-005019 is wrong."};
+    static const char *const unclear[] = {"I dispute INV-7777.", "We don't dispute INV-005019.",
+                                          "Should we dispute INV-005019?",
+                                          "If we dispute INV-005019, what happens"};
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(plain); i++) {
+        const struct tl_ruling ruling = rule(plain[i], true, BIT(DISPUTE), BIT(DISPUTE));
+
+        if (ruling.acts != BIT(DISPUTE) || !ruling.disputed[2] || ruling.disputed[0])
+            fail_msg("no act: %s", plain[i]);
+    }
+    for (size_t i = 0; i < COUNT(unclear); i++)
+        if (rule(unclear[i], true, BIT(DISPUTE), BIT(DISPUTE)).acts != 0)
+            fail_msg("an act: %s", unclear[i]);
+}
+
+static void a_business_gets_no_suggestion_that_does_not_fit(void **state)
+{
+    static const char copy[] = "Please send a copy. We never received it.";
+    const uint32_t both = BIT(DISPUTE) | BIT(MILITARY);
+
+    (void)state;
+    assert_int_equal(rule(copy, true, both, both).dismissed, both);
+    assert_int_equal(rule(copy, true, both, both).suggested, 0);
+    assert_int_equal(rule(copy, false, both, both).suggested, both);
+    assert_int_equal(rule("Send a copy. The goods never came.", true, both, both).suggested,
+                     BIT(DISPUTE));
+}
+
 static void a_contacts_news_is_not_the_companys(void **state)
 {
-    const uint32_t personal = BIT(DEATH) | BIT(ATTORNEY) | BIT(MILITARY);
-    const struct tl_ruling ruling = rule("Hello", true, personal | BIT(PROOF) | BIT(BANKRUPTCY), 0);
+    const uint32_t personal = BIT(DEATH) | BIT(ATTORNEY);
+    const struct tl_ruling ruling =
+        rule("Hello", true, personal | BIT(MILITARY) | BIT(PROOF) | BIT(BANKRUPTCY), 0);
 
     (void)state;
     assert_int_equal(ruling.acts, BIT(BANKRUPTCY));
@@ -138,6 +173,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_dispute_covers_the_invoices_that_were_meant),
         cmocka_unit_test(a_guess_never_acts_and_is_never_spoken_of),
+        cmocka_unit_test(a_debts_own_number_makes_a_dispute_plain),
+        cmocka_unit_test(a_business_gets_no_suggestion_that_does_not_fit),
         cmocka_unit_test(a_contacts_news_is_not_the_companys),
         cmocka_unit_test(random_words_dispute_no_stray_invoice)};
     int failed;

@@ -125,6 +125,36 @@ def an_unregistered_number(m, provider):
         same(m.result["texts"], len(new), "texts after staff mended it")
 
 
+def unknown_results_that_trickle_in(m):
+    m.set(*BASE, "reminders: [email, letter]")
+    add(m, 5)
+    m.go(1, 16)
+    *early, last = send(m, code=0)
+    for message in early:
+        m.bounce(message, "5.3.0")
+        same(send(m, code=0), [], "emails before the fifth failure")
+    m.bounce(last, "5.3.0")
+    send(m, code=8)
+    m.tally("send", "start")
+    same(len(send(m, code=0)), 5, "emails after staff mended it")
+
+
+def today_counts_no_bounce(build):
+    with sender(build) as m:
+        m.load([invoice(n, n) for n in (1, 2, 3)])
+        m.set(*BASE, "reminders: [email, letter]")
+        for message, status in zip(m.send(), ("5.1.8", "5.3.0")):
+            m.bounce(message, status)
+        send(m, code=0)
+        server = serving.Server(m.node)
+        server.environment = m.environment | {"TZ": ZONE}
+        with server:
+            same(paging.sign_in(server, "manager").get("/").has("1 contact made").figure("Messages sent"), "1", "messages")
+        m.go(0, 11)
+        m.send()
+        same(m.result["letters"], 1, "letters once the failure proved to be the recipient's own")
+
+
 def the_check(m, resolver):
     def check(records, more="", code=0):
         resolver.records = records
@@ -158,4 +188,6 @@ def send_faults(build, _rng):
         failures_without_a_known_cause(m)
         bounces_that_blame_us(m)
         an_unregistered_number(m, provider)
+        unknown_results_that_trickle_in(m)
         the_check(m, resolver)
+    today_counts_no_bounce(build)

@@ -5,10 +5,12 @@ import itertools
 import mailbox as maildirs
 import os
 import pathlib
+import re
+import sqlite3
 import tempfile
 import time
 
-from consortium import expect, sized
+from consortium import READY_SECONDS, expect, sized, wait_until
 from imapserver import Folder, ImapServer
 from maildriver import FROM, ID, Driver, same, secret
 from sending import invoice, recipients, sender
@@ -66,6 +68,8 @@ def filed_elsewhere(driver, add):
         add(mail(str(number), answers=True), folder, NOW)
     add(mail("our own answer", answers=True, writer=FROM.upper()), "Archive", NOW)
     same(read(driver), [f"{number}?" for number in range(len(ASIDE))], "answers in other folders")
+    add(b"X-Original-Sender: pat@example.org\n" + mail("by a group", writer=FROM), "Junk Email", NOW)
+    same(read(driver), ["by a group?"], "junk that a group sent under our address")
     add(mail("large advertisement", text=FILLER), "Junk Email", NOW)
     add(mail("large answer", answers=True, text=FILLER), "Junk Email", NOW)
     same(read(driver), ["large answer?"], "large junk")
@@ -139,6 +143,8 @@ def over_imap(build, folder):
         old_and_new(driver, add)
         filed_elsewhere(driver, add)
         expect(server.sent_bytes < 1.3 * len(FILLER), f"{server.sent_bytes} bytes were fetched")
+        add(b"Subject: undated\n\nHello\n", "Archive", FIRST - 900 * DAY)
+        same(read(driver), [], "old mail that only its arrival dates")
         troubles(driver, server)
         special_uses(driver, server)
         expect(not any("\\Seen" in each.flags for box in server.folders.values() for each in box.mail.values()), "seen mail")
@@ -184,6 +190,51 @@ def with_records(build):
             path.rename(m.dir / "replies/.Junk/cur" / f"{path.name}:2,S")
         m.send()
         same(len(m.ask("send", "replies")), 3, "mail that staff moved after we read it")
+        while_the_node_is_down(m, junk)
+        after_an_upgrade(m, sent)
+
+
+def while_the_node_is_down(m, junk):
+    m.load([invoice(n, n) for n in (1, 2, 3, 4)])
+    junk.add(mail("Hello", m.now.timestamp() + 600, writer="ap4@example.com", text="We dispute this.\n"))
+    m.node.stop()
+    m.tally("send", "--timeout", "1", code=None)
+    m.node.start()
+    wait_until(m.node.status, READY_SECONDS, "the node to answer")
+    same((m.send(), len(m.ask("send", "replies"))), ([], 4), "junk from a new customer")
+
+
+def after_an_upgrade(m, sent):
+    """The last release kept no position.  It marked what it had read, by a folder or a keyword."""
+    def upgrade():
+        with contextlib.closing(sqlite3.connect(m.dir / "records/records.db")) as records, records:
+            records.execute("DELETE FROM mail_position")
+            records.execute("DELETE FROM sender WHERE name = 'mailbox_connected'")
+        for row in m.ask("send", "replies"):
+            m.tally("send", "done", row["id"])
+
+    def letter(words):
+        return mail("Order", then, writer=sent[0].recipients[0], text=words)
+
+    def replies():
+        m.send()
+        return [row["begins"] for row in m.ask("send", "replies")]
+
+    then = m.now.timestamp() + 1800
+    m.morning(1)
+    m.send()
+    upgrade()
+    m.replies.add_folder("Recorded").add(letter("Read before"))
+    m.replies.add(letter("Left over"))
+    same(replies(), ["Left over"], "a Maildir after an upgrade")
+    upgrade()
+    with ImapServer(m.base, LOGIN) as server:
+        server.add(letter("Marked before"), KEYWORD, arrived=int(then))
+        server.add(letter("Not marked"), arrived=int(then))
+        m.settings.write_text(re.sub(r'"?maildir:replies"?', f'"{server.url}", mailbox_user: {LOGIN[0]}, '
+                                     f'mailbox_ca_file: "{server.ca_file}", '
+                                     f'mailbox_password_file: "{secret(m.dir, LOGIN[1])}"', m.settings.read_text()))
+        same(replies(), ["Not marked"], "IMAP after an upgrade")
 
 
 def before_the_first_message(m):

@@ -2,6 +2,8 @@
 #include "sending.h"
 
 #include "mail/incoming.h"
+#include "messages/allowance.h"
+#include "workspace/inside.h"
 
 #define AUTO "Auto-Submitted: auto-replied\n"
 
@@ -92,6 +94,40 @@ static void a_stop_is_an_opt_out_and_more_words_reach_staff(void **state)
     same(sorted(pass(0, ""), "to"), "ap6");
 }
 
+static void a_mail_program_unsubscribes_without_our_id(void **state)
+{
+    (void)state;
+    start();
+    inbox("From: ap1@example.com\nSubject: unsubscribe\n" AUTO
+          "\nApple Mail sent this email to unsubscribe from the message \"Reminder\".");
+    inbox("From: ap2@example.com\nSubject: Unsubscribe\n" AUTO "\n");
+    inbox("From: ap3@example.com\nSubject: unsubscribe\n\nThis message was automatically generated "
+          "by Gmail.");
+    answer(4, "Subject: Automatic reply: unsubscribe\n" AUTO, "Away until Monday.");
+    same(waiting(), "");
+    morning(14, 10);
+    same(sorted(pass(0, ""), "to"), "ap4; ap5; ap6");
+}
+
+static void the_routine_returns_when_the_minute_has_room(void **state)
+{
+    struct tl_records *records;
+
+    (void)state;
+    sending_start(NULL);
+    write_file(SETTINGS, replace(read_file(SETTINGS), "email: {", "email: {per_minute: 2, "));
+    for (int n = 1; n <= 3; n++)
+        invoice(n);
+    load();
+    assert_int_equal(tl_workspace_records(member_workspace(), &records, NULL), TL_OK);
+    assert_int_equal(tl_allowance_pause_s(records), 0);
+    assert_int_equal(count(pass(0, "")), 2);
+    assert_int_equal(tl_allowance_pause_s(records), 61);
+    morning(0, 11);
+    assert_int_equal(count(pass(0, "")), 1);
+    assert_int_equal(tl_allowance_pause_s(records), 0);
+}
+
 static void strangers_pause_only_whom_they_clearly_name(void **state)
 {
     (void)state;
@@ -111,6 +147,8 @@ static void strangers_pause_only_whom_they_clearly_name(void **state)
          true, false);
     take("From: ap7@example.com\nSubject: Question\n\nWho is this?", true, false);
     same(waiting(), "-; INV-2; INV-3; INV-7");
+    inbox("From: ap4@example.com\nList-Id: <ap.example.com>\n\nWe dispute this.");
+    same(waiting(), "-; INV-2; INV-3; INV-4; INV-7");
 }
 
 static void an_email_counts_once(void **state)
@@ -135,6 +173,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(machines_reach_staff_only_with_news),
         MEMBER_TEST(a_stop_is_an_opt_out_and_more_words_reach_staff),
+        MEMBER_TEST(a_mail_program_unsubscribes_without_our_id),
+        MEMBER_TEST(the_routine_returns_when_the_minute_has_room),
         MEMBER_TEST(strangers_pause_only_whom_they_clearly_name),
         MEMBER_TEST(an_email_counts_once),
     };

@@ -75,6 +75,49 @@ static void plain_words_act_on_the_invoice_that_was_meant(void **state)
     assert_null(strstr(words, "INV-3"));
 }
 
+static void staff_see_what_a_reply_is_about(void **state)
+{
+    (void)state;
+    start(4);
+    writes(4, "On June 2, 2070, Acme <billing@example.com> wrote:\n> Not ours", NULL);
+    writes(1, "Hi Sam,\n\nI dispute INV-5018.", NULL);
+    writes(2, "Hello,\nCould you send me a copy of the invoice? We never received it.", NULL);
+    writes(3, "Hi, call me\nsoon", NULL);
+    (void)pass(0, "");
+    same(fields(waiting(1), "number assistant begins"), "INV-5018 dispute I dispute INV-5018.");
+    assert_non_null(strstr(tally_prints(0, "send show %s", text(waiting(1), "id")), "(INV-5018)"));
+    same(fields(waiting(2), "intents suggested"), "proof -");
+    same(text(waiting(3), "begins"), "Hi, call me");
+    same(text(waiting(4), "begins"), "Not ours");
+}
+
+static void thanks_and_orders_get_no_answer(void **state)
+{
+    (void)state;
+    start(4);
+    writes(2, "Thanks!", NULL);
+    receive("From: ap3@example.com\nSubject: More\n\nCan you ship 20 more cases on Thursday?\n");
+    receive("From: ap4@example.com\nSubject: Question\n\nWho do I ask about our invoice, Quux?\n");
+    assert_null(strstr(text(only(pass(0, "")), "subject"), "reminder"));
+    same(sorted(tally("send replies"), "customer"), "K3; K4");
+    same(fields(waiting(3), "assistant suggested"), "- -");
+    assert_null(strstr(text(waiting(3), "intents"), "military"));
+    morning(0, 11);
+    writes(2, "What is my balance?", NULL);
+    same(text(only(pass(0, "")), "to"), "ap2");
+}
+
+static void a_broken_promise_says_why_reminders_wait(void **state)
+{
+    (void)state;
+    start(2);
+    writes(2, "We will pay on Friday.", NULL);
+    (void)pass(0, "");
+    tally("send done %s", text(waiting(2), "id"));
+    (void)emails_on(8);
+    assert_non_null(strstr(why_unsent(2), "later reminders can wait"));
+}
+
 static void an_unclear_promise_stays_with_staff(void **state)
 {
     (void)state;
@@ -194,6 +237,9 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(plain_words_act_on_the_invoice_that_was_meant),
+        MEMBER_TEST(staff_see_what_a_reply_is_about),
+        MEMBER_TEST(thanks_and_orders_get_no_answer),
+        MEMBER_TEST(a_broken_promise_says_why_reminders_wait),
         MEMBER_TEST(an_unclear_promise_stays_with_staff),
         MEMBER_TEST(a_suggestion_acts_only_when_staff_accept_it),
         MEMBER_TEST(earlier_acts_on_a_guess_are_undone_together),

@@ -95,11 +95,21 @@ static struct tl_json *add(struct planning *p, const char *act, const char *case
     return one;
 }
 
+/* Lends the new act, like `add`.  Staff read the debt's number. */
+static struct tl_json *add_for(struct planning *p, const char *act, const struct tl_json *debt)
+{
+    struct tl_json *one = add(p, act, tl_json_get_str(debt, "case"), TL_ACT_PLANNED);
+
+    if (one != NULL)
+        tl_json_set_str(one, "number", tl_json_get_str(debt, "number"));
+    return one;
+}
+
 static void add_for_each(struct planning *p, const char *act, const struct tl_json *debts)
 {
     for (size_t i = 0; i < tl_json_count(debts); i++)
         if (tl_json_has_str(tl_json_at(debts, i), "state", "open"))
-            (void)add(p, act, tl_json_get_str(tl_json_at(debts, i), "case"), TL_ACT_PLANNED);
+            (void)add_for(p, act, tl_json_at(debts, i));
 }
 
 static void add_hold(struct planning *p, const char *hex)
@@ -211,7 +221,7 @@ static void add_promises(struct planning *p)
     tl_date_text(day, tl_promised_on(h));
     for (size_t i = 0; i < tl_json_count(h->meant); i++) {
         const struct tl_json *debt = tl_json_at(h->meant, i);
-        struct tl_json *act = add(p, TL_DID_PROMISE, tl_json_get_str(debt, "case"), TL_ACT_PLANNED);
+        struct tl_json *act = add_for(p, TL_DID_PROMISE, debt);
 
         if (act == NULL)
             continue;

@@ -3,6 +3,7 @@
 
 #include "base/date_read.h"
 #include "base/mem.h"
+#include "intents/cues.h"
 
 #include "tl/offers.h"
 #include "tl/requests.h"
@@ -65,6 +66,31 @@ bool tl_answer_is_routine(const struct tl_reply_analysis *h)
         return false;
     return may_prompt(h->about) ||
            (h->page && (intents->found & (PROMPTING | BIT(PAYMENT_SENT))) == 0);
+}
+
+static bool has_cue(const struct tl_reply_analysis *h, const char *cue)
+{
+    char *folded = tl_cues_fold(tl_bytes_str(h->own));
+    const bool found = tl_cue_found(folded, cue);
+
+    tl_mem_free(folded);
+    return found;
+}
+
+bool tl_reply_is_courtesy(const struct tl_reply_analysis *h)
+{
+    return h->known && !h->page && h->reply.intents.found == BIT(OTHER) && h->ruling.acts == 0 &&
+           tl_answer_is_routine(h) && !tl_heard_words(h, "?") &&
+           has_cue(h, "thank|thx |ty |ok |okay |got it |noted |received |cheers |gracias ");
+}
+
+/* A business also sends orders to this mailbox, and an answer about reminders would puzzle it. */
+static bool is_other_business(const struct tl_reply_analysis *h)
+{
+    return tl_json_get_bool(h->reply.words, "new_topic") && !h->reply.intents.understood &&
+           !any_debt(h->debts, "consumer") &&
+           !has_cue(h, "inv |invoice|bill|pay|paid|owe|debt|balance|reminder|statement|account|"
+                       "disput|factura|pag|deuda|cuenta");
 }
 
 /* ---- links ---- */
@@ -303,7 +329,8 @@ static enum tl_answer_rank rank_of(const struct tl_reply_analysis *h)
         return TL_RANK_NONE;
     if ((h->ruling.said & TL_INTENTS_PROTECTED) != 0)
         return TL_RANK_PROTECTED;
-    return h->again ? TL_RANK_NONE : TL_RANK_ROUTINE;
+    return h->again || is_other_business(h) || tl_reply_is_courtesy(h) ? TL_RANK_NONE
+                                                                       : TL_RANK_ROUTINE;
 }
 
 struct tl_json *tl_answer_choose(struct tl_reply_analysis *h)

@@ -163,7 +163,7 @@ static void set_subject(struct delivery *d, struct tl_json *facts)
     struct tl_why ignored = {0};
     const char *first;
 
-    if (d->by_staff || d->rank >= TL_RANK_STOP ||
+    if (d->by_staff || d->rank >= TL_RANK_STOP || tl_json_get_bool(d->reply.words, "new_topic") ||
         tl_message_read(d->p->ws, d->reply.message, &ours, &ignored) != TL_OK)
         return;
     first = tl_json_get_str(ours, "subject");

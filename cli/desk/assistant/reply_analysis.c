@@ -55,7 +55,8 @@ static bool recall(void *host, const struct tl_db_row *row)
     tl_stored_reply_read(&earlier, r->reader, row);
     h->in_danger |= earlier.done_s == 0 && is_in_danger(&earlier);
     if (!h->page && earlier.way != TL_WAY_PORTAL) {
-        recall_answers(h, &earlier);
+        if (!tl_json_get_bool(earlier.ask.notes, TL_NOTE_COURTESY))
+            recall_answers(h, &earlier);
     } else if (!h->page) {
         h->again |= earlier.done_s == 0;
     } else if (earlier.way == TL_WAY_PORTAL && !r->seen_on_page) {
@@ -119,6 +120,8 @@ enum tl_status tl_analysis_keep(struct tl_reply_analysis *h, const struct tl_jso
         return tl_records_commit(db, why);
     raise_alarm(h);
     tl_ask_row_keep(h->records, &h->reply.ask);
+    if (tl_json_get_bool(h->reply.ask.notes, TL_NOTE_COURTESY))
+        tl_reply_close(h->records, h->reply.id);
     if (answer != NULL && tl_answer_row_add(h->records, &id, h->reply.id, answer, !h->page) &&
         h->page && tl_json_get_bool(answer, "closes"))
         tl_reply_close(h->records, h->reply.id);
@@ -150,6 +153,8 @@ static void note_suggestions(struct tl_reply_analysis *h)
     if (tl_json_count(h->open) == 0)
         suggested &= ~TL_INTENTS_DISPUTING;
     tl_note_intents(notes, TL_NOTE_SUGGESTED, suggested);
+    tl_note_intents(notes, TL_NOTE_DISMISSED,
+                    h->ruling.dismissed | tl_noted_intents(notes, TL_NOTE_DISMISSED));
     tl_note_intents(notes, TL_NOTE_TO_ASK, h->page && trusted ? h->ruling.to_ask & suggested : 0);
     if ((suggested & (TL_INTENTS_DISPUTING | TL_INTENTS_OF(IDENTITY_THEFT))) != 0)
         tl_json_set(notes, TL_NOTE_INVOICES, choices_of(h));
@@ -219,6 +224,8 @@ static enum tl_status answer_now(struct tl_reply_analysis *h, struct tl_why *why
         tl_json_free(answer);
         answer = NULL;
     }
+    if (tl_reply_is_courtesy(h))
+        tl_json_set(h->reply.ask.notes, TL_NOTE_COURTESY, tl_json_bool(true));
     tl_db_reset(h->records->db);
     status = tl_analysis_keep(h, answer, why);
     tl_json_free(answer);

@@ -35,6 +35,9 @@
 /* In a reply's notes: when its acts were planned. */
 #define TL_ACTS_PLANNED_MS "did_ms"
 
+/* In a reply's notes: it was closed as a courtesy. */
+#define TL_NOTE_COURTESY "courtesy"
+
 /* What is older is a person's: an automatic answer would come too late. */
 #define TL_ANSWER_WITHIN_S (5 * 86400)
 
@@ -110,6 +113,8 @@ const char *tl_acts_opt_out_key(char out[TL_OPT_OUT_KEY], const char *reply);
 /* choice.c.  tl_answer_choose gives the caller the facts of the answer (wording/answer.h) with
  * `rank`, `links`, and `closes` if no person is needed; or NULL for silence. */
 struct tl_json *tl_answer_choose(struct tl_reply_analysis *h);
+/* Whether it only thanks or agrees, so that it needs neither an answer nor a person. */
+bool tl_reply_is_courtesy(const struct tl_reply_analysis *h);
 /* Whether a routine answer would do, as far as the message and the debts tell. */
 bool tl_answer_is_routine(const struct tl_reply_analysis *h);
 

@@ -273,6 +273,25 @@ static bool is_overflow(const struct tl_reply_line *line, size_t left)
            !tl_text_ends_in(line[-1].text, ".!?:") && left > 1 && line[1].marked;
 }
 
+/* Lines that touch marked ones on both sides may be the quote's own, which lost their marks. */
+static void quote_enclosed(struct tl_reply_lines *lines)
+{
+    size_t from = SIZE_MAX;
+
+    for (size_t i = 0; i < lines->count; i++) {
+        const struct tl_reply_line *line = &lines->item[i];
+
+        for (; line->marked && line->text.len > 0 && from < i; from++) {
+            lines->item[from].enclosed = !lines->item[from].quoted;
+            lines->item[from].quoted = true;
+        }
+        if (line->text.len == 0 || line->heading)
+            from = SIZE_MAX;
+        else if (line->marked)
+            from = i + 1u;
+    }
+}
+
 struct tl_reply_lines tl_reply_lines_read(struct tl_bytes text)
 {
     struct tl_reply_lines lines = {NULL, 0, 0};
@@ -297,5 +316,6 @@ struct tl_reply_lines tl_reply_lines_read(struct tl_bytes text)
         line->quoted = below || line->marked || line->heading || (i > 0 && is_overflow(line, left));
         heading -= heading > 0;
     }
+    quote_enclosed(&lines);
     return lines;
 }

@@ -13,6 +13,7 @@ struct tl_reply_line {
     struct tl_bytes text; /* without its '>' marks and the blanks around it */
     bool marked;          /* it had such marks */
     bool heading;         /* a mail program wrote it to introduce a quote */
+    bool enclosed;        /* it is quoted only because it touches marked lines on both sides */
     bool quoted;
 };
 struct tl_reply_lines {

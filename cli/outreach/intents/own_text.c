@@ -104,6 +104,8 @@ static void sort_lines(struct splitting *s, const struct tl_reply_lines *lines, 
         if (!line->quoted || tl_bytes_eq(text, tl_bytes_str(TL_MARK_QUOTED)))
             continue;
         put_line(&s->quoted, text);
+        if (line->enclosed && !is_residue(text))
+            put_line(&s->doubtful, text);
         if (!line->heading && (!echoed || !is_residue(text) || text.len == 0 ||
                                tl_bytes_eq(text, tl_bytes_str("--"))))
             put_line(&s->quoted_words, text);

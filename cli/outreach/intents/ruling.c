@@ -1,7 +1,9 @@
 /* Decides what a message causes, and on which debts. */
 #include "ruling.h"
 
+#include "cues.h"
 #include "own_text.h"
+#include "references.h"
 
 #include "base/ascii.h"
 #include "base/mem.h"
@@ -93,23 +95,93 @@ static void find_meant(struct tl_ruling *out, const struct tl_mentions *m,
         out->meant[i] = named > 0 ? (m->of[i] & TL_MENTION_NAMED) != 0 : debts.item[i].asked;
 }
 
+/* The caller's copy with "the invoice" for each number of a debt; NULL if it has none. */
+static char *without_numbers(const char *own, struct tl_open_debts debts)
+{
+    static const char name[] = "the invoice";
+    const struct tl_text_words words = tl_references_find(own, debts);
+    const size_t cap = strlen(own) + words.count * sizeof name;
+    char *text = tl_mem_new(cap + 1u, 1);
+    struct tl_buf buf = tl_buf(text, cap);
+    const char *rest = own;
+
+    for (size_t at = 0; at < words.count; at++) {
+        const struct tl_text_word *word = &words.item[at];
+        size_t first = at;
+
+        if (word->debt < 0 || word->by_amount)
+            continue;
+        while (tl_text_word_is(&words, first - 1u, TL_NUMBER_WORDS "|the") &&
+               words.item[first - 1u].debt < 0 && words.item[first].gap == TL_GAP_SPACE)
+            first--;
+        const struct tl_bytes before = tl_trimmed(
+            tl_bytes(rest, (size_t)((const char *)words.item[first].text.ptr - rest)), "", "#");
+
+        tl_buf_put(&buf, before.ptr, before.len);
+        tl_buf_put(&buf, name, strlen(name));
+        rest = (const char *)word->text.ptr + word->text.len;
+    }
+    tl_buf_put(&buf, rest, strlen(rest));
+    tl_mem_free(words.item);
+    if (rest != own)
+        return text;
+    tl_mem_free(text);
+    return NULL;
+}
+
+/* The tables cannot know that "INV-1121" or "A/77" is a debt. */
+static bool disputes_by_number(const struct tl_ruling_request *request, const char *own)
+{
+    char *text = without_numbers(own, request->debts);
+    const struct tl_intents intents =
+        text != NULL ? tl_intents_read(request->recognizer, NULL, text) : (struct tl_intents){0};
+
+    tl_mem_free(text);
+    return (intents.found & ~intents.guessed & BIT(DISPUTE)) != 0;
+}
+
+/* "We never received it" is then said of the invoice. */
+static bool only_wants_copy(const char *own)
+{
+    char *folded = tl_cues_fold(tl_bytes_str(own));
+    const bool found = tl_cue_found(
+        folded, "copy|copies|resend|re send|copia|reenvi&!goods|item|order|ship|deliver|product|"
+                "service|work |merchandise|pedido|mercanc");
+
+    tl_mem_free(folded);
+    return found;
+}
+
+/* What the words say of the debts.  It adds to *plain what only their numbers show. */
+static struct tl_mentions read_own(const struct tl_ruling_request *request, uint32_t *plain,
+                                   uint32_t *idle)
+{
+    const struct tl_intents *intents = request->intents;
+    char *own = tl_ruling_own_text(request->subject, request->text);
+    struct tl_mentions mentions = {.objects = false};
+
+    if (!intents->understood && (*plain & BIT(DISPUTE)) == 0 && disputes_by_number(request, own))
+        *plain |= BIT(DISPUTE);
+    if (((intents->found | *plain) & (DISPUTING | ARRANGING)) != 0 || request->debts.count > 1)
+        mentions = tl_mentions_read(request->recognizer, own, request->debts);
+    if (request->business && (*plain & BIT(DISPUTE)) == 0 && !mentions.objects &&
+        only_wants_copy(own))
+        *idle |= BIT(DISPUTE);
+    tl_mem_free(own);
+    return mentions;
+}
+
 struct tl_ruling tl_ruling_of(const struct tl_ruling_request *request)
 {
     const struct tl_intents *intents = request->intents;
-    const uint32_t found = intents->found | request->confirmed;
-    const uint32_t plain = (intents->found & ~intents->guessed) | request->confirmed;
-    /* A business that asks for documents has disputed nothing. */
-    const uint32_t idle = request->business ? BIT(PROOF) : 0;
+    uint32_t plain = (intents->found & ~intents->guessed) | request->confirmed;
+    /* A business that asks for documents has disputed nothing, and none serves in the military. */
+    uint32_t idle = request->business ? BIT(PROOF) | BIT(MILITARY) : 0;
     uint32_t may_act = request->business ? BUSINESS_ACTS : TL_INTENTS_ACTING;
-    struct tl_mentions mentions = {.objects = false};
-    struct tl_ruling out = {0};
+    const struct tl_mentions mentions = read_own(request, &plain, &idle);
+    const uint32_t found = intents->found | plain;
+    struct tl_ruling out = {.dismissed = found & ~plain & idle & ~BIT(PROOF)};
 
-    if ((found & (DISPUTING | ARRANGING)) != 0 || request->debts.count > 1) {
-        char *own = tl_ruling_own_text(request->subject, request->text);
-
-        mentions = tl_mentions_read(request->recognizer, own, request->debts);
-        tl_mem_free(own);
-    }
     if (request->business)
         dispute_for_business(&out, &mentions, request->debts);
     else

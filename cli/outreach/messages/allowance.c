@@ -62,6 +62,17 @@ const char *tl_allowance_reason(enum tl_email_room room)
                                          : NULL;
 }
 
+uint32_t tl_allowance_pause_s(struct tl_records *records)
+{
+    const struct tl_cell reason = tl_cell_text(tl_allowance_reason(TL_ROOM_MINUTE_FULL));
+
+    return tl_db_has(records->db, "message_wait") &&
+                   tl_db_number(records->db, "SELECT 1 FROM message_wait WHERE reason = ? LIMIT 1",
+                                &reason, 1, 0) != 0
+               ? MINUTE_S + 1
+               : 0;
+}
+
 void tl_allowance_note(struct tl_records *records)
 {
     const struct tl_cell old = tl_cell_int(tl_now_s() - DAY_S);

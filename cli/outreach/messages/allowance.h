@@ -24,6 +24,8 @@ enum tl_email_room tl_allowance_ask(struct tl_allowance *allowance, struct tl_re
                                     const struct tl_email_limits *limits, enum tl_email_kind kind);
 /* Why an email waits; NULL for TL_ROOM_NOW.  Static. */
 const char *tl_allowance_reason(enum tl_email_room room);
+/* In how many seconds the steps that wait for the limit of a minute have room; 0 if none waits. */
+uint32_t tl_allowance_pause_s(struct tl_records *records);
 /* tl_allowance_note counts an email that the journal will not have. */
 void tl_allowance_note(struct tl_records *records);
 

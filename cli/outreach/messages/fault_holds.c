@@ -8,6 +8,8 @@
 /* An address that refused us rests for the day, and after so many refusals for a week. */
 #define REFUSALS_MAX 3
 #define REST_DAYS    7
+/* So long the next channel waits while several recipients have failed alike. */
+#define DOUBT_DAYS 3
 
 static const enum tl_way ways[] = {TL_WAY_EMAIL, TL_WAY_TEXTS, TL_WAY_VOICE};
 #define WAYS (sizeof ways / sizeof ways[0])
@@ -152,6 +154,35 @@ struct tl_delay tl_fault_wait(struct tl_pass *p, const struct tl_journal_row *me
                                            ? NULL
                                            : "the channel is held for a fault on our side",
                              .retry_s = TL_NEXT_PASS};
+}
+
+/* The failure may yet turn out to be ours: other messages can still come back, or another
+ * recipient has failed alike and nothing has got through since. */
+struct tl_delay tl_fault_doubt_wait(const struct tl_pass *p, const struct tl_journal_row *message)
+{
+    const struct tl_cell cells[] = {tl_cell_int(p->day - DOUBT_DAYS),
+                                    tl_cell_int(message->way),
+                                    tl_cell_text(message->customer.text),
+                                    tl_cell_int(tl_now_s() - QUIET_S),
+                                    tl_cell_int(QUIET_S),
+                                    tl_cell_int(TL_CONTACT_DELIVERED)};
+    const bool doubtful =
+        tl_db_number(
+            p->records->db,
+            "SELECT 1 FROM message_failure f JOIN message m ON m.id = f.message WHERE f.day > ? AND"
+            " f.way <> ? AND f.ours = 0 AND f.spent = 0 AND f.late <> 0 AND m.customer = ? AND"
+            " (EXISTS (SELECT 1 FROM message o WHERE o.day >= f.day AND o.way = f.way AND o.state ="
+            " '" TL_SENT "' AND o.time_s > ? AND o.time_s < m.time_s + ? AND o.outcome <> ?) OR"
+            " (EXISTS (SELECT 1 FROM message_failure g WHERE g.way = f.way AND g.cause = f.cause"
+            " AND g.address <> f.address AND g.spent = 0) AND NOT EXISTS (SELECT 1 FROM message o"
+            " WHERE o.day >= f.day AND o.way = f.way AND o.state = '" TL_SENT "' AND o.time_s >="
+            " m.time_s))) LIMIT 1",
+            cells, sizeof cells / sizeof cells[0], 0) != 0;
+
+    return (struct tl_delay){
+        .reason =
+            doubtful ? "it waits to see whether the last failure was a fault on our side" : NULL,
+        .retry_s = TL_NEXT_PASS};
 }
 
 /* ---- after it ---- */

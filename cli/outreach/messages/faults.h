@@ -23,6 +23,8 @@ TL_MUST_USE enum tl_status tl_faults_begin(struct tl_pass *p, struct tl_why *why
 void tl_faults_end(struct tl_pass *p);
 /* A wait without a reason if the message may go, perhaps as a trial.  Ask it last. */
 struct tl_delay tl_fault_wait(struct tl_pass *p, const struct tl_journal_row *message);
+/* Likewise for a reminder that takes this channel because another failed for an unknown cause. */
+struct tl_delay tl_fault_doubt_wait(const struct tl_pass *p, const struct tl_journal_row *message);
 /* Whether this result must not count against the recipient. */
 bool tl_fault_excuses(const struct tl_pass *p, enum tl_way way, const struct tl_handoff *result);
 /* In the transaction that stores the result, after tl_journal_move. */

@@ -154,6 +154,18 @@ static void await_repair(struct handing *h)
         leave(h, wait);
 }
 
+/* A demand or a notice has its day, and carries the reminders beside it. */
+static struct tl_delay wait_in_doubt(const struct handing *h)
+{
+    for (size_t i = 0; i < h->row->count; i++) {
+        const struct tl_due *due = &h->o->due.item[h->row->place[i].step];
+
+        if (!tl_queue_is_reminder(due->kind) || due->news != TL_PLAN_NO_NEWS)
+            return (struct tl_delay){.reason = NULL};
+    }
+    return tl_fault_doubt_wait(h->p, &h->message);
+}
+
 static void await_channel(struct handing *h)
 {
     const bool has_its_day = h->due->news != TL_PLAN_NO_NEWS;
@@ -182,6 +194,8 @@ static enum tl_status admit(struct handing *h, struct tl_why *why)
     wait = tl_timing_follow_up(h->o, h->row);
     if (wait.reason == NULL)
         wait = tl_timing_caps(p, h->row, &h->message);
+    if (wait.reason == NULL)
+        wait = wait_in_doubt(h);
     if (h->put_off.given_up)
         leave(h, (struct tl_delay){GIVEN_UP, 0, true});
     else if (wait.reason != NULL)

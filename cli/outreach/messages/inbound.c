@@ -33,6 +33,7 @@ struct receiving {
     struct tl_json *customers;            /* that the text names, and that have the reply */
     bool has_debt;                        /* no message was found, but a debt that the text names */
     struct tl_addressed lost; /* where it went, if its id is ours but the records lack it */
+    bool new_topic;
     struct tl_alias id;
     struct tl_alias address;
     int64_t time_s;
@@ -150,13 +151,16 @@ struct tl_json *tl_words_received(const char *address, const char *subject, cons
     return words;
 }
 
-static struct tl_json *words_of(const struct tl_inbound *in, bool from_debtor)
+static struct tl_json *words_of(const struct receiving *r, bool from_debtor)
 {
+    const struct tl_inbound *in = r->in;
     struct tl_json *words =
         tl_words_received(in->address, in->subject, in->text != NULL ? in->text : in->detail);
 
     if (from_debtor && !in->by_machine)
         tl_json_set(words, "answerable", tl_json_bool(true));
+    if (r->new_topic)
+        tl_json_set(words, "new_topic", tl_json_bool(true));
     if (in->thread != NULL)
         tl_json_set_str(words, "thread", in->thread);
     return words;
@@ -188,7 +192,7 @@ static bool keep(struct receiving *r)
          (r->kind == TL_INBOUND_WRONG_PERSON && !is_superseded(r)) ||
          (r->in->kind == TL_INBOUND_REPLY && reply && r->in->way != TL_WAY_VOICE &&
           r->address.text[0] != '\0' && is_from_recipient(r)));
-    struct tl_json *words = reply || for_ledger ? words_of(r->in, reply && for_ledger) : NULL;
+    struct tl_json *words = reply || for_ledger ? words_of(r, reply && for_ledger) : NULL;
     const struct tl_bytes sealed =
         words != NULL ? tl_sealed_new(r->records, r->id.text, words) : TL_BYTES_NONE;
     const struct tl_cell cells[] = {
@@ -412,6 +416,7 @@ static void take_sorted(const struct receiving *found, bool by_staff,
     r.in = &s.event;
     r.message = s.message;
     r.debts = &s.debts;
+    r.new_topic = s.new_topic;
     r.kind = s.has_news ? TL_INBOUND_REPLY : s.event.kind;
     more = r;
     stop = s.event;
@@ -447,15 +452,45 @@ static void take_new(struct receiving *r, bool by_staff, const struct tl_listene
         take_sorted(r, by_staff, listener);
 }
 
-/* Only the search index knows an address to which nothing has gone yet. */
-static void prepare_for_stranger(struct tl_workspace *ws, const struct receiving *r)
+/* The caller frees the result with tl_sorting_fini. */
+static struct tl_sorting sorting_of(struct receiving r)
+{
+    struct tl_sorting sorting;
+
+    find_message(&r);
+    sorting = (struct tl_sorting){.message = r.message, .named = is_answer(&r)};
+    tl_sorting_read(&sorting, r.records, r.in);
+    return sorting;
+}
+
+/* Only the search index knows an address to which nothing has gone yet.  While it is behind, email
+ * that would be dropped as a stranger's fails, so that it is read again. */
+static enum tl_status prepare_for_stranger(struct tl_workspace *ws, const struct receiving *r,
+                                           struct tl_why *why)
 {
     struct tl_journal_row message;
+    struct tl_why cause = {0};
+    struct tl_sorting sorting;
+    enum tl_status status;
+    bool undecided;
 
-    if (r->in->source != TL_MAIL_NONE && r->in->id == NULL &&
-        !tl_journal_find(r->records, TL_JOURNAL_SELECT "address = ? LIMIT 1", r->address.text,
-                         &message))
-        tl_addresses_catch_up(ws, r->records);
+    if (r->in->source == TL_MAIL_NONE || r->in->id != NULL ||
+        tl_journal_find(r->records,
+                        TL_JOURNAL_SELECT "address = ? AND state <> '" TL_TESTED "' LIMIT 1",
+                        r->address.text, &message))
+        return TL_OK;
+    status = tl_addresses_catch_up(ws, r->records, &cause);
+    if (status == TL_OK)
+        return TL_OK;
+    sorting = sorting_of(*r);
+    undecided = sorting.unless_customer;
+    tl_sorting_fini(&sorting);
+    return undecided
+               ? tl_why_set(
+                     why, status,
+                     "cannot tell whether an email is a customer's, so it will be read again: %s",
+                     cause.text)
+               : TL_OK;
 }
 
 static enum tl_status receive(struct tl_workspace *ws, const struct tl_inbound *inbound,
@@ -478,7 +513,9 @@ static enum tl_status receive(struct tl_workspace *ws, const struct tl_inbound *
     r.address = tl_address_alias(r.records, inbound->address);
     if (is_known(r.records, inbound->key))
         return tl_db_status(r.records->db, why);
-    prepare_for_stranger(ws, &r);
+    status = prepare_for_stranger(ws, &r, why);
+    if (status != TL_OK)
+        return status;
     tl_given_begin(&r.given);
     take_new(&r, by_staff, tl_workspace_listener(ws));
     return tl_given_end(&r.given, why);
@@ -495,15 +532,15 @@ enum tl_status tl_message_is_ours(struct tl_workspace *ws, const struct tl_inbou
 {
     struct receiving r = {.in = inbound, .kind = inbound->kind};
     struct tl_sorting sorting;
-    const enum tl_status status = tl_messages_open(ws, &r.given, &r.records, why);
+    enum tl_status status = tl_messages_open(ws, &r.given, &r.records, why);
 
     if (status != TL_OK)
         return status;
     r.address = tl_address_alias(r.records, inbound->address);
-    prepare_for_stranger(ws, &r);
-    find_message(&r);
-    sorting = (struct tl_sorting){.message = r.message, .named = is_answer(&r)};
-    tl_sorting_read(&sorting, r.records, inbound);
+    status = prepare_for_stranger(ws, &r, why);
+    if (status != TL_OK)
+        return status;
+    sorting = sorting_of(r);
     *out = !sorting.dropped;
     tl_sorting_fini(&sorting);
     return tl_db_status(r.records->db, why);

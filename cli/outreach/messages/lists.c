@@ -4,8 +4,10 @@
 #include "reply_intents.h"
 #include "suggestions.h"
 
+#include "base/ascii.h"
 #include "base/mem.h"
 #include "base/today.h"
+#include "intents/layout.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
@@ -236,6 +238,41 @@ enum tl_status tl_message_log(struct tl_workspace *ws, const struct tl_message_f
 
 /* ---- replies ---- */
 
+static bool is_greeting(struct tl_bytes line)
+{
+    static const char words[] =
+        "Hi |Hi,|Hi!|Hello|Hey |Hey,|Dear |Greetings|Good morning|"
+        "Good afternoon|Good evening|To whom it|Hola|Buenos d|Buenas|Estimad";
+    size_t spaces = 0;
+
+    line = tl_trimmed(line, "", " \r");
+    for (size_t i = 0; i < line.len; i++)
+        spaces += line.ptr[i] == ' ';
+    if (tl_text_begins(line, words) == 0)
+        return spaces == 0 && (tl_text_ends_in(line, ",") || tl_bytes_eq(line, tl_bytes_str("Hi")));
+    return spaces <= (tl_text_ends_in(line, ",:") ? 4u : 1u);
+}
+
+static bool is_heading(struct tl_bytes line)
+{
+    return tl_text_begins(line, TL_MARK_QUOTED) > 0 ||
+           (tl_text_ends_in(line, ":") && tl_text_has(line, "wrote:|escribi"));
+}
+
+/* Passes over greetings and the headings of a quote, as long as words follow. */
+static const char *first_words(const char *text)
+{
+    for (;;) {
+        const struct tl_bytes line = tl_bytes(text, strcspn(text, "\n"));
+        const char *next = text + line.len + strspn(text + line.len, " \r\n");
+
+        if (next[0] == '\0' || tl_text_begins(tl_bytes_str(next), TL_MARK_ASIDE) > 0 ||
+            (!is_greeting(line) && !is_heading(line)))
+            return text;
+        text = next;
+    }
+}
+
 static struct tl_json *excerpt_of(const struct tl_json *words)
 {
     const char *text = tl_json_chars(tl_json_get(words, "text"));
@@ -245,7 +282,7 @@ static struct tl_json *excerpt_of(const struct tl_json *words)
         text = tl_json_chars(tl_json_get(words, "subject"));
     if (text == NULL)
         return NULL;
-    text += strspn(text, " \n");
+    text = first_words(text + strspn(text, " \n"));
     len = strcspn(text, "\n");
     if (len > EXCERPT)
         for (len = EXCERPT; len > 0 && ((uint8_t)text[len] & 0xc0u) == 0x80u;)
@@ -264,14 +301,16 @@ static bool take_reply(void *host, const struct tl_db_row *found)
     struct ranking *r = host;
     struct tl_stored_reply reply;
     struct tl_json *row;
+    struct tl_id shown;
     const char *from;
     char words[TL_INTENTS_WORDS];
 
     tl_stored_reply_read(&reply, &r->reader, found);
     row = row_of(reply.id, TL_WAY_EMAIL,
                  tl_moment_of(reply.time_s, tl_local_offset_min(reply.time_s)));
+    shown = tl_reply_case(&reply.ask);
     if (reply.ask.has_case)
-        set_case(r->listing, row, &reply.ask.case_id);
+        set_case(r->listing, row, &shown);
     from = tl_json_chars(tl_json_get(reply.words, "address"));
     if (from != NULL && reply.way != TL_WAY_PORTAL)
         tl_json_set_str(row, "from", from);

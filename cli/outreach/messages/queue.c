@@ -40,7 +40,9 @@ const char *tl_queue_lacks_channel(const struct tl_send_rules *rules, uint8_t ki
     if (tl_queue_is_reminder(kind))
         return rules->reminder_count > 0 ? NULL : "no channel is set up for reminders";
     if (kind == TL_DUE_CALL || kind == TL_DUE_CAMPAIGN)
-        return rules->voice ? NULL : "a call, which your staff make";
+        return rules->voice
+                   ? NULL
+                   : "a call, which your staff make; later reminders can wait until it is recorded";
     return rules->letters ? NULL : "it needs a letter, and letters are not set up";
 }
 

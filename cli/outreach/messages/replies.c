@@ -76,6 +76,7 @@ static struct tl_json *reply_of(struct tl_records *records, const char *id)
     struct tl_stored_reply reply;
     const bool found = tl_stored_reply_find(&reply, &reader, id);
     struct tl_json *row;
+    struct tl_id shown;
 
     tl_recognizer_free(reader.recognizer);
     if (!found)
@@ -84,8 +85,9 @@ static struct tl_json *reply_of(struct tl_records *records, const char *id)
     tl_stored_reply_describe(&reply, row);
     if (reply.done_s != 0)
         set_time(row, "done_at", reply.done_s);
+    shown = tl_reply_case(&reply.ask);
     if (reply.ask.has_case)
-        tl_json_set(row, "case", tl_json_hex(tl_bytes(reply.ask.case_id.b, TL_ID_BYTES)));
+        tl_json_set(row, "case", tl_json_hex(tl_bytes(shown.b, TL_ID_BYTES)));
     tl_json_set(row, "answers", message_of(records, reply.message));
     tl_json_set(row, "note", tl_reply_note(&reply.ask));
     tl_json_set(row, "answered", tl_reply_answers(records, id));

@@ -10,6 +10,8 @@
 
 #include <string.h>
 
+#define NUMBERS_TEXT 200u
+
 /* ---- trees ---- */
 
 struct tl_id tl_heard_case(const struct tl_json *object)
@@ -55,6 +57,25 @@ bool tl_acts_have_guess(const struct tl_json *notes)
 
 /* ---- for staff ---- */
 
+struct tl_id tl_reply_case(const struct tl_ask_row *ask)
+{
+    const bool suggested =
+        (tl_suggested_intents(ask->notes) & TL_INTENT_BIT(TL_INTENT_DISPUTE)) != 0;
+    const struct tl_json *debts = tl_json_get(ask->notes, suggested ? TL_NOTE_INVOICES : "did");
+    struct tl_id shown = ask->case_id;
+
+    for (size_t i = tl_json_count(debts); i-- > 0;) {
+        const struct tl_json *debt = tl_json_at(debts, i);
+
+        if (!tl_json_get_bool(debt, "likely") && !tl_json_has_str(debt, "act", TL_DID_DISPUTE))
+            continue;
+        shown = tl_heard_case(debt);
+        if (memcmp(&shown, &ask->case_id, sizeof shown) == 0)
+            break;
+    }
+    return shown;
+}
+
 static const struct kind {
     const char *act;
     const char *brief;
@@ -97,6 +118,28 @@ static const char *day_of(const struct tl_json *notes, const struct kind *kind)
     return "";
 }
 
+/* " (INV-1, INV-2)", or "" unless each has its number and all fit. */
+static const char *numbers_of(char out[NUMBERS_TEXT], const struct tl_json *notes,
+                              const struct kind *kind, const char *state)
+{
+    const struct tl_json *did = tl_json_get(notes, "did");
+    size_t len = 0;
+
+    for (size_t i = 0; i < tl_json_count(did); i++) {
+        const struct tl_json *act = tl_json_at(did, i);
+        const char *number = tl_json_get_str(act, "number");
+
+        if (!tl_json_has_str(act, "act", kind->act) || !tl_json_has_str(act, "state", state))
+            continue;
+        if (number[0] == '\0' || len + strlen(number) + sizeof ", )" > NUMBERS_TEXT)
+            return "";
+        len +=
+            (size_t)snprintf(out + len, NUMBERS_TEXT - len, "%s%s", len > 0 ? ", " : " (", number);
+    }
+    (void)snprintf(out + len, NUMBERS_TEXT - len, "%s", len > 0 ? ")" : "");
+    return out;
+}
+
 static void add_sentences(struct tl_json *list, const struct tl_json *notes,
                           const struct kind *kind)
 {
@@ -115,10 +158,12 @@ static void add_sentences(struct tl_json *list, const struct tl_json *notes,
 
     for (size_t i = 0; i < sizeof states / sizeof states[0]; i++) {
         const size_t count = count_of(notes, kind, states[i].state);
-        char what[60];
-        char text[200];
+        char numbers[NUMBERS_TEXT];
+        char what[60u + NUMBERS_TEXT];
+        char text[200u + NUMBERS_TEXT];
 
-        (void)snprintf(what, sizeof what, "%zu debt%s%s%.10s", count, count == 1 ? "" : "s",
+        (void)snprintf(what, sizeof what, "%zu debt%s%s%s%.10s", count, count == 1 ? "" : "s",
+                       numbers_of(numbers, notes, kind, states[i].state),
                        day[0] != '\0' ? " by " : "", day);
         (void)snprintf(text, sizeof text, "The assistant %s%s %s%s.", states[i].before,
                        states[i].past ? kind->did : kind->to_do, address ? "the address" : what,

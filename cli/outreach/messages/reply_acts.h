@@ -46,4 +46,7 @@ struct tl_json *tl_reply_sequel(struct tl_records *records, const char *id);
 /* What staff must know beside the words, as a new text; or NULL. */
 struct tl_json *tl_reply_note(const struct tl_ask_row *ask);
 
+/* The debt under which staff see a reply: one that it disputes, or else that of our message. */
+struct tl_id tl_reply_case(const struct tl_ask_row *ask);
+
 #endif

@@ -1,6 +1,8 @@
 /* Reads stored replies, and gives them to the recognizer. */
 #include "reply_intents.h"
 
+#include "suggestions.h"
+
 #include "base/mem.h"
 #include "base/today.h"
 
@@ -35,6 +37,22 @@ static void recognize(struct tl_stored_reply *reply, struct tl_reply_reader *rea
     tl_mem_free(subject);
 }
 
+/* The urgency stays, because a dismissed guess may have been right. */
+static void drop_dismissed(struct tl_stored_reply *reply)
+{
+    struct tl_intents *intents = &reply->intents;
+    const uint32_t dismissed =
+        tl_noted_intents(reply->ask.notes, TL_NOTE_DISMISSED) & intents->guessed;
+
+    intents->guessed &= ~dismissed;
+    intents->found &= ~dismissed;
+    if (intents->found == 0)
+        intents->found = TL_INTENT_BIT(TL_INTENT_OTHER);
+    while ((intents->found & TL_INTENT_BIT(intents->first)) == 0)
+        intents->first++;
+    reply->about = tl_intent_names[intents->first].title;
+}
+
 /* A form knows what it is about.  Protected words in it can only make it more urgent. */
 static void heed_notes(struct tl_stored_reply *reply)
 {
@@ -65,6 +83,7 @@ void tl_stored_reply_read(struct tl_stored_reply *out, struct tl_reply_reader *r
     out->words = tl_sealed_open(reader->records, out->id, &cell[7]);
     recognize(out, reader, &cell[10]);
     if (tl_ask_row_read(reader->records, out->id, &out->ask)) {
+        drop_dismissed(out);
         heed_notes(out);
         return;
     }

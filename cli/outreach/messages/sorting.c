@@ -79,6 +79,22 @@ static bool unsubscribe_says_more(const struct letter *l)
            (typed.len > 0 && !l->parts.is_stop && !generated && l->in->source != TL_MAIL_AUTOMATIC);
 }
 
+/* Without our id in its subject, such a request has the headers of an out-of-office note. */
+static bool is_unsubscribe(const struct letter *l)
+{
+    const struct tl_bytes text = tl_bytes_str(l->in->text != NULL ? l->in->text : "");
+
+    if (l->in->way != TL_WAY_EMAIL || l->in->incomplete)
+        return false;
+    if (tl_text_has(tl_text_head(text, 60), "sent this email to unsubscribe"))
+        return true;
+    return tl_text_begins(
+               tl_subject_untagged(tl_bytes_str(l->in->subject != NULL ? l->in->subject : "")),
+               "unsubscribe") > 0 &&
+           tl_reply_is_stop(l->subject) &&
+           (l->in->source == TL_MAIL_AUTOMATIC || tl_text_has(text, "automatically generated"));
+}
+
 static bool is_automatic(const struct letter *l)
 {
     const struct tl_inbound *in = l->in;
@@ -97,7 +113,8 @@ static bool is_automatic(const struct letter *l)
 
 static void settle_kind(struct tl_sorting *s, const struct letter *l)
 {
-    if (l->in->kind == TL_INBOUND_OPT_OUT) {
+    if (l->in->kind == TL_INBOUND_OPT_OUT || is_unsubscribe(l)) {
+        s->event.kind = TL_INBOUND_OPT_OUT;
         s->says_more = unsubscribe_says_more(l);
     } else if (is_automatic(l)) {
         s->event.kind = TL_INBOUND_AUTOMATIC;
@@ -122,7 +139,7 @@ static bool may_concern_debt(const struct letter *l)
 {
     return tl_has_news(l->folded) || asks_to_stop(l) ||
            tl_cue_found(l->folded, "invoice|payment|paid |we will pay|owe |debt|balance|reminder|"
-                                   "statement|factura|pago|deuda");
+                                   "statement|disput|attorney|lawyer|factura|pago|deuda");
 }
 
 static bool is_foreign(const struct tl_sorting *s, const struct letter *l, bool answers)
@@ -185,6 +202,9 @@ static void sort_email(struct tl_sorting *s, struct tl_records *records,
         tl_debts_named(records, &s->event, &s->debts);
     settle_kind(s, &l);
     s->dropped = is_foreign(s, &l, answers || l.parts.echoed > 0);
+    s->new_topic = !answers && l.parts.echoed == 0 && l.subject[0] != '\0';
+    l.by_customer = true;
+    s->unless_customer = s->dropped && !is_foreign(s, &l, false);
     letter_fini(&l);
     tl_mem_free(ours);
 }

@@ -7,6 +7,7 @@
 #include "tl/json.h"
 
 /* Each is a set of intents. */
+#define TL_NOTE_DISMISSED "dismissed" /* guesses that do not fit the debtor */
 #define TL_NOTE_SUGGESTED "suggested"
 #define TL_NOTE_ACCEPTED  "accepted"  /* by staff */
 #define TL_NOTE_TO_ASK    "to_ask"    /* the debtor, on the portal */

@@ -376,11 +376,17 @@ void tl_debts_of_address(struct tl_records *records, const char *address,
     tl_wipe(&terms, sizeof terms);
 }
 
-void tl_addresses_catch_up(struct tl_workspace *ws, struct tl_records *records)
+enum tl_status tl_addresses_catch_up(struct tl_workspace *ws, struct tl_records *records,
+                                     struct tl_why *why)
 {
+    enum tl_status status = TL_OK;
     bool more = true;
 
     for (size_t i = 0; more && i < INDEX_STEPS; i++)
-        if (tl_search_catch_up(ws, INDEX_STEP, &more, &(struct tl_why){0}) != TL_OK)
-            tl_db_reset(records->db);
+        status = tl_search_catch_up(ws, INDEX_STEP, &more, why);
+    if (status != TL_OK)
+        tl_db_reset(records->db);
+    if (more)
+        return tl_why_set(why, TL_ERR_FULL, "the search index is still being built");
+    return status == TL_ERR_DENIED ? TL_OK : status;
 }

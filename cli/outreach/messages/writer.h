@@ -29,7 +29,9 @@ void tl_debts_named(struct tl_records *records, const struct tl_inbound *in,
 /* Adds the debts that have this email address on file, as far as the search index knows. */
 void tl_debts_of_address(struct tl_records *records, const char *address,
                          struct tl_writers_debts *debts);
-/* Outside a transaction, brings that index up to date.  Without the node, it stays as it is. */
-void tl_addresses_catch_up(struct tl_workspace *ws, struct tl_records *records);
+/* Outside a transaction, brings that index up to date.  A failure means that it may lack
+ * addresses which a later call finds.  A key that may not read the vault is no failure. */
+TL_MUST_USE enum tl_status tl_addresses_catch_up(struct tl_workspace *ws,
+                                                 struct tl_records *records, struct tl_why *why);
 
 #endif

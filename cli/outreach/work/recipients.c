@@ -32,7 +32,8 @@ enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const struct tl_due
     return tl_permission_ask(out, o->client, due, o->request.way, o->day, why);
 }
 
-static const char came_back[] = "the last one was returned: correct the address in the vault";
+static const char came_back[] =
+    "the last one was returned: correct the address with Change contact details";
 static const char awaits_holds[] = "it lacks its customer's protection; the next import sets that";
 
 enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,

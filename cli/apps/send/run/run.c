@@ -12,6 +12,7 @@
 #include "call/owner.h"
 #include "call/sibling.h"
 #include "members/routine_status.h"
+#include "messages/allowance.h"
 #include "records/loading.h"
 #include "records/messages.h"
 #include "result/emit.h"
@@ -39,6 +40,7 @@ struct loaded {
 };
 
 struct routine {
+    uint32_t room_s; /* until email that waits for the server's limit may go, or 0 */
     struct tl_call *call;
     struct tl_round round;
     struct loaded *loaded; /* the last settings that were sound; or NULL */
@@ -265,7 +267,9 @@ static enum tl_status problems_show(const struct routine *r, struct tl_why *why)
 
 static uint32_t pause_s(const struct routine *r)
 {
-    return r->loaded != NULL ? r->loaded->plan.every_s : BROKEN_WAIT_S;
+    const uint32_t usual_s = r->loaded != NULL ? r->loaded->plan.every_s : BROKEN_WAIT_S;
+
+    return r->room_s != 0 && r->room_s < usual_s ? r->room_s : usual_s;
 }
 
 static bool bell_has_rung(const struct routine *r)
@@ -299,6 +303,7 @@ static enum tl_status round_do(struct routine *r, struct tl_why *why)
     }
     if (r->loaded != NULL)
         tl_job_summary(round);
+    r->room_s = tl_allowance_pause_s(round->records);
     tl_round_pulse(round, round->once ? ONCE_WITHIN_S : pause_s(r));
     status = tl_db_status(round->records->db, why);
     if (status != TL_OK || !round->once)
