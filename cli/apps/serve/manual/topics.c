@@ -11,6 +11,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/next*", "/help/staff/today#call-the-next-account"},
     {"/work", "/help/guides/work-lists#see-what-is-due"},
     {"/lists*", "/help/guides/work-lists"},
+    {"/guesses", "/help/guides/assistant#undo-a-misreading"},
     {"/replies/*", "/help/staff/replies#answer-a-reply"},
     {"/replies", "/help/staff/replies"},
     {"/approvals*", "/help/staff/today#approve-or-refuse"},
