@@ -92,7 +92,7 @@ enum tl_status tl_rules_check(const struct tl_checking *c, struct tl_why *why)
     const char *word = tl_json_get_str(c->typed, "shipped_policy");
     char *what = c->change->what;
     enum tl_policy_uptake uptake = TL_UPTAKE_NONE;
-    struct tl_rules_standing standing;
+    struct tl_rules_standing standing = {.rules = 0};
     const enum tl_status status = tl_rules_standing(c->ws, &standing, why);
 
     if (status != TL_OK)
