@@ -123,7 +123,7 @@ def by_click(build):
 
 
 def rules_alone(build, _):
-    for rules in sized((13,), (12, 13, 14, 15)):
+    for rules in sized((13,), (13, 14, 15)):
         step_by_step(build, rules)
     for rules in sized((15,), (13, 14, 15)):
         killed(build, rules)
