@@ -51,9 +51,9 @@ def never_unasked(node, rules):
     ends(node.run(*ADOPT, "--dry-run", shipped_policy="all"), 0, "no backup key", "will move")
     ends(node.run(*ADOPT, "--yes", shipped_policy="some", check=False), 2, "none, new or all")
     expect(not pathlib.Path(node.dir, "before-new-rules").exists(), "a preview left files")
-    for wrong in ({"backup_folder": written(node, "a-file", "")}, {"backup_key": node.key + ".pub"}):
-        done = node.run(*ADOPT, "--yes", check=False, **wrong)
-        expect(done.returncode != 0 and "the backup failed" in done.stderr, f"with {wrong}: {done.stderr}")
+    for done in (node.run("rules", "adopt", "--yes", "--backup-folder", written(node, "a-file", ""), check=False),
+                 node.run("rules", "adopt", "--yes", "--backup-key", node.key + ".pub", check=False)):
+        expect(done.returncode != 0 and "the backup failed" in done.stderr, f"{done.args[1:6]}: {done.stderr}")
     same(state(node), (rules, debts(5)), "the ledger before it was asked to change")
 
 
