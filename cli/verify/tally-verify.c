@@ -1688,15 +1688,15 @@ static const struct type {
 
 /* Types that the statement tells apart. */
 /* clang-format off */
-#define TYPES(X)                                                                                   \
-    X(AGREEMENT, 2010) X(CHARGE, 2030) X(INTEREST_ACCRUED, 2050) X(FEE_ASSESSED, 2060)             \
-    X(ADJUSTMENT, 2070) X(BALANCE_ADJUSTED, 2071) X(ALLOCATION, 3020) X(PAYMENT_REVERSAL, 3030)    \
-    X(REFUND_DUE, 3040) X(REFUND_PAID, 3041) X(DISPUTE_RESOLVED, 6030) X(ACDV_RESPONSE, 6041)      \
-    X(SETTLEMENT_ACCEPT, 7020) X(SETTLEMENT_CHOSEN, 7021) X(SETTLEMENT_COMPLETED, 7030)            \
-    X(SETTLEMENT_VOID, 7031) X(INSTALMENT_DUE, 7054) X(JUDGMENT, 9021) X(VACATED, 9026)            \
-    X(CANCEL_DEBT, 11050) X(BANKRUPTCY_DISCHARGED, 12012) X(SCRA_ACTIVE, 12030)                    \
-    X(DEBT_SALE_ACCEPT, 13011) X(VIOLATION, 14020) X(STAGE_CHANGED, 14050) X(ACTION_DUE, 14051)    \
-    X(DENIED, 14052) X(DUPLICATE, 14053) X(ALERT, 14054) X(DEFERRED, 14055) X(UNDO, 15020)
+#define TYPES(X) X(AGREEMENT, 2010) X(CHARGE, 2030) X(INTEREST_ACCRUED, 2050)                      \
+    X(FEE_ASSESSED, 2060) X(ADJUSTMENT, 2070) X(BALANCE_ADJUSTED, 2071) X(ALLOCATION, 3020)        \
+    X(PAYMENT_REVERSAL, 3030) X(REFUND_DUE, 3040) X(REFUND_PAID, 3041) X(DISPUTE_RESOLVED, 6030)   \
+    X(ACDV_RESPONSE, 6041) X(SETTLEMENT_ACCEPT, 7020) X(SETTLEMENT_CHOSEN, 7021)                   \
+    X(SETTLEMENT_COMPLETED, 7030) X(SETTLEMENT_VOID, 7031) X(INSTALMENT_DUE, 7054)                 \
+    X(JUDGMENT, 9021) X(VACATED, 9026) X(CANCEL_DEBT, 11050) X(BANKRUPTCY_DISCHARGED, 12012)       \
+    X(SCRA_ACTIVE, 12030) X(DEBT_SALE_ACCEPT, 13011) X(VIOLATION, 14020) X(STAGE_CHANGED, 14050)   \
+    X(ACTION_DUE, 14051) X(DENIED, 14052) X(DUPLICATE, 14053) X(ALERT, 14054) X(DEFERRED, 14055)   \
+    X(UNDO, 15020) X(OVERRULE, 15031)
 /* clang-format on */
 #define TYPE(name, code) TYPE_##name = (code),
 enum { TYPES(TYPE) NO_DATE = INT32_MIN };
@@ -1723,8 +1723,7 @@ static void is(struct view part)
     page.left = after(page.left, part.len);
 }
 
-/* Text of the ledger: nothing in it is markup.  Unseen characters are written out; pages
- * of the first release have them as they are. */
+/* Ledger text is never markup.  Unseen characters are written out, except by the first release. */
 static void is_text(struct view text)
 {
     static const char special[] = "<>&\"", *const escaped[] = {"&lt;", "&gt;", "&amp;", "&quot;"};
@@ -2218,8 +2217,8 @@ static void post_entry(const struct event *e)
 /* No leaf states the paid part of an undone charge, or what a recalculated settlement forgave. */
 static void follow_unstated(const struct event *e)
 {
-    int64_t about =
-        e->type->code == TYPE_UNDO || e->type->code == 15031 ? number_of(e, "about") : 0;
+    bool undoes = e->type->code == TYPE_UNDO || e->type->code == TYPE_OVERRULE;
+    int64_t about = undoes ? number_of(e, "about") : 0;
     int64_t net = number_of(e, "owed_minor") - number_of(e, "credit_minor");
     if (about == TYPE_CHARGE || about == TYPE_PAYMENT_REVERSAL)
         account.undone = number_of(e, "amount_minor");
