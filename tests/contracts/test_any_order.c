@@ -7,6 +7,8 @@
  * shuffles them.  Offers are requests, not facts, and are made on their day. */
 #include "shipped.h"
 
+#include "tl/authority.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -340,6 +342,8 @@ static void see(void *host, const struct tl_decision *decision, const union tl_b
     static const char warning[] = "not recalculated, check";
 
     (void)host;
+    if (decision->type == TL_DECISION_DENIED) /* a payment that is turned away tests nothing */
+        assert_false(tl_bytes_eq(decision->rule, tl_bytes_str(TL_AUTHORITY_RULE)));
     if (decision->type != TL_DECISION_ALERT || body->finding.why.len < sizeof warning ||
         memcmp(body->finding.why.ptr, warning, sizeof warning - 1) != 0)
         return;
@@ -370,10 +374,25 @@ static void rates_repeat(struct rig *rig)
     }
 }
 
+/* Whether the policy has placed a debt by now depends on the order, and an agency that never had
+ * it may record nothing.  Its money then comes through the owner's processor. */
+static uint32_t sender_of(struct rig *rig, const struct item *item, uint32_t processor)
+{
+    const struct tl_id id = rig_id(item->case_no);
+    struct tl_case c;
+
+    if (item->member != NORTH)
+        return item->member;
+    if (tl_case_load(&c, rig->state, &id) != TL_OK) /* its block is still in the making */
+        return processor;
+    return (tl_case_holders(&c) >> NORTH & 1u) != 0 ? NORTH : processor;
+}
+
 static void play(enum way way)
 {
     static uint32_t order[ITEMS_MAX];
     uint32_t next = 0;
+    uint32_t processor;
     struct rig rig;
 
     for (uint32_t i = 0; i < world.items; i++)
@@ -381,6 +400,10 @@ static void play(enum way way)
     world.way = way;
     qsort(order, world.items, sizeof order[0], by_turn);
     shipped_open(&rig, 500);
+    rig_flush(&rig);
+    processor = rig_member(&rig, "processor", TL_ROLE_PROCESSOR);
+    rig_send(&rig, CITY, TL_ENTRY_ENGAGEMENT, 0, START, NULL,
+             &(struct tl_body_engagement){tl_bytes_str("processor"), true});
     rig.watch.decision = see;
     rig_publish(&rig, &world.policy[0]);
     rig_publish(&rig, &world.policy[1]);
@@ -388,8 +411,8 @@ static void play(enum way way)
         for (; next < world.items && world.item[order[next]].told_on[way] == day; next++) {
             const struct item *item = &world.item[order[next]];
 
-            rig_send(&rig, item->member, item->type, item->case_no, item->on, item->ref,
-                     &item->body);
+            rig_send(&rig, sender_of(&rig, item, processor), item->type, item->case_no, item->on,
+                     item->ref, &item->body);
         }
         rig_day(&rig, day);
     }
