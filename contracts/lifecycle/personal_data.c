@@ -214,8 +214,12 @@ void tl_vault_share(struct run *r, struct work *w)
     vault_store(r, &held);
 }
 
-static const char *put_fault(const struct held_vault *held, const struct tl_body_vault *b)
+static const char *put_fault(const struct run *r, const struct held_vault *held,
+                             const struct tl_body_vault *b)
 {
+    /* Such a key cannot have stored the data, and its version would hide the one before. */
+    if (tl_run_has(r, FIX_AUTHORITY) && (r->author.rights & TL_RIGHT_VAULT) == 0)
+        return "key lacks the 'vault' right; use another of the member's keys";
     if (held->v.stage != TL_VAULT_OPEN)
         return "the person's data is ordered to be erased";
     if (b->version != held->v.version + 1u || b->version == 0)
@@ -232,7 +236,7 @@ static void put(struct run *r, struct work *w, const struct tl_entry *e,
 
     if (!vault_load(r, w, &held))
         begin(w, &held);
-    fault = put_fault(&held, b);
+    fault = put_fault(r, &held, b);
     if (fault != NULL) {
         tl_finding(r, w, TL_DECISION_DENIED, e->type, fault);
         return;

@@ -326,10 +326,52 @@ static void a_stranger_makes_a_block_invalid(void **state)
     rig_close(&rig);
 }
 
+/* Before the next block: the owner's only key has those rights. */
+static void rights_set(struct rig *rig, uint16_t rights)
+{
+    static uint8_t room[8192];
+    const struct tl_contract_config config = {.genesis = &rig->genesis};
+    struct tl_buf members = tl_buf(room, sizeof room);
+    struct tl_list list = rig->genesis.members;
+    struct tl_member member;
+
+    rig->genesis.members = (struct tl_list){TL_BYTES_NONE, 0};
+    while (tl_list_next(&list, &tl_member_record, &member)) {
+        uint8_t scratch[256];
+        struct tl_buf keys = tl_buf(scratch, sizeof scratch);
+        struct tl_member_key key;
+
+        assert_true(tl_list_next(&member.keys, &tl_member_key_record, &key));
+        key.rights = rig->genesis.members.count == CITY ? rights : key.rights;
+        member.keys = (struct tl_list){TL_BYTES_NONE, 0};
+        tl_list_add(&member.keys, &keys, &tl_member_key_record, &key);
+        tl_list_add(&rig->genesis.members, &members, &tl_member_record, &member);
+    }
+    rig->contract = tl_contract_init(rig->memory, &config);
+}
+
+static void a_new_version_needs_the_vault_right(void **state)
+{
+    struct rig rig;
+
+    (void)state;
+    open_rig(&rig);
+    put(&rig, CITY, 1);
+    rights_set(&rig, TL_RIGHT_READ | TL_RIGHT_SUBMIT);
+    put(&rig, CITY, 2);
+    assert_int_equal(rig_count(&rig, TL_DECISION_DENIED, 1), 1);
+    assert_int_equal(vault_of(&rig, 1).version, 1);
+    rig_rules(&rig, 15);
+    put(&rig, CITY, 2);
+    assert_int_equal(vault_of(&rig, 1).version, 2);
+    rig_close(&rig);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(entitlement_follows_custody),
+        cmocka_unit_test(a_new_version_needs_the_vault_right),
         cmocka_unit_test(a_case_without_data_has_no_record),
         cmocka_unit_test(erasure_waits_for_hold_and_retention),
         cmocka_unit_test(every_holder_attests),
