@@ -115,6 +115,9 @@ const char *tl_may_words(enum tl_may cell)
                "balance";
     case TL_MAY_BLOCK:
         return "a bureau ends only its own block or report";
+    case TL_MAY_PAST:
+        return "a former holder's contact is recorded and judged, but completes no step and starts "
+               "no deadline";
     }
     return "";
 }
@@ -124,4 +127,9 @@ uint32_t tl_case_holders(const struct tl_case *c)
     if (c->placements == 0)
         return 0;
     return (c->holders | c->tradelines | UINT32_C(1) << c->earner) & ~(UINT32_C(1) << c->owner);
+}
+
+uint32_t tl_case_former_holders(const struct tl_case *c)
+{
+    return tl_case_holders(c) & ~(UINT32_C(1) << c->holder);
 }

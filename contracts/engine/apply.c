@@ -8,6 +8,7 @@
 #include "run/policy_of.h"
 #include "timeline.h"
 
+#include "tl/authority.h"
 #include "tl/check.h"
 #include "tl/tradeline.h"
 
@@ -573,6 +574,24 @@ void tl_entry_rerun(struct run *r, struct work *w, const struct tl_entry *e,
     tl_held_wake(w, r->clock.closed_on + 1);
 }
 
+/* A former holder's letter or call is evidence: it is judged, and moves nothing in the case.  Of
+ * several placements the case knows only when the last one ended. */
+static void past_contact(struct run *r, struct work *w, const struct tl_entry *e,
+                         const union tl_body *body)
+{
+    const bool in_custody = e->value_date <= w->c.custody_until_on;
+
+    if (!in_custody) { /* it may be sent again if the debt comes back to the member */
+        tl_finding(r, w, TL_DECISION_VIOLATION, e->type, TL_STRANGER_SAYS);
+        tl_work_drop_ref(w, r->author.member, e->type, e->ext_ref);
+    }
+    (void)tl_law_admits(r, w, e, body);
+    if (in_custody)
+        tl_past_call_count(r, w, e, body);
+    if (in_custody && e->type == TL_ENTRY_CONTACT_ATTEMPT) /* a talk pauses its other calls */
+        tl_person_report(r, w, e, body);
+}
+
 /* The name of the earlier payment that an entry is about; or empty. */
 static struct tl_bytes payment_meant(const struct tl_entry *e, const union tl_body *b)
 {
@@ -648,7 +667,9 @@ void tl_entry_apply(struct run *r, struct work *w, const struct tl_entry *e,
         (void)tl_law_admits(r, w, e, body); /* what it broke besides */
     if (tl_run_has(r, FIX_STEP_DISTANCE))   /* what was held back until now happens today */
         w->from_on = r->clock.closed_on + 1;
-    if (may)
+    if (may && r->third_party && tl_authority_cell(e->type, TL_PARTY_FORMER) == TL_MAY_PAST)
+        past_contact(r, w, e, body);
+    else if (may)
         take_effect(r, w, e, body);
     /* What was denied, or came before the case was the member's, may be sent again. */
     if ((w->c.denials > denials && tl_run_has(r, FIX_VERDICT)) ||

@@ -263,6 +263,8 @@ static bool cell_holds(struct run *r, const struct work *w, const struct tl_entr
         return about_own_tradeline(r, w, e, b);
     case TL_MAY_BLOCK:
         return tl_block_is_own(r, w, e->type);
+    case TL_MAY_PAST: /* apply.c gives it no effect */
+        return true;
     }
     return cell == TL_MAY_YES;
 }

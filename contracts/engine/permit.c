@@ -3,6 +3,7 @@
 #include "lifecycle/lifecycle.h"
 #include "members/members.h"
 
+#include "tl/authority.h"
 #include "tl/check.h"
 #include "tl/genesis_schema.h"
 #include "tl/law.h"
@@ -44,12 +45,15 @@ static void overdue_tried(struct run *r, struct work *w)
     r->k->watch = watch;
 }
 
-/* Money may still come to a former holder, but it may not go and get any. */
+/* Money may still come to a former holder, but it may not go and get any.  It may record a contact,
+ * but make none. */
 static bool table_allows(struct run *r, const struct work *w, uint16_t type)
 {
     static const union tl_body body;
     const struct tl_entry entry = {.type = type == TL_ENTRY_PAYMENT ? TL_ENTRY_DEBIT_NOTICE : type};
 
+    if (tl_authority_cell(type, TL_PARTY_FORMER) == TL_MAY_PAST)
+        return tl_related(r, w, TL_OF_OWNER_OR_HOLDER);
     return tl_authority_fault(r, w, &entry, &body) == NULL;
 }
 

@@ -87,13 +87,15 @@ void tl_apply_due_date(struct run *r, struct work *w, const struct tl_entry *e,
 void tl_apply_credit_moved(struct run *r, struct work *w, const struct tl_entry *e,
                            const struct tl_body_credit_moved *b);
 
-/* undo.c */
-void tl_apply_undo(struct run *r, struct work *w, const struct tl_entry *e,
-                   const struct tl_body_undo *b);
+/* void_note.c */
 /* Before a debt is cancelled as an error: remembers what an UNDO restores. */
 void tl_void_note(const struct run *r, struct work *w);
 /* The same for an OVERRULE, before a discharge or an upheld dispute takes off what is owed. */
 void tl_void_note_fact(const struct run *r, struct work *w);
+
+/* undo.c */
+void tl_apply_undo(struct run *r, struct work *w, const struct tl_entry *e,
+                   const struct tl_body_undo *b);
 /* What was noted is owed again, and the case is where it was. */
 void tl_void_restore(struct run *r, struct work *w);
 /* Undoes that member's payment or reversal for the owner; else says why it cannot. */
@@ -167,6 +169,9 @@ void tl_given_attempt(const struct run *r, const struct work *w, struct tl_debto
 void tl_given_way_closes(struct tl_debtor_facts *debtor, uint8_t channel);
 
 /* reach.c */
+/* A former holder's call counts toward its own cap, and has no other effect. */
+void tl_past_call_count(struct run *r, struct work *w, const struct tl_entry *e,
+                        const union tl_body *b);
 void tl_apply_location_call(struct run *r, struct work *w, const struct tl_entry *e,
                             const struct tl_body_location_call *b);
 void tl_apply_contact(struct run *r, struct work *w, const struct tl_entry *e,

@@ -5,6 +5,7 @@
 #include "entries.h"
 #include "lifecycle/lifecycle.h"
 
+#include "tl/authority.h"
 #include "tl/check.h"
 #include "tl/person.h"
 
@@ -168,25 +169,40 @@ static void consent_revoked(struct tl_debtor_facts *debtor, const struct tl_entr
     debtor->d.consents = (uint8_t)(debtor->d.consents & ~(1u << b->scope));
 }
 
-/* Which event gives way to another of that member: the oldest of its own, so that nobody
- * makes the others' calls forgotten. */
-static uint32_t call_oldest(const struct tl_debtor_facts *debtor, uint8_t by)
+/* The oldest event of those members; TL_CALLS_MAX: they have none. */
+static uint32_t call_oldest(const struct tl_debtor_facts *debtor, uint32_t members)
 {
     for (uint32_t i = 0; i < debtor->d.calls.count; i++) {
-        if (debtor->call[i].by == by)
+        if ((members >> debtor->call[i].by & 1u) != 0)
             return i;
     }
-    return 0;
+    return TL_CALLS_MAX;
+}
+
+/* Which event gives way to another of the author's: a former holder's, else the author's own, so
+ * that nobody makes the others' calls forgotten.  TL_CALLS_MAX: the new one does. */
+static uint32_t call_to_drop(const struct run *r, const struct work *w,
+                             const struct tl_debtor_facts *debtor)
+{
+    const uint32_t former = tl_run_has(r, FIX_AUTHORITY) ? tl_case_former_holders(&w->c) : 0;
+    uint32_t gone = call_oldest(debtor, former);
+
+    if (gone == TL_CALLS_MAX)
+        gone = call_oldest(debtor, UINT32_C(1) << r->author.member);
+    return gone == TL_CALLS_MAX && !r->third_party ? 0 : gone;
 }
 
 /* Events stay in order of their days: a late one finds its place. */
-static void call_add(struct tl_debtor_facts *debtor, const struct tl_phoned *call)
+static void call_add(const struct run *r, const struct work *w, struct tl_debtor_facts *debtor,
+                     const struct tl_phoned *call)
 {
     uint32_t count = debtor->d.calls.count;
 
     if (count == TL_CALLS_MAX) {
-        uint32_t gone = call_oldest(debtor, call->by);
+        uint32_t gone = call_to_drop(r, w, debtor);
 
+        if (gone == TL_CALLS_MAX)
+            return;
         memmove(&debtor->call[gone], &debtor->call[gone + 1],
                 (TL_CALLS_MAX - 1u - gone) * sizeof debtor->call[0]);
         count--;
@@ -213,7 +229,7 @@ void tl_apply_consent(struct run *r, struct work *w, const struct tl_entry *e,
 
     tl_person_consents(r, w, e, b, given);
     if (b->scope == TL_CONSENT_CALLS) /* counted with the calls it is about */
-        call_add(debtor, &call);
+        call_add(r, w, debtor, &call);
     else if (tl_run_has(r, FIX_CONTACT_LAW) && tl_given_directly(b->scope))
         tl_given_consent(r, debtor, e, b, given);
     else if (given)
@@ -350,8 +366,8 @@ static void given(const struct run *r, const struct work *w, struct tl_debtor_fa
         address_shown(&debtor->d, b->channel, e->value_date);
 }
 
-static void contact_remember(struct run *r, struct work *w, const struct tl_entry *e,
-                             const struct tl_body_contact *b, uint32_t party)
+static void call_count(struct run *r, struct work *w, const struct tl_entry *e,
+                       const struct tl_body_contact *b, uint32_t party)
 {
     const struct tl_phoned call = {
         .on = e->value_date,
@@ -362,10 +378,17 @@ static void contact_remember(struct run *r, struct work *w, const struct tl_entr
         .person = b->person,
         .party = party,
     };
-    struct tl_debtor_facts *debtor = tl_work_debtor(w, b->debtor);
 
     if (counted(r, e, b))
-        call_add(debtor, &call);
+        call_add(r, w, tl_work_debtor(w, b->debtor), &call);
+}
+
+static void contact_remember(struct run *r, struct work *w, const struct tl_entry *e,
+                             const struct tl_body_contact *b, uint32_t party)
+{
+    struct tl_debtor_facts *debtor = tl_work_debtor(w, b->debtor);
+
+    call_count(r, w, e, b, party);
     tl_person_spoken(r, w, e, b);
     given(r, w, debtor, e, b);
     if (e->type == TL_ENTRY_CONTACT_INBOUND)
@@ -385,14 +408,34 @@ static bool from_stranger(const struct run *r, const struct tl_entry *e,
 }
 
 /* It is a contact with a third party, whose label says which. */
+static struct tl_body_contact as_contact(const struct tl_body_location_call *b)
+{
+    return (struct tl_body_contact){.channel = b->channel,
+                                    .person = TL_PERSON_THIRD_PARTY,
+                                    .outcome = b->outcome,
+                                    .debtor = b->debtor,
+                                    .marks = b->marks};
+}
+
+void tl_past_call_count(struct run *r, struct work *w, const struct tl_entry *e,
+                        const union tl_body *b)
+{
+    struct tl_entry attempt = *e;
+
+    attempt.type = TL_ENTRY_CONTACT_ATTEMPT;
+    if (e->type == TL_ENTRY_CONTACT_ATTEMPT) {
+        call_count(r, w, e, &b->contact, 0);
+    } else if (e->type == TL_ENTRY_LOCATION_CALL) {
+        const struct tl_body_contact contact = as_contact(&b->location_call);
+
+        call_count(r, w, &attempt, &contact, tl_party_of(b->location_call.party));
+    }
+}
+
 void tl_apply_location_call(struct run *r, struct work *w, const struct tl_entry *e,
                             const struct tl_body_location_call *b)
 {
-    const struct tl_body_contact contact = {.channel = b->channel,
-                                            .person = TL_PERSON_THIRD_PARTY,
-                                            .outcome = b->outcome,
-                                            .debtor = b->debtor,
-                                            .marks = b->marks};
+    const struct tl_body_contact contact = as_contact(b);
     struct tl_entry attempt = *e;
 
     attempt.type = TL_ENTRY_CONTACT_ATTEMPT;

@@ -4,6 +4,7 @@
 #include "lifecycle.h"
 #include "person/person.h"
 
+#include "tl/authority.h"
 #include "tl/check.h"
 #include "tl/genesis_schema.h"
 #include "tl/law.h"
@@ -388,6 +389,29 @@ static void rule_finding(struct run *r, struct work *w, enum tl_type type, const
         tl_decide(r, w, type, &why, &body);
 }
 
+/* In a full list of contacts a former holder's oldest gives way first, so that it cannot make the
+ * ledger forget the holder's.  False: the act is a third party's, and finds no room. */
+static bool contact_fits(const struct run *r, struct work *w, const struct tl_act *act)
+{
+    const uint8_t number = act->plan.debtor < tl_facets_debtors(&w->facets) ? act->plan.debtor : 0;
+    struct tl_debtor_facts *debtor = &w->facets.debtor[number];
+    const uint32_t former = tl_case_former_holders(&w->c);
+    uint32_t gone = TL_CONTACTS_MAX;
+
+    if (!tl_run_has(r, FIX_AUTHORITY) || debtor->d.contacts.count < TL_CONTACTS_MAX ||
+        (act->kind != TL_ACT_CONTACT && act->kind != TL_ACT_NOTICE))
+        return true;
+    for (uint32_t i = 0; i < TL_CONTACTS_MAX; i++) {
+        if ((former >> debtor->contact[i].by & 1u) != 0 &&
+            (gone == TL_CONTACTS_MAX || debtor->contact[i].on < debtor->contact[gone].on))
+            gone = i;
+    }
+    if (gone == TL_CONTACTS_MAX)
+        return !r->third_party;
+    debtor->contact[gone] = debtor->contact[--debtor->d.contacts.count];
+    return true;
+}
+
 bool tl_law_admits(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b)
 {
     bool act_only = tl_type_find(e->type)->act;
@@ -398,7 +422,7 @@ bool tl_law_admits(struct run *r, struct work *w, const struct tl_entry *e, cons
         return true;
     act.happened = !act_only;
     tl_act_judge(r, w, &act, &judgment);
-    if (tl_contact_count(&w->facets, w->policy, &w->c, &act))
+    if (contact_fits(r, w, &act) && tl_contact_count(&w->facets, w->policy, &w->c, &act))
         w->facets.used = true;
     if (judgment.allowed)
         return true;

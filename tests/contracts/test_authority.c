@@ -6,6 +6,7 @@
 
 #include "tl/authority.h"
 #include "tl/engagement.h"
+#include "tl/facets.h"
 #include "tl/hash.h"
 #include "tl/law.h"
 
@@ -303,8 +304,6 @@ static void only_owner_and_holder_end_debts_and_lift_protections(void **state)
                                       TL_ENTRY_CANCEL_DEBT,
                                       TL_ENTRY_ADJUSTMENT,
                                       TL_ENTRY_CHARGE,
-                                      TL_ENTRY_NOTICE,
-                                      TL_ENTRY_CONTACT_ATTEMPT,
                                       TL_ENTRY_CREDIT_MOVED,
                                       TL_ENTRY_AGREEMENT,
                                       TL_ENTRY_VAULT_PUT};
@@ -463,16 +462,84 @@ static void nobody_takes_the_place_of_anothers_debt(void **state)
     denied(OWN " debt_id=0 case=2", TL_NO_PARTY_SAYS);
 }
 
-static bool may_debit(uint32_t member)
+static bool is_party_to(uint32_t member, const char *asked)
 {
     struct spelled request;
     const struct tl_permit_plan plan = {&request.head, &request.body.act, member};
     struct tl_judgment judgment;
     struct tl_act act;
 
-    valid_spell(&request, "PERMIT_REQUEST act=debit amount_minor=100", first_case);
+    valid_spell(&request, asked, first_case);
     assert_int_equal(tl_contract_permit(rig.contract, rig.state, &plan, &act, &judgment), TL_OK);
     return !judgment.stranger;
+}
+
+static bool may_debit(uint32_t member)
+{
+    return is_party_to(member, "PERMIT_REQUEST act=debit amount_minor=100");
+}
+
+static void contact(uint32_t member, int32_t on)
+{
+    const struct tl_body_contact call = {.channel = TL_CHANNEL_CALL,
+                                         .outcome = TL_CONTACT_NO_ANSWER};
+
+    refusal[0] = '\0';
+    rig_send(&rig, member, TL_ENTRY_CONTACT_ATTEMPT, first_case, on, NULL, &call);
+}
+
+static uint32_t calls_kept(uint32_t member)
+{
+    static struct tl_facets facets;
+    const struct tl_case c = rig_case(&rig, first_case);
+    uint32_t count = 0;
+
+    tl_facets_read(&facets, c.facets);
+    for (uint32_t i = 0; i < facets.debtor[0].d.calls.count; i++)
+        count += facets.debtor[0].call[i].by == member;
+    return count;
+}
+
+static void a_former_holders_contact_is_evidence_and_no_more(void **state)
+{
+    struct tl_case before;
+    struct tl_case after;
+
+    (void)state;
+    ledger_open(TL_RULES_NEWEST, PLAIN_ROLES);
+    DONE(DEBT "; " RECALLED "; O PLACEMENT_OFFER agency=agency-b");
+    before = rig_case(&rig, first_case);
+    DONE("X NOTICE kind=validation; X DEMAND_LETTER amount_minor=9000");
+    contact(tested, before.recalled_on);
+    assert_string_equal(refusal, "");
+    assert_int_equal(calls_kept(tested), 1);
+    contact(tested, before.recalled_on + 1);
+    assert_string_equal(refusal, TL_STRANGER_SAYS);
+    assert_int_equal(rig_count(&rig, TL_DECISION_DENIED, first_case), 0);
+    after = rig_case(&rig, first_case);
+    assert_int_equal(after.entries, before.entries + 4);
+    assert_int_equal(after.contacts, before.contacts);
+    assert_int_equal(after.floor_on, before.floor_on);
+    assert_int_equal(after.next_due, before.next_due);
+    assert_true(is_party_to(SOUTH, "PERMIT_REQUEST act=contact"));
+    assert_false(is_party_to(tested, "PERMIT_REQUEST act=contact"));
+}
+
+static void a_former_holder_takes_no_room_from_the_holders_calls(void **state)
+{
+    int32_t on;
+
+    (void)state;
+    ledger_open(TL_RULES_NEWEST, PLAIN_ROLES);
+    DONE(DEBT "; " RECALLED "; O PLACEMENT_OFFER agency=agency-b");
+    on = rig_case(&rig, first_case).recalled_on;
+    for (uint32_t i = 0; i < 2 * TL_CALLS_MAX; i++)
+        contact(tested, on);
+    for (uint32_t i = 1; i <= TL_CALLS_MAX; i++) {
+        contact(SOUTH, on);
+        contact(tested, on);
+        assert_int_equal(calls_kept(SOUTH), i);
+    }
 }
 
 static void a_former_holder_gets_no_permission_to_debit(void **state)
@@ -546,6 +613,8 @@ int main(void)
         TEST(an_agencys_processor_can_do_no_more_than_the_agency),
         TEST(an_answer_that_is_sent_again_is_a_repeat),
         TEST(nobody_takes_the_place_of_anothers_debt),
+        TEST(a_former_holders_contact_is_evidence_and_no_more),
+        TEST(a_former_holder_takes_no_room_from_the_holders_calls),
         TEST(a_former_holder_gets_no_permission_to_debit),
         TEST(holders_from_rules_15_still_post_late_payments),
         TEST(custody_that_is_due_counts_before_its_slice),

@@ -43,7 +43,8 @@ enum tl_may {
     TL_MAY_CLIENT,
     TL_MAY_ADDS,
     TL_MAY_LINE,
-    TL_MAY_BLOCK
+    TL_MAY_BLOCK,
+    TL_MAY_PAST
 };
 
 /* tl_authority_cell is TL_MAY_NO for a type that is no entry about a case. */
@@ -56,5 +57,7 @@ const char *tl_may_words(enum tl_may cell);
 /* tl_case_holders gives the agencies that have or had custody, one bit for each member.  Of
  * placements before rules 16 the case knows only the last agency and those with a tradeline. */
 uint32_t tl_case_holders(const struct tl_case *c);
+/* tl_case_former_holders gives those of them that do not hold the debt now. */
+uint32_t tl_case_former_holders(const struct tl_case *c);
 
 #endif
