@@ -41,10 +41,10 @@ def expect_alarm(done, name):
     expect("alarm" in done.stdout, f"a {name} without the word: {done.stdout}")
 
 
-def payments(consortium, count, first):
+def entries(consortium, count, first):
+    """Entries that need no debt, each in a block of its own."""
     for number in range(first, first + count):
-        consortium["creditor"].run("submit", "PAYMENT", "--set", "amount_minor=100", case=f"{number:032x}",
-                                   date="2000-01-01", ref=f"payment {number}")
+        consortium["creditor"].run("submit", "AUDIT_ACCESS", "--set", f"who=clerk {number}", date="2000-01-01")
 
 
 def live(consortium, rng):
@@ -58,7 +58,7 @@ def live(consortium, rng):
         wait_until(lambda: position(consortium) == size or process.poll() is not None, 60, "the replica to catch up")
         bureau.kill()
         bureau.start()
-        payments(consortium, 3, 1)
+        entries(consortium, 3, 1)
         size = consortium.agree()["log_size"]
         wait_until(lambda: position(consortium) == size or process.poll() is not None, 60, "the replica to go on")
         process.send_signal(signal.SIGTERM)
@@ -76,7 +76,7 @@ def resumes(consortium):
         return json.loads(done.stdout)
 
     before = follow()
-    payments(consortium, 2, 10)
+    entries(consortium, 2, 10)
     size = consortium.agree()["log_size"]
     after = follow()
     expect(after["blocks"] == after["height"] - before["height"] > 0 and position(consortium) >= size,
@@ -114,7 +114,7 @@ def told_back(consortium, first):
     consortium.stop()
     keep(consortium)
     consortium.start()
-    payments(consortium, 4, first)
+    entries(consortium, 4, first)
     ahead = consortium.agree()["height"]
     expect_none(follow_once(consortium))
     consortium.stop()
@@ -123,7 +123,7 @@ def told_back(consortium, first):
     expect_alarm(follow_once(consortium), "rollback")
     number = first + 20
     while consortium.agree()["height"] <= ahead:
-        payments(consortium, 1, number)
+        entries(consortium, 1, number)
         number += 1
     expect_alarm(follow_once(consortium), "fork")
     sides = glob.glob(os.path.join(replica(consortium), "alarms", "fork-*.final"))
@@ -180,10 +180,10 @@ def invite(consortium):
 
 def told_by_checkpoints(consortium, first):
     """Blocks are as they were, but what the node signs of them is not."""
-    payments(consortium, 1, first)
+    entries(consortium, 1, first)
     consortium.agree()
     expect_none(follow_once(consortium))
-    payments(consortium, 3, first + 1)
+    entries(consortium, 3, first + 1)
     consortium.agree()
     expect_none(follow_once(consortium))
     for word, alarm in (("older", "rollback"), ("other", "fork")):
@@ -223,7 +223,7 @@ def followepochs(build, rng):
         consortium.start()
         consortium.replica = "third"
         expect_none(follow_once(consortium))
-        payments(consortium, 1, 200)
+        entries(consortium, 1, 200)
         consortium.agree()
         expect_alarm(follow_once(consortium), "divergence")
 
@@ -250,11 +250,11 @@ def repeated(build, rng):
     with Consortium(build, after_keys=make_repeaters) as consortium:
         consortium.start()
         bureau = consortium["bureau"]
-        payments(consortium, 2, 1)
+        entries(consortium, 2, 1)
         expect_none(follow_once(consortium))
         for number, member in enumerate(("agency-a", "bureau")):
             rotate(consortium, member, "consensus,log,cosign")
-            payments(consortium, 2, 10 * (number + 1))
+            entries(consortium, 2, 10 * (number + 1))
             expect_none(follow_once(consortium))
         ends = withheld(consortium)
         expect(len(ends) >= 2, f"no epoch ended with a repetition: {ends}")
@@ -279,7 +279,7 @@ def diverging(build):
         for node in consortium.nodes:
             node.program = os.path.join(consortium.build, "tests", "e2e", "tallyd_diverge")
         consortium.start()
-        payments(consortium, 1, 1)
+        entries(consortium, 1, 1)
         consortium.agree()
         done = follow_once(consortium)
         expect_alarm(done, "divergence")

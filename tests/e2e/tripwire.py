@@ -50,12 +50,11 @@ def serves_reads_only(consortium, node):
 def votes(consortium, without, number, expected):
     """Whether anything becomes final while that member is away."""
     consortium[without].kill()
-    argv = consortium["creditor"].command("submit", "PAYMENT", "--set", "amount_minor=100", case=f"{number:032x}",
-                                          date="2000-01-01", ref=f"vote {number}")
+    argv = consortium["creditor"].command("submit", "AUDIT_ACCESS", "--set", f"who=vote {number}", date="2000-01-01")
     with subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
                           stderr=subprocess.DEVNULL) as process:
         try:
-            final = process.wait(60 if expected else 2) in (0, 8)  # 8: nobody owes anything there, and that is final, too
+            final = process.wait(60 if expected else 2) == 0
         except subprocess.TimeoutExpired:
             process.kill()
             final = False
@@ -74,7 +73,7 @@ def stays_stopped(consortium, node):
     node.kill()
     node.start()
     wait_until(node.status, 30, f"{node.member} to start again")
-    follow.payments(consortium, 2, 2000)
+    follow.entries(consortium, 2, 2000)
     expect(node.height() == height, "a restart made a stopped member take blocks")
     expect(not votes(consortium, "agency-a", 2100, False), "a restart made a stopped member vote")
     serves_reads_only(consortium, node)
@@ -118,7 +117,7 @@ def wrong_program(consortium, bureau):
     bureau.program = os.path.join(consortium.build, "tests", "e2e", "tallyd_diverge")
     bureau.start()
     wait_until(bureau.status, 30, "the bureau to start")
-    found = stopped(bureau, lambda: follow.payments(consortium, 1, 1000))
+    found = stopped(bureau, lambda: follow.entries(consortium, 1, 1000))
     # What that program writes and nobody else does: the pair of 0x7e, 'x'.
     expect(found["key"] == "7e78", f"the key found is {found['key']}")
     expect(found["value-hash-certified"] == "none" and len(found["value-hash-here"]) == 64, f"the report is {found}")
@@ -135,7 +134,7 @@ def late(consortium, bureau, rng):
     bureau.stop()
     flip_accounts(consortium, bureau)
     small.import_log(consortium, small.log(consortium, "away.csv", 5, rng))
-    follow.payments(consortium, 3, 3000)
+    follow.entries(consortium, 3, 3000)
     bureau.start()
     found = wait_until(lambda: report(bureau), 90, "the bureau to stop while it catches up")
     expect(found["damaged-key"].startswith("6c"), f"the key found is no account's: {found}")

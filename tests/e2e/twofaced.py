@@ -43,7 +43,7 @@ def twofaced(build, rng):
         consortium.start("agency-a", "agency-b")
         small.fill(consortium, 20, rng)
         recorded = wait_until(lambda: evidence(creditor, "on record"), 60, "the liar to be on record")
-        follow.payments(consortium, 30, 100)
+        follow.entries(consortium, 30, 100)
         recorded = wait_until(lambda: on_record_enough(creditor), 120, "evidence to be on record")
         sound(recorded)
         shown_with_both_signatures(creditor, recorded)
