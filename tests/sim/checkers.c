@@ -668,6 +668,7 @@ static void check_ledger(struct host *host)
     }
     check_once(host);
     check_guilt(host);
+    workload_check(host);
     if (tl_books_check(&books, tl_chain_state(host->node->chain), &why) != TL_OK)
         fail_history(sim, SIM_DISAGREEMENT, "machine %u: the books: %.100s", host->index, why);
     sim->result.leaves = tl_chain_tip(host->node->chain)->log_size;

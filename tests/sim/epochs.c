@@ -76,6 +76,7 @@ void sim_draft(struct sim *sim, uint64_t epoch, struct consortium_draft *draft)
     draft->genesis.accept_weak_quorum = true;
     draft->genesis.delta_ms = sim->options.delta_ms;
     draft->genesis.created_ms = EPOCH_MS;
+    draft->genesis.rules = rules_of(&sim->options, epoch);
     add_node_keys(draft);
 }
 
@@ -105,6 +106,7 @@ struct tl_bytes sim_plan(struct sim *sim, uint64_t epoch, struct tl_hash *hash)
                                  .removed = shape.removed};
 
     sim_draft(sim, epoch, &draft);
+    draft.form = rules_of(&sim->options, epoch - 1); /* the rules that judge the plan */
     draft.genesis.drift_ms += (uint32_t)epoch;
     for (uint32_t m = 0; m < shape.count; m++)
         memcpy(draft.member[m].consensus_key.b, sim_consensus_key(sim, m, epoch)->b + TL_SEED_BYTES,

@@ -164,6 +164,8 @@ void options_draw(struct options *options, uint64_t seed, uint32_t version)
     }
     if (version >= DRAW_SMALL)
         draw_losses(sim, options);
+    if (version >= DRAW_RULES && options->epochs != 0 && pick(sim, 2) == 0)
+        options->adopts_in = 1 + pick(sim, options->epochs);
     free(sim);
 }
 
@@ -191,6 +193,11 @@ struct shape shape_of(const struct options *o, uint64_t epoch)
         s.quorum =
             ((uint32_t)__builtin_popcount(s.voters & (o->twins | o->liars)) + voting) / 2 + 1;
     return s;
+}
+
+uint32_t rules_of(const struct options *o, uint64_t epoch)
+{
+    return epoch < o->adopts_in ? RULES_UNGUARDED : TL_RULES_NEWEST;
 }
 
 bool within_safety(const struct options *o)

@@ -79,6 +79,7 @@ enum lie {
     X(calm_ms, "longest delay of a frame once all is healed")                                      \
     X(patience_s, "all must be final so long after that")                                          \
     X(epochs, "changes of keys, limits and members that a quorum agrees on")                       \
+    X(adopts_in, "the epoch in which the newest rules replace rules 15; 0: they hold at once")     \
     X(newcomers, "so many of the last members join in epoch 1")                                    \
     X(suspended, "bitmap of members without a vote in odd epochs")                                 \
     X(removed, "bitmap of members that are removed in epoch 2")                                    \
@@ -95,7 +96,10 @@ enum lie {
  * what it meant. */
 #define DRAW_FIRST 1u
 #define DRAW_SMALL 3u /* ledgers of two or three, lost machines, clocks that leap */
-#define DRAW_NOW   3u
+#define DRAW_RULES 4u /* ledgers that begin under rules 15 */
+#define DRAW_NOW   4u
+
+#define RULES_UNGUARDED 15u /* the last under which anybody could pay on any debt */
 
 struct options {
     uint64_t seed;
@@ -252,6 +256,7 @@ struct client {
     uint64_t nonce;
     uint64_t asked_ms;
     uint32_t next_host;
+    uint32_t engaged; /* it has dealt with the members below this one */
     bool waiting;
     struct tl_hash id;
     size_t len;
@@ -298,6 +303,9 @@ enum verdict {
     X(height, "blocks final")                                                                      \
     X(leaves, "leaves")                                                                            \
     X(acked, "envelopes acknowledged")                                                             \
+    X(payments, "payments that took effect")                                                       \
+    X(turned_away, "entries of strangers or on missing debts")                                     \
+    X(adoptions, "histories that went from rules 15 to the newest")                                \
     X(views, "views")                                                                              \
     X(epochs, "epochs begun")                                                                      \
     X(joined, "members that joined")                                                               \
@@ -439,6 +447,7 @@ struct shape {
     uint32_t quorum;
 };
 struct shape shape_of(const struct options *options, uint64_t epoch);
+uint32_t rules_of(const struct options *options, uint64_t epoch);
 
 /* disk.c */
 void disk_init(struct sim_disk *disk, struct host *host);
@@ -493,7 +502,6 @@ void net_peers_up(struct host *host);
 bool lie_about(struct host *from, uint32_t to, uint32_t number, struct tl_bytes body);
 void net_carry(struct host *from, uint32_t to, uint32_t number, struct tl_bytes body);
 
-/* clients.c */
 /* epochs.c: who changes what, when a history has epochs. */
 const struct tl_seckey *sim_consensus_key(struct sim *sim, uint32_t member, uint64_t epoch);
 const struct tl_seckey *sim_node_key(uint32_t member, struct tl_pubkey *pub);
@@ -502,6 +510,14 @@ void sim_draft(struct sim *sim, uint64_t epoch, struct consortium_draft *draft);
 void sim_everyone(struct sim *sim);
 /* The plan of an epoch, from 1 to options.epochs. */
 struct tl_bytes sim_plan(struct sim *sim, uint64_t epoch, struct tl_hash *hash);
+
+/* workload.c */
+/* The entries of the envelope that the client has at hand, kept in `memory`. */
+struct tl_list workload_write(struct sim *sim, uint32_t client, struct tl_buf *memory);
+/* At the end: what had to be denied had no effect.  Also counts what had. */
+void workload_check(struct host *host);
+
+/* clients.c */
 void client_turn(struct sim *sim, uint32_t index);
 void client_hears(struct sim *sim, uint32_t index, struct tl_bytes reply);
 bool clients_done(const struct sim *sim);

@@ -176,6 +176,7 @@ static void count_up(struct sim *sim)
         r->removed += bits(now.removed & ~before.removed);
     }
     r->epochs = sim->epoch;
+    r->adoptions = o->adopts_in != 0 && sim->epoch >= o->adopts_in;
     r->forks = r->forked;
     r->live = within_liveness(o);
     r->twins = bits(o->twins);
