@@ -7,6 +7,7 @@
 
 #include "rig.h"
 #include "tl/check.h"
+#include "tl/engagement.h"
 #include "tl/genesis_schema.h"
 #include "tl/policy_yaml.h"
 
@@ -194,17 +195,6 @@ static void fill(struct made *made, const struct tl_record *record, uint8_t *out
 
 /* ---- entries -------------------------------------------------------------- */
 
-static bool may_write(uint32_t member, const struct tl_type_info *type)
-{
-    static const uint16_t roles[RIG_MEMBERS] = {
-        [CITY] = TL_ROLE_CREDITOR,    [NORTH] = TL_ROLE_AGENCY | TL_ROLE_LAW_FIRM,
-        [SOUTH] = TL_ROLE_AGENCY,     [BUREAU] = TL_ROLE_BUREAU,
-        [BUYER] = TL_ROLE_DEBT_BUYER,
-    };
-
-    return (type->roles & roles[member]) != 0;
-}
-
 static bool well_formed(const struct tl_entry *entry, const union tl_body *body)
 {
     static uint8_t bytes[70000];
@@ -213,6 +203,15 @@ static bool well_formed(const struct tl_entry *entry, const union tl_body *body)
 
     return tl_entry_encode(&out, entry, body) &&
            tl_entry_decode(&again, NULL, NULL, tl_buf_bytes(&out)) == TL_OK;
+}
+
+static uint32_t type_count(void)
+{
+    uint32_t count = 0;
+
+    while (tl_type_at(count) != NULL)
+        count++;
+    return count;
 }
 
 /* Half of what is said is what is said most. */
@@ -229,7 +228,7 @@ static const struct tl_type_info *type_of(struct feed *feed)
         TL_ENTRY_LISTED,           TL_ENTRY_DUE_DATE,         TL_ENTRY_UNDO};
 
     if (take(feed, 2) == 0)
-        return tl_type_at(take(feed, 200));
+        return tl_type_at(take(feed, type_count()));
     return tl_type_find((uint16_t)usual[take(feed, sizeof usual / sizeof usual[0])]);
 }
 
@@ -255,7 +254,7 @@ static enum tl_type answer_to(enum tl_type said)
 }
 
 /* Whose word it is, as far as the case tells. */
-static uint32_t author_of(struct feed *feed, const struct tl_case *c,
+static uint32_t author_of(const struct rig *rig, struct feed *feed, const struct tl_case *c,
                           const struct tl_type_info *type)
 {
     uint32_t member = take(feed, 4) == 0                        ? take(feed, RIG_MEMBERS)
@@ -264,7 +263,7 @@ static uint32_t author_of(struct feed *feed, const struct tl_case *c,
                       : take(feed, 3) == 0                      ? c->holder
                                                                 : c->owner;
 
-    while (!may_write(member, type))
+    while ((type->roles & rig->roles[member]) == 0)
         member = (member + 1) % RIG_MEMBERS;
     return member;
 }
@@ -273,6 +272,115 @@ struct said {
     enum tl_type type;
     uint32_t case_no;
 };
+
+/* ---- what other parties record ---- */
+
+/* Bytes would hardly ever name an entry that waits for the owner, so the log is watched. */
+static struct review {
+    struct tl_body_overrule body; /* without its texts */
+    char member[TL_MEMBER_ID_MAX + 1];
+    char payment[TL_EXT_REF_MAX + 1];
+    struct tl_id case_id;
+} last_entry, due;
+
+static void text_keep(char *to, struct tl_bytes text)
+{
+    if (text.len != 0)
+        memcpy(to, text.ptr, text.len);
+    to[text.len] = '\0';
+}
+
+static void see_entry(void *host, const struct tl_entry *entry, const union tl_body *body)
+{
+    const struct rig *rig = host;
+    struct tl_bytes payment = TL_BYTES_NONE;
+
+    last_entry = (struct review){.body = {.entry_leaf = rig->leaves - 1, .about = entry->type},
+                                 .case_id = entry->case_id};
+    if (entry->type == TL_ENTRY_PAYMENT) {
+        payment = body->payment.payment.len != 0 ? body->payment.payment : entry->ext_ref;
+        last_entry.body.amount_minor = body->payment.amount_minor;
+    } else if (entry->type == TL_ENTRY_PAYMENT_SHARE) {
+        payment = body->share.payment.len != 0 ? body->share.payment : entry->ext_ref;
+        last_entry.body.amount_minor = body->share.amount_minor;
+    } else if (entry->type == TL_ENTRY_PAYMENT_REVERSAL) {
+        payment = body->reversal.payment;
+        last_entry.body.amount_minor = body->reversal.fee_minor;
+    }
+    text_keep(last_entry.payment, payment);
+}
+
+static void see_decision(void *host, const struct tl_decision *decision, const union tl_body *body)
+{
+    (void)host;
+    if (decision->type != TL_DECISION_REVIEW_DUE)
+        return;
+    due = last_entry;
+    text_keep(due.member, body->review_due.member);
+}
+
+static void answer_review(struct rig *rig, struct feed *feed, int32_t today)
+{
+    struct review asked = due;
+    struct tl_entry entry = {
+        .type = TL_ENTRY_OVERRULE, .case_id = asked.case_id, .value_date = today};
+    const struct tl_body_reviewed stands = {asked.body.entry_leaf};
+    struct tl_case c;
+
+    due = (struct review){0};
+    TL_CHECK(tl_case_load(&c, rig->state, &asked.case_id) == TL_OK);
+    asked.body.member = tl_bytes_str(asked.member);
+    asked.body.payment = tl_bytes_str(asked.payment);
+    asked.body.note = tl_bytes_str("untrue");
+    if (take(feed, 4) == 0) {
+        entry.type = TL_ENTRY_REVIEWED;
+        rig_put(rig, c.owner, &entry, &stands);
+    } else {
+        rig_put(rig, c.owner, &entry, &asked.body);
+    }
+}
+
+/* The buyer is also everybody's processor, gateway and administrator. */
+static void engage(struct rig *rig, uint32_t client, bool active, int32_t today)
+{
+    const struct tl_body_engagement body = {tl_bytes_str("buyer"), active};
+
+    rig_send(rig, client, TL_ENTRY_ENGAGEMENT, 0, today, NULL, &body);
+}
+
+static void match(struct rig *rig, uint32_t owner, uint32_t case_no, int32_t today)
+{
+    const struct tl_body_person_match body = {.key = {{7}}};
+
+    rig_send(rig, owner, TL_ENTRY_PERSON_MATCH, case_no, today, NULL, &body);
+}
+
+/* Answers and engagements, which rules 16 brought.  False: this step is another entry's. */
+static bool write_among_parties(struct rig *rig, struct feed *feed, int32_t today)
+{
+    const uint32_t case_no = 1 + take(feed, CASES);
+    const struct tl_id id = rig_id(case_no);
+    const uint32_t what = take(feed, 32);
+    struct tl_case c;
+
+    if (what < 8 && due.member[0] != '\0') {
+        answer_review(rig, feed, today);
+    } else if (what == 8) {
+        const uint32_t client = take(feed, SOUTH + 1);
+
+        engage(rig, client, take(feed, 3) != 0, today);
+    } else if (what > 16 && tl_case_load(&c, rig->state, &id) == TL_OK && c.unconfirmed) {
+        struct tl_body_report_answer body = {.report = 1 + take(feed, 3)};
+
+        body.confirmed = take(feed, 2) == 0;
+        rig_send(rig, c.owner, TL_ENTRY_REPORT_ANSWERED, case_no, today, NULL, &body);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+/* ---- any entry ---- */
 
 static void write_one(struct rig *rig, struct feed *feed, int32_t today, struct said *last)
 {
@@ -296,7 +404,7 @@ static void write_one(struct rig *rig, struct feed *feed, int32_t today, struct 
         type = tl_type_find(TL_ENTRY_AGREEMENT); /* the first word of it */
     }
     made = (struct made){feed, tl_buf(lists, sizeof lists), today, tl_case_balance(&c)};
-    member = author_of(feed, &c, type);
+    member = author_of(rig, feed, &c, type);
     *last = (struct said){(enum tl_type)type->code, case_no};
     entry.type = type->code;
     entry.ext_ref = tl_bytes_str(words[NAMES_FROM + take(feed, NAMES)]);
@@ -414,7 +522,8 @@ static void policy_make(struct rig *rig, struct feed *feed)
 /* ---- a history ------------------------------------------------------------- */
 
 /* The law of the other place was looked up, and has no rules of its own. */
-static void agree(struct rig *rig, uint32_t no, const char *policy, const char *place)
+static void agree(struct rig *rig, uint32_t owner, uint32_t no, const char *policy,
+                  const char *place)
 {
     const struct tl_body_agreement body = {.product = tl_bytes_str("credit-card"),
                                            .jurisdiction = tl_bytes_str(place),
@@ -424,7 +533,7 @@ static void agree(struct rig *rig, uint32_t no, const char *policy, const char *
                                            .due_on = DUE,
                                            .principal_minor = 150000};
 
-    rig_send(rig, CITY, TL_ENTRY_AGREEMENT, no, OPENED, NULL, &body);
+    rig_send(rig, owner, TL_ENTRY_AGREEMENT, no, OPENED, NULL, &body);
 }
 
 static void begin(struct rig *rig, uint32_t rules)
@@ -432,12 +541,15 @@ static void begin(struct rig *rig, uint32_t rules)
     const struct tl_body_standing standing = {.accepts = true, .from_on = OPENED};
 
     rig_open(rig, 0, 1);
+    rig_roles(rig, BUYER, TL_ROLE_DEBT_BUYER | TL_ROLES_ENGAGED);
     rig_rules(rig, rules);
     rig_day(rig, OPENED - 1);
     rig_publish(rig, shipped());
     rig_send(rig, NORTH, TL_ENTRY_PLACEMENT_STANDING, 0, OPENED, NULL, &standing);
-    agree(rig, 1, "us-consumer", "US-XX");
+    agree(rig, CITY, 1, "us-consumer", "US-XX");
     rig_terms(rig, 1, OPENED, 1899);
+    if (rules != OLD_RULES)
+        engage(rig, CITY, true, OPENED);
 }
 
 /* Every history goes on from the same beginning, in an overlay that is thrown away; some by the
@@ -456,6 +568,8 @@ static void again(struct rig *rig, bool old)
     tl_arena_init(&rig->arena, memory, sizeof memory);
     rig->state = tl_overlay_new(&rig->arena, from->state, NULL);
     rig->decisions = 0;
+    rig->watch = (struct rig_watch){.entry = see_entry, .decision = see_decision, .host = rig};
+    due = (struct review){0};
 }
 
 /* A case stands where something can still happen to it: with an agency that has it, before a
@@ -481,15 +595,25 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     struct feed feed = {data, size};
     struct said last = {(enum tl_type)0, 0};
     int32_t today = OPENED;
-    bool old = take(&feed, 3) == 0;
+    const uint32_t kind = take(&feed, 6);
+    const bool old = kind % 3 == 0;
+    const bool among_parties = kind >= 3;
     struct rig rig;
 
     again(&rig, old);
     policy_make(&rig, &feed);
-    agree(&rig, 2, "eager", "IT");
+    agree(&rig, CITY, 2, "eager", "IT");
+    if (among_parties && !old) { /* two owners have debts of one person */
+        agree(&rig, BUYER, 3, "us-consumer", "US-XX");
+        match(&rig, CITY, 1, today);
+        match(&rig, BUYER, 3, today);
+    }
     for (uint32_t i = 0; i < STEPS_MAX && feed.left > 0; i++) {
         if (rig.genesis.rules == OLD_RULES && take(&feed, 20) == 0)
             rig_rules(&rig, TL_RULES_NEWEST); /* the members take them up */
+        if (among_parties && rig.genesis.rules != OLD_RULES &&
+            write_among_parties(&rig, &feed, today))
+            continue;
         if (take(&feed, 6) != 0) {
             write_one(&rig, &feed, today, &last);
             continue;
