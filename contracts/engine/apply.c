@@ -574,12 +574,23 @@ void tl_entry_rerun(struct run *r, struct work *w, const struct tl_entry *e,
     tl_held_wake(w, r->clock.closed_on + 1);
 }
 
-/* A former holder's letter or call is evidence: it is judged, and moves nothing in the case.  Of
- * several placements the case knows only when the last one ended. */
+/* Of several placements the case knows only when the last one ended.  An end that was recorded
+ * after the act blames nobody. */
+static bool may_have_held(struct run *r, const struct work *w, const struct tl_entry *e)
+{
+    const struct tl_act act = tl_act_of_entry(r, w, e);
+    struct known_case known;
+
+    return e->value_date <= w->c.custody_until_on ||
+           (tl_case_as_known(r, w, &act, &known) &&
+            known.c.custody_until_on != w->c.custody_until_on);
+}
+
+/* A former holder's letter or call is evidence: it is judged, and moves nothing in the case. */
 static void past_contact(struct run *r, struct work *w, const struct tl_entry *e,
                          const union tl_body *body)
 {
-    const bool in_custody = e->value_date <= w->c.custody_until_on;
+    const bool in_custody = may_have_held(r, w, e);
 
     if (!in_custody) { /* it may be sent again if the debt comes back to the member */
         tl_finding(r, w, TL_DECISION_VIOLATION, e->type, TL_STRANGER_SAYS);

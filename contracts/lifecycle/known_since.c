@@ -80,7 +80,8 @@ static const struct field {
               AT(OF_DEALING, tl_dealing, sms_until_on, FORM_VALUE),
               AT(OF_DEALING, tl_dealing, others_until_on, FORM_VALUE),
               AT(OF_DEALING, tl_dealing, agreed, FORM_BITS),
-              AT(OF_DEALING, tl_dealing, revoked, FORM_BITS)};
+              AT(OF_DEALING, tl_dealing, revoked, FORM_BITS),
+              AT(OF_CASE, tl_case, custody_until_on, FORM_VALUE)};
 #define FIELDS ((uint8_t)(sizeof fields / sizeof fields[0]))
 
 /* One value of a case: a field, for one debtor, and for one member's dealings with them. */
