@@ -594,13 +594,13 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	paid or request. It sets no hold: record a death or a cease request first.
 
 *tally engage* MEMBER [--end]
-	Let a processor, gateway or administrator record on your debts.
+	Let a processor or other service record on your debts.
 
 	This covers every debt that you own or hold, and gives no right to read one. After --end, the member can still
 	correct the payments that it received.
 
 *tally engagements*
-	List the members that you have engaged, or that need an engagement.
+	List who is engaged by you, or needs to be.
 
 	A member needs one if it has recorded on your debts and is not engaged. Check this before the ledger adopts
 	rules 16.

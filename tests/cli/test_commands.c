@@ -17,7 +17,7 @@
 
 struct said {
     int code;
-    char text[262144]; /* standard output and error together */
+    char text[1u << 20]; /* standard output and error together */
 };
 
 static void tally(struct said *said, const char *words)

@@ -127,7 +127,7 @@ def payments(tally):
     done = run(tally, "import", bank, "--map", "bank.yaml", "--json", code=8)
     counts = json.loads(done[:done.rindex("}") + 1])
     # 12 payments come in: one names two invoices, one an invoice that is not on the list.
-    expect(counts["rejected"] == 11 and counts["sent"] == 0 and counts["violations"] == 1, done)
+    expect(counts["rejected"] == 11 and counts["sent"] == 0 and counts["denied"] == 1, done)
     expect(before == owed(tally), f"{before - owed(tally)} was paid twice")
     with open(counts["quarantine"], encoding="utf-8") as kept:
         expect("there are several cases in" in kept.read(), "nothing says why a payment was kept back")

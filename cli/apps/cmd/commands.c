@@ -38,7 +38,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_version,
      }},
     {"policies and compliance rules",
-     "rules",
+     "policies",
      {
          &tl_cmd_policy_check,
          &tl_cmd_policy_show,

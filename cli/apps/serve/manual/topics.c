@@ -41,7 +41,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/cases*", "/help/staff/cases"},
     {"/customers/*", "/help/staff/cases#see-what-a-customer-owes"},
     {"/forms/payment", "/help/guides/payments"},
-    {"/reviews", "/help/guides/other-parties"},
+    {"/reviews*", "/help/guides/other-parties"},
     {"/forms/invoice", "/help/guides/payments#record-one-invoice"},
     {"/forms/*", "/help/guides/payments"},
 
@@ -61,6 +61,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/settings/sending*", "/help/staff/settings#start-sending"},
     {"/settings/schedule", "/help/staff/settings#change-the-schedule"},
     {"/settings/templates*", "/help/staff/settings#change-a-messages-wording"},
+    {"/settings/rules", "/help/operate/upgrade#as-the-only-member"},
     {"/settings/members", "/help/staff/settings#name-the-members"},
     {"/settings/staff*", "/help/staff/users"},
     {"/settings/tokens*", "/help/staff/users#give-a-program-access"},
