@@ -6,6 +6,7 @@
 #include "base/tell.h"
 #include "client/business_date.h"
 #include "client/outcome.h"
+#include "client/requests.h"
 #include "known.h"
 #include "other_debtors.h"
 #include "people_behind.h"
@@ -13,6 +14,7 @@
 
 #include "tl/check.h"
 #include "tl/clock.h"
+#include "tl/receipt.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -195,13 +197,31 @@ static enum tl_status days_finish(struct tl_submitter *s, struct tl_why *why)
 
 /* ---- what came of it ---- */
 
+/* Without a part in the case, a member can read its own entry only from the receipt. */
+static enum tl_status own_leaf(struct tl_client *client, uint64_t index, struct tl_leaf *leaf,
+                               struct tl_why *why)
+{
+    struct tl_receipt receipt;
+    struct tl_blob blob;
+    enum tl_status status = tl_outcome_leaf(client, index, leaf, why);
+
+    if (status != TL_ERR_DENIED)
+        return status;
+    *why = (struct tl_why){0};
+    status = tl_ask_receipt(client, &(struct tl_leaf_query){index}, &blob, why);
+    if (status == TL_OK && (tl_record_decode(&tl_receipt_record, &receipt, blob.bytes) != TL_OK ||
+                            tl_record_decode(&tl_leaf_record, leaf, receipt.leaf) != TL_OK))
+        return tl_undecodable(NULL, why);
+    return status;
+}
+
 /* The entry a fault is about, as the file's entries are told apart. */
 static enum tl_status ref_of(struct tl_client *client, uint64_t index, struct tl_hash *ref,
                              struct tl_why *why)
 {
     struct tl_leaf leaf = {0};
     struct tl_entry entry = {0};
-    enum tl_status status = tl_outcome_leaf(client, index, &leaf, why);
+    enum tl_status status = own_leaf(client, index, &leaf, why);
 
     if (status == TL_OK && tl_record_decode(&tl_entry_record, &entry, leaf.bytes) != TL_OK)
         status = tl_undecodable(NULL, why);
