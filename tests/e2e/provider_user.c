@@ -14,11 +14,10 @@ static void print(struct tl_json *line)
 static enum tl_status take(void *host, const struct tl_inbound *event, struct tl_why *why)
 {
     static const char *const kinds[] = {
-        [TL_INBOUND_REPLY] = "reply",          [TL_INBOUND_AUTOMATIC] = "automatic",
-        [TL_INBOUND_OPT_OUT] = "opt_out",      [TL_INBOUND_BOUNCE] = "bounce",
-        [TL_INBOUND_FAILED] = "failed",        [TL_INBOUND_DELIVERED] = "delivered",
-        [TL_INBOUND_CALL_ENDED] = "call_ended",
-        [TL_INBOUND_REFUSED] = "refused"};
+        [TL_INBOUND_REPLY] = "reply",           [TL_INBOUND_AUTOMATIC] = "automatic",
+        [TL_INBOUND_OPT_OUT] = "opt_out",       [TL_INBOUND_BOUNCE] = "bounce",
+        [TL_INBOUND_FAILED] = "failed",         [TL_INBOUND_DELIVERED] = "delivered",
+        [TL_INBOUND_CALL_ENDED] = "call_ended", [TL_INBOUND_REFUSED] = "refused"};
     struct tl_json *line = tl_json_object();
 
     (void)host;

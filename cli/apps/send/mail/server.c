@@ -42,10 +42,9 @@ static enum tl_status token_of(const void *app, const char *refused, char **out,
 
     if (status == TL_OK)
         return TL_OK;
-    return tl_why_set(why, status, "%s%s", cause.text,
-                      status == TL_ERR_REFUSED
-                          ? "; sign in under Settings > Sending, or: tally send login"
-                          : "");
+    return tl_why_set(
+        why, status, "%s%s", cause.text,
+        status == TL_ERR_REFUSED ? "; sign in under Settings > Sending, or: tally send login" : "");
 }
 
 enum tl_status tl_server_client(struct tl_mail_client **out, const char *url,
