@@ -236,7 +236,8 @@ static bool review(struct run *r, struct work *w, const struct tl_entry *e, cons
 
     one.lifted = before->guards & ~tl_guards_of(w, before->debtor);
     one.ended = !before->ended && tl_case_ended(&w->c) && !paid;
-    if (one.lifted == 0 && !one.ended && !decides_bankruptcy(e->type) && before->holder)
+    if (one.lifted == 0 && !one.ended && !decides_bankruptcy(e->type) && before->holder &&
+        e->type != TL_ENTRY_VAULT_PUT)
         return false;
     if (!before->holder && (is_routine(e->type) || (moves_payment(e->type) && !paid)))
         return false;

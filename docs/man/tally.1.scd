@@ -104,7 +104,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Every node refuses the key from the block in which the revocation is final. Entries signed with it after that
 	are recorded, but have no effect.
 
-*tally status*
+*tally status* [--check]
 	Show a node's height, health and what it is waiting for.
 
 *tally members*

@@ -516,6 +516,21 @@ static void a_backdated_fact_leaves_a_week_to_meet_its_deadline(void **state)
     }
 }
 
+static void the_owner_reviews_the_holders_change_of_personal_data(void **state)
+{
+    (void)state;
+    for (uint32_t rules = 15; rules <= 16; rules++) {
+        begin_under(rules);
+        seen.reviews = 0;
+        says(CITY, TL_ENTRY_VAULT_PUT, &(struct tl_body_vault){1, {{1}}});
+        says(NORTH, TL_ENTRY_VAULT_PUT, &(struct tl_body_vault){9, {{2}}}); /* denied */
+        assert_int_equal(seen.reviews, 0);
+        says(NORTH, TL_ENTRY_VAULT_PUT, &(struct tl_body_vault){2, {{2}}});
+        assert_int_equal(seen.reviews, rules == 16);
+        end();
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -530,6 +545,7 @@ int main(void)
         cmocka_unit_test(a_protection_that_the_holder_lifted_comes_back),
         cmocka_unit_test(only_the_owner_undoes_and_only_with_a_reason),
         cmocka_unit_test(anothers_backdated_fact_blames_nobody_before_it_came),
+        cmocka_unit_test(the_owner_reviews_the_holders_change_of_personal_data),
         cmocka_unit_test(within_a_day_the_clock_decides),
         cmocka_unit_test(a_backdated_fact_leaves_a_week_to_meet_its_deadline)};
 

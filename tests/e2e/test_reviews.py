@@ -86,6 +86,37 @@ def false_discharge(ledger):
             expect("The owner undoes an entry" in text.read(), f"the dossier of {number} lacks the undo")
 
 
+def changed_data(ledger):
+    def invoice(number, *details):
+        said = ledger.run(OWNER, "invoice", number, "10", "--due", today(), "--customer", "C1", *details).stderr
+        return said, {row["name"]: row["value"] for row in ledger.ask(OWNER, "vault", "get", number, "--purpose", "test")}
+
+    def agency_stores(*fields):
+        ledger.level(OWNER, AGENCY)
+        wait_until(lambda: ledger.run(AGENCY, "vault", "get", case, "--purpose", "test", code=None).returncode == 0, 60, "the data")
+        ledger.run(AGENCY, "vault", "put", case, "--add", *(word for field in fields for word in ("--field", field)))
+        ledger.level(AGENCY, OWNER)
+        wait_until(lambda: ledger.run(OWNER, "vault", "get", case, "--purpose", "test", code=None).returncode == 0, 60, "the change")
+
+    invoice("V-1", "--name", "Alder", "--email", "own@example.com", "--state", "TX")
+    case = ledger.ask(OWNER, "case", "show", "V-1")["id"]
+    ledger.run(OWNER, "placement", "offer", "V-1", AGENCY)
+    ledger.level(OWNER, AGENCY)
+    ledger.run(AGENCY, "placement", "accept", "--all")
+    agency_stores("employer=Mill")
+    same(invoice("V-2")[1].get("email"), "own@example.com", "what the owner gave")
+    ledger.run(OWNER, "submit", "ADJUSTMENT", "--case", "V-2", "--date", today(), "--set", "bucket=principal", "--set", "amount_minor=-1000")
+    agency_stores("name=Nobody")
+    row, = waiting(ledger)
+    same((row["type"], row["undoable"]), ("VAULT_PUT", False), "the item")
+    expect("changed by agency-a" in ledger.run(OWNER, "case", "timeline", "V-1").stdout, "the timeline hides the change")
+    expect("tally vault put" in ledger.run(OWNER, "review", "undo", str(row["record"]), "--reason", "no", code=6).stderr, "no remedy")
+    said, got = invoice("V-3")
+    expect("another member" in said and "name" not in got, f"before the review: {said} {got}")
+    ledger.run(OWNER, "review", "accept", str(row["record"]))
+    same(invoice("V-4")[1].get("name"), "Nobody", "after the review")
+
+
 def reviews(build, _):
     with Agencies(build, today(-1), MEMBERS[:2], seats=2) as ledger:
         ledger.environment["TZ"] = "UTC"
@@ -104,3 +135,4 @@ def reviews(build, _):
             answers(ledger, ours)
             agency_is_told(ledger, theirs)
         false_discharge(ledger)
+        changed_data(ledger)

@@ -23,7 +23,10 @@ static void missing_records_make_no_file(void **state)
     (void)state;
     lose_a_debit_file();
     has(text(tally_exits(11, "bank debit"), "error.text"), "records are missing");
+    tally("status");
+    has(text(tally_exits(11, "status --check"), "records_problems"), "records are missing");
     same(text(tally("records recover --yes"), "records"), "empty");
+    tally("status --check");
     tally("debit setup ach " ACH);
     collect("06-09", "");
 }

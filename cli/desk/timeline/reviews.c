@@ -61,7 +61,11 @@ enum { RECORD, UNDOABLE = 10, BODY, CURRENCY };
 static void describe(struct tl_json *to, const struct tl_json *body, int64_t currency)
 {
     const char *type = tl_json_get_str(to, "type");
-    const struct tl_sentence *sentence = tl_sentence_of(type, body);
+    static const struct tl_sentence replaced = {
+        "VAULT_PUT", NULL, TL_TOPIC_OTHER, "Personal data or notes changed",
+        "Check the name and address. If they are wrong, enter them again before you accept."};
+    const struct tl_sentence *sentence =
+        strcmp(type, replaced.type) == 0 ? &replaced : tl_sentence_of(type, body);
     struct tl_line line = {.currency = currency};
 
     if (sentence != NULL) {

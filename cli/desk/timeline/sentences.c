@@ -1,9 +1,14 @@
 /* What each type of record says to people. */
 #include "line.h"
 
+#include "tl/entry.h"
+
+#include <stdlib.h>
 #include <string.h>
 
 #define OVERRULED "It was record {entry_leaf}, by {member}. Reason: {note}"
+
+_Static_assert(TL_ENTRY_VAULT_PUT == 16010, "a sentence names this type by its number");
 
 /* The first that fits counts. */
 static const struct tl_sentence sentences[] = {
@@ -89,6 +94,8 @@ static const struct tl_sentence sentences[] = {
     {"OVERRULE", "about=BANKRUPTCY_DISCHARGED", TL_TOPIC_PROTECTION, "The owner undid a discharge",
      OVERRULED},
     {"OVERRULE", NULL, TL_TOPIC_PROTECTION, "The owner undid an earlier entry", OVERRULED},
+    {"REVIEW_DUE", "about=16010", TL_TOPIC_OTHER, "Personal data or notes changed by {member}",
+     NULL},
     {"REVIEW_DUE", NULL, TL_TOPIC_BOOKKEEPING, "The owner was asked to review this", NULL},
     {"REVIEWED", NULL, TL_TOPIC_BOOKKEEPING, "The owner accepted record {entry_leaf}", NULL},
     {"PROMISE_TO_PAY", NULL, TL_TOPIC_DEAL, "Promised to pay {amount_minor}[ by {pay_by_on}]",
@@ -282,7 +289,7 @@ static bool fits(const char *when, const struct tl_json *body)
         const size_t len = strcspn(when, " ");
         const char *value;
         char key[24];
-        int64_t number;
+        int64_t number = 0;
         bool truth;
 
         (void)snprintf(key, sizeof key, "%.*s", (int)name, when);
@@ -291,8 +298,11 @@ static bool fits(const char *when, const struct tl_json *body)
             value = truth ? "true" : "false";
         if (tl_json_number(tl_json_get(body, key), &number))
             value = number == 0 ? "0" : "other";
-        if (value == NULL ||
-            !tl_bytes_eq(tl_bytes_str(value), tl_bytes(when + name + 1u, len - name - 1u)))
+        if (number != 0 && number == strtoll(when + name + 1u, NULL, 10))
+            value = when + name + 1u;
+        else if (value != NULL && strlen(value) != len - name - 1u)
+            return false;
+        if (value == NULL || strncmp(value, when + name + 1u, len - name - 1u) != 0)
             return false;
         when += len + (when[len] == ' ');
     }

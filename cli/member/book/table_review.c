@@ -10,6 +10,7 @@ static struct tl_cell type_of(const struct tl_book_leaf *leaf)
 
 static void put_asked(struct tl_casebook *book, const struct tl_book_leaf *leaf)
 {
+    const struct tl_cell of_case[] = {leaf->case_id};
     const struct tl_cell cells[] = {leaf->cause,
                                     leaf->case_id,
                                     type_of(leaf),
@@ -17,6 +18,11 @@ static void put_asked(struct tl_casebook *book, const struct tl_book_leaf *leaf)
                                     tl_book_word(leaf->body, "owner"),
                                     tl_cell_int(tl_json_get_bool(leaf->body, "undoable"))};
 
+    /* The vault has only the newest version, so only that one can be checked. */
+    if (tl_json_get_int(leaf->body, "about") == TL_ENTRY_VAULT_PUT)
+        TL_BOOK_RUN(
+            book, "DELETE FROM review WHERE case_id = ? AND type = 'VAULT_PUT' AND answer IS NULL",
+            of_case);
     TL_BOOK_RUN(book,
                 "INSERT INTO review (leaf, case_id, type, member, owner, undoable) VALUES (?, ?, ?,"
                 " ?, ?, ?) ON CONFLICT (leaf) DO NOTHING",

@@ -14,6 +14,7 @@
 #include "records/messages.h"
 #include "records/register.h"
 #include "result/emit.h"
+#include "show/next_words.h"
 #include "show/outlook.h"
 #include "workspace/customer_holds.h"
 #include "workspace/find_case.h"
@@ -40,6 +41,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("deadline_on", "deadline", DATE, .rank = 2, .sparse = true),
     TL_COLUMN("ref", "reference", TEXT, .rank = 6, .sparse = true),
     TL_TIME_BARRED_COLUMN,
+    TL_COLUMN("blocked", "blocked by", WORD, .rank = 1, .sparse = true),
     TL_COLUMN_END};
 const struct tl_shape tl_work_shape = {"work", "Work list", {{.list = true, .columns = columns}}};
 
@@ -62,6 +64,7 @@ struct listing {
     struct tl_db_spool spool; /* the rows, as the summary comes before them */
     uint64_t spooled;
     uint64_t shown;
+    bool blocked; /* some row is */
     struct tl_sink *sink;
     struct tl_why *why;
     enum tl_status status;
@@ -153,11 +156,41 @@ static void count_records(struct listing *l)
     "SELECT w.kind, w.due_on, w.case_id, w.number, w.customer, w.currency, w.owed_minor,"          \
     " w.days_past_due, w.stage, w.rule, w.leaf, w.deadline_on, w.ref, w.record FROM (%s) w"
 
-/* The last column takes the record's place, which is ten times as large as all the rest. */
+/* A notice is not among them, because the law can require one during a hold. */
+static bool collects(struct tl_bytes kind)
+{
+    static const char *const words[] = {"reminder", "predue_reminder", "call",
+                                        "demand",   "campaign",        "settlement_offer"};
+    uint8_t index;
+
+    return tl_name_find(&(struct tl_names){words, sizeof words / sizeof words[0]}, kind, &index);
+}
+
+/* The first hold that forbids the contact, or NULL.  The step stays due for when the hold ends. */
+static const char *blocker(struct tl_outlook *outlook, const struct tl_case *c,
+                           struct tl_bytes kind)
+{
+    const uint32_t by_law = 1u << TL_HOLD_BANKRUPTCY_STAY | 1u << TL_HOLD_DISCHARGED;
+    const struct tl_policy *policy;
+
+    if ((c->holds == 0 && !c->unconfirmed) || !collects(kind))
+        return NULL;
+    policy = tl_outlook_of(outlook, c).policy;
+    for (uint8_t hold = 0; hold < TL_HOLDS; hold++)
+        if ((c->holds >> hold & 1u) != 0 &&
+            ((by_law >> hold & 1u) != 0 || policy == NULL ||
+             (policy->hold_masks[hold] >> TL_CLASS_CONTACT & 1u) != 0))
+            return tl_hold_word(hold);
+    return c->unconfirmed ? tl_hold_word(TL_HOLDS) : NULL;
+}
+
+/* The last two columns take the record's place, which is ten times as large as all the rest. */
 static bool spool_row(struct listing *l, const struct tl_db_row *row)
 {
     struct tl_cell cell[sizeof columns / sizeof columns[0] - 1u];
-    const size_t last = sizeof cell / sizeof cell[0] - 1u;
+    const char *name[sizeof cell / sizeof cell[0]];
+    const size_t last = sizeof cell / sizeof cell[0] - 2u;
+    const char *blocked;
     struct tl_case c;
 
     if (tl_case_decode(&c, row->cell[last].bytes) != TL_OK) {
@@ -165,10 +198,15 @@ static bool spool_row(struct listing *l, const struct tl_db_row *row)
         return false;
     }
     tl_hold_gaps_count(&l->gaps, &row->cell[4], &row->cell[3], &c.id);
-    memcpy(cell, row->cell, sizeof cell);
+    memcpy(cell, row->cell, last * sizeof cell[0]);
+    for (size_t i = 0; i < last + 2u; i++)
+        name[i] = columns[i].key;
+    blocked = blocker(l->outlook, &c, row->cell[0].bytes);
+    l->blocked |= blocked != NULL;
+    cell[last + 1u] = tl_cell_text(blocked);
     cell[last] = tl_cell_text(tl_outlook_word(l->outlook, &c, l->book->closed_on + 1));
     l->spooled++;
-    return tl_db_spool_add(&l->spool, &(struct tl_db_row){row->count, row->name, cell});
+    return tl_db_spool_add(&l->spool, &(struct tl_db_row){last + 2u, name, cell});
 }
 
 /* The rows come kind by kind. */
@@ -340,6 +378,10 @@ static enum tl_status summarize(struct listing *l, struct tl_why *why)
         tell_deadlines(l);
         tell_covered(l);
     }
+    if (l->blocked)
+        tl_warn(
+            l->listener, NULL,
+            "do not contact the customers of blocked rows; those steps wait for the hold to end");
     tl_hold_gaps_warn(&l->gaps, l->listener);
     tell_inbox(l);
     tl_work_tell_day(l->listener, l->book);
@@ -390,8 +432,14 @@ struct finding {
 static bool take_item(void *host, const struct tl_db_row *row)
 {
     struct finding *f = host;
+    const char *blocked = NULL;
+    struct tl_case c;
 
     f->row = tl_work_case_row(f->book, f->outlook, columns, row);
+    if (tl_case_decode(&c, row->cell[row->count - 1u].bytes) == TL_OK)
+        blocked = blocker(f->outlook, &c, row->cell[0].bytes);
+    if (blocked != NULL)
+        tl_json_set_str(f->row, "blocked", blocked);
     return false;
 }
 

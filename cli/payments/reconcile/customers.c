@@ -9,6 +9,7 @@
 #include "base/words.h"
 #include "client/requests.h"
 #include "import/own_data.h"
+#include "lists/texts.h"
 #include "records/customer_keys.h"
 #include "records/labels.h"
 #include "requests/request.h"
@@ -257,17 +258,66 @@ static const char *as_part(struct tl_bytes field)
     return NULL;
 }
 
-/* Copies the fields that `wanted` has a name for. */
+/* Another member has stored a version since the last one that the owner accepted.  The owner's own
+ * later versions do not count, because they may have kept that member's fields. */
+static bool others_wrote(const struct tl_reconcile *r, const struct tl_list_debt *debt)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell id = tl_cell_case(hex, &debt->id);
+
+    return tl_db_number(r->book->db,
+                        "SELECT count(*) FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT' AND"
+                        " void = 0 AND author <> ? AND leaf > (SELECT coalesce(max(v.leaf), 0) FROM"
+                        " review v WHERE v.case_id = ? AND v.type = 'VAULT_PUT' AND v.answer ="
+                        " 'accepted')",
+                        (const struct tl_cell[]){id, tl_cell_text(r->ws->key.member), id}, 3,
+                        1) != 0;
+}
+
+static const char *value_of(struct tl_texts **texts, struct tl_list fields, const char *name)
+{
+    struct tl_personal_field field;
+
+    while (tl_list_next(&fields, &tl_personal_field_record, &field))
+        if (field.value.len > 0 && tl_bytes_eq(field.name, tl_bytes_str(name)))
+            return tl_texts_copy(texts, (const char *)field.value.ptr, field.value.len);
+    return "";
+}
+
+/* The vault still has the name, or the address, that the owner gave it. */
+static bool is_as_given(const struct tl_reconcile *r, const struct tl_list_debt *debt,
+                        struct tl_list fields, bool name)
+{
+    struct tl_texts *texts = NULL;
+    struct tl_open_customer row = {.number = value_of(&texts, fields, TL_LABEL_CUSTOMER),
+                                   .name = value_of(&texts, fields, "name")};
+    struct tl_list_customer now;
+
+    for (size_t i = 0; i < PARTS; i++) {
+        const char *text = value_of(&texts, fields, parts[i].name);
+
+        (void)memcpy((char *)&row + parts[i].at, &text, sizeof text);
+    }
+    now = customer_from(r, &row);
+    tl_texts_free(texts);
+    return name ? now.name_hash == debt->stored.name : now.address_hash == debt->stored.address;
+}
+
+/* Copies the fields that `wanted` has a name for, unless another member may have written them. */
 static enum tl_status add_known(struct tl_reconcile *r, const struct part_sink *to,
                                 const struct tl_list_debt *from,
-                                const char *(*wanted)(struct tl_bytes field), struct tl_why *why)
+                                const char *(*wanted)(struct tl_bytes field), bool *withheld,
+                                struct tl_why *why)
 {
     const struct tl_vault_query query = {from->id, tl_bytes_str("import")};
     struct tl_personal known;
     struct tl_personal_field field;
     const enum tl_status status = tl_ask_vault_get(r->ws->client, &query, &known, why);
 
-    while (status == TL_OK && tl_list_next(&known.fields, &tl_personal_field_record, &field))
+    *withheld = status == TL_OK && others_wrote(r, from) &&
+                !is_as_given(r, from, known.fields, wanted == as_name);
+    while (status == TL_OK && !*withheld &&
+           tl_list_next(&known.fields, &tl_personal_field_record, &field))
         if (wanted(field.name) != NULL)
             add(to, wanted(field.name), field.value);
     if (status == TL_ERR_NOT_FOUND)
@@ -306,7 +356,7 @@ static bool is_joint(struct tl_bytes field)
 
 /* A new invoice must not bring back the address that the debtor has replaced. */
 static enum tl_status add_debtors_own(struct tl_reconcile *r, struct tl_people *people,
-                                      const struct tl_list_debt *debt, struct tl_why *why)
+                                      struct tl_list_debt *debt, struct tl_why *why)
 {
     const struct tl_list_debt *from = find(r, debt)->corrected;
     struct tl_personal_field field;
@@ -315,6 +365,9 @@ static enum tl_status add_debtors_own(struct tl_reconcile *r, struct tl_people *
 
     if (from == NULL || (debt->stored.name != 0 && debt->stored.name != TL_NAME_FORMER) ||
         debt->stored.address != 0)
+        return TL_OK;
+    debt->own_withheld = others_wrote(r, from);
+    if (debt->own_withheld)
         return TL_OK;
     status = tl_ask_vault_get(
         r->ws->client, &(struct tl_vault_query){from->id, tl_bytes_str("import")}, &known, why);
@@ -328,7 +381,7 @@ static enum tl_status add_debtors_own(struct tl_reconcile *r, struct tl_people *
 }
 
 static enum tl_status gather(struct tl_reconcile *r, struct tl_people *people,
-                             const struct tl_list_debt *debt, struct tl_why *why)
+                             struct tl_list_debt *debt, struct tl_why *why)
 {
     const struct tl_list_customer *customer = find(r, debt);
     const struct tl_open_customer *row = customer->row;
@@ -340,7 +393,7 @@ static enum tl_status gather(struct tl_reconcile *r, struct tl_people *people,
     if (debt->stored.name == TL_NAME_FORMER)
         tl_people_renew(people, &debt->id);
     if (name_is_due(customer, debt) && customer->named != NULL)
-        status = add_known(r, &name, customer->named, as_name, why);
+        status = add_known(r, &name, customer->named, as_name, &debt->name_withheld, why);
     if (name_is_due(customer, debt) && row->name[0] != '\0')
         add(&name, "name", tl_bytes_str(row->name));
     if (name_is_due(customer, debt) && row->number[0] != '\0')
@@ -348,7 +401,7 @@ static enum tl_status gather(struct tl_reconcile *r, struct tl_people *people,
     if (status != TL_OK || !address_is_due(customer, debt))
         return status;
     if (customer->address_hash == 0)
-        return add_known(r, &address, customer->addressed, as_part, why);
+        return add_known(r, &address, customer->addressed, as_part, &debt->address_withheld, why);
     add_listed(&address, row);
     return TL_OK;
 }
@@ -364,10 +417,13 @@ static int64_t address_turn(const struct tl_reconcile *r, const struct tl_list_c
 static void note_stored(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
     const struct tl_list_customer *customer = find(r, debt);
-    const bool moved = address_is_due(customer, debt);
+    const bool moved = address_is_due(customer, debt) && !debt->address_withheld;
+    const bool had_name = debt->stored.name != 0 && debt->stored.name != TL_NAME_FORMER;
+    const int64_t old_name = had_name ? debt->stored.name : customer->name_hash;
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cells[] = {
-        tl_cell_case(hex, &debt->id), tl_cell_int(name_wanted(customer)),
+        tl_cell_case(hex, &debt->id),
+        tl_cell_int(debt->name_withheld ? old_name : name_wanted(customer)),
         tl_cell_int(moved ? address_wanted(customer) : debt->stored.address),
         tl_cell_int(moved ? address_turn(r, customer) : debt->stored.address_run)};
 
@@ -376,6 +432,25 @@ static void note_stored(const struct tl_reconcile *r, const struct tl_list_debt 
               " name_hash = excluded.name_hash, address_hash = excluded.address_hash,"
               " address_run = excluded.address_run",
               cells, 4);
+}
+
+static void warn_of_withheld(const struct tl_reconcile *r)
+{
+    const char *example = NULL;
+    size_t count = 0;
+
+    for (size_t i = 0; i < r->debts; i++) {
+        const struct tl_list_debt *debt = &r->debt[i];
+
+        if ((debt->name_withheld || debt->address_withheld || debt->own_withheld) && count++ == 0)
+            example = debt->item != NULL ? debt->item->number : debt->number;
+    }
+    if (count > 0)
+        tl_warn(tl_workspace_listener(r->ws), NULL,
+                "debts that did not get their customer's name or address, because another member "
+                "changed the personal data: %zu, such as %s; check the change in `tally review`, "
+                "and give these debts the right details",
+                count, example);
 }
 
 enum tl_status tl_list_people_send(struct tl_reconcile *r, struct tl_why *why)
@@ -396,6 +471,7 @@ enum tl_status tl_list_people_send(struct tl_reconcile *r, struct tl_why *why)
     tl_people_free(&people);
     if (status != TL_OK)
         return status;
+    warn_of_withheld(r);
     tl_db_begin(r->records->db);
     for (size_t i = 0; i < r->debts; i++)
         if (tl_list_person_is_due(r, &r->debt[i]))

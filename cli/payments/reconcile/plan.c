@@ -265,6 +265,7 @@ void tl_list_zip_codes_warn(const struct tl_reconcile *r)
 {
     const char *first = NULL;
     size_t count = 0;
+    size_t placeless = 0;
 
     for (size_t i = 0; i < r->list.customer_count; i++) {
         const struct tl_list_customer *customer = &r->customer[i];
@@ -273,10 +274,17 @@ void tl_list_zip_codes_warn(const struct tl_reconcile *r)
         char jurisdiction[TL_JURISDICTION_TEXT];
 
         tl_list_jurisdiction(jurisdiction, r, customer);
+        placeless += jurisdiction[0] == '\0' && customer->row->state[0] != '\0' &&
+                     customer->row->country[0] == '\0';
         if (digits >= 3 && digits < 5 && (zip[digits] == '\0' || zip[digits] == '-') &&
             strncmp(jurisdiction, "US", 2) == 0 && count++ == 0)
             first = customer->key;
     }
+    if (placeless > 0)
+        tl_warn(tl_workspace_listener(r->ws), NULL,
+                "customers whose state gives no jurisdiction, because their country is not known: "
+                "%zu; give the country or a jurisdiction",
+                placeless);
     if (count > 0)
         tl_warn(tl_workspace_listener(r->ws), NULL,
                 "ZIP codes with fewer than five digits: %zu, such as that of '%s'; a spreadsheet "

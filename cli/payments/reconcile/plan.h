@@ -76,6 +76,9 @@ struct tl_list_debt {
     char *customer;
     char *source; /* NULL: the list's */
     struct tl_stored_person stored;
+    bool name_withheld; /* it would have come from what another member stored */
+    bool address_withheld;
+    bool own_withheld; /* likewise what the debtor gave */
     bool erased;
     bool lost;                     /* the vault lacks what it was given, */
     struct tl_stored_person given; /* which is this */

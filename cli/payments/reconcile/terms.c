@@ -222,6 +222,15 @@ bool tl_list_is_american(const struct tl_reconcile *r, const char *country)
     return country[0] == '\0' && strncmp(r->terms.jurisdiction, "US", 2) == 0;
 }
 
+/* Where nothing names a country, a state's code alone could be a foreign one, such as WA. */
+static bool is_plainly_american(const struct tl_reconcile *r, const struct tl_open_customer *row)
+{
+    const bool in_dollars = (r->single ? r->list.items[0].currency : r->terms.currency) == USD;
+
+    return row->country[0] == '\0' && r->terms.jurisdiction[0] == '\0' && in_dollars &&
+           (row->postcode[0] == '\0' || strspn(row->postcode, "0123456789") >= 5);
+}
+
 void tl_list_jurisdiction(char out[TL_JURISDICTION_TEXT], const struct tl_reconcile *r,
                           const struct tl_list_customer *customer)
 {
@@ -230,7 +239,8 @@ void tl_list_jurisdiction(char out[TL_JURISDICTION_TEXT], const struct tl_reconc
     const bool as_before = customer->address_hash == 0 && customer->addressed != NULL &&
                            customer->addressed->jurisdiction[0] != '\0';
 
-    if (state != NULL && tl_list_is_american(r, customer->row->country))
+    if (state != NULL &&
+        (tl_list_is_american(r, customer->row->country) || is_plainly_american(r, customer->row)))
         (void)snprintf(out, TL_JURISDICTION_TEXT, "US-%.2s%s", state,
                        in_city && strcmp(state, "NY") == 0 ? "-NY" : "");
     else

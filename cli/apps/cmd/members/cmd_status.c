@@ -20,6 +20,10 @@
 #include <string.h>
 
 static const struct tl_opt options[] = {TL_OPT_TO, TL_OPT_END};
+static const struct tl_opt status_options[] = {
+    {"check", NULL, "exit with 11 if the records are lost, or 13 if a task has failed"},
+    TL_OPT_TO,
+    TL_OPT_END};
 
 /* clang-format off */
 #define PEER_COLUMNS \
@@ -226,10 +230,30 @@ static struct tl_json *problems(const struct tl_json *status)
     return NULL;
 }
 
+static bool any_failed(const struct tl_json *all)
+{
+    for (size_t i = 0; i < tl_json_count(all); i++)
+        if (tl_json_get_bool(tl_json_at(all, i), "failed"))
+            return true;
+    return false;
+}
+
+static enum tl_status failure_of(const struct tl_json *status)
+{
+    if (any_failed(tl_json_get(status, "records_problems")))
+        return TL_ERR_CORRUPT;
+    return any_failed(tl_json_get(status, "routine_problems")) ||
+                   any_failed(tl_json_get(status, "webhook_problems"))
+               ? TL_ERR_IO
+               : TL_OK;
+}
+
 static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
 {
     struct tl_node_status status;
     char room[256];
+    const bool check = tl_opt_given(&call->args, "check");
+    enum tl_status failure = TL_OK;
     enum tl_status result = tl_cmd_words(call, 0, 0, "");
 
     if (result == TL_OK)
@@ -252,10 +276,16 @@ static enum tl_status run_status(struct tl_call *call, struct tl_why *why)
         tl_routine_status(row, call->ws);
         tl_webhook_status(row, call->ws);
         tl_rules_status(row, call->ws);
+        failure = failure_of(row);
         result = tl_emit(call->sink, &status_shape,
                          (struct tl_json *const[]){row, tl_json_keep(tl_json_get(row, "members")),
                                                    problems(row), tl_rules_status_rows(row)},
                          why);
+    }
+    /* Released scripts wait for exit code 0 to learn that the node answers, so this is optional. */
+    if (result == TL_OK && check && failure != TL_OK) {
+        *why = (struct tl_why){0}; /* the result names the cause */
+        return failure;
     }
     return result;
 }
@@ -293,10 +323,10 @@ static enum tl_status run_members(struct tl_call *call, struct tl_why *why)
 }
 
 const struct tl_cmd tl_cmd_status = {.name = "status",
-                                     .usage = "",
+                                     .usage = "[--check]",
                                      .summary =
                                          "show a node's height, health and what it is waiting for",
-                                     .options = options,
+                                     .options = status_options,
                                      .act = run_status};
 
 const struct tl_cmd tl_cmd_members = {.name = "members",

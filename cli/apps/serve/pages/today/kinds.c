@@ -71,6 +71,10 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
                     : strcmp(rule, "work.says_paid") == 0
                         ? "Said it was paid, but no payment came. Call."
                         : kind->task);
+    if (tl_json_get(row, "blocked") != NULL) {
+        tl_json_set_str(to, "tone", "bad");
+        tl_json_set_str(to, "task", "On hold. Do not contact the customer until the hold ends.");
+    }
     if (offer || strcmp(kind->kind, "legal_review") == 0)
         tl_json_set(to, "open", tl_say("/approvals/%s", tl_json_get_str(row, "case")));
     tl_json_set(to, "owed",
