@@ -95,16 +95,16 @@ def running(consortium, copies, seed):
                 node.kill()
 
 
-def pay(node, number, **options):
-    node.run("submit", "PAYMENT", "--set", "amount_minor=100", case=f"{number + 1:032x}", date="2000-01-01",
-             ref=f"{node.member} {number}", **options)
+def write(node, number, **options):
+    """An entry that needs no debt."""
+    node.run("submit", "AUDIT_ACCESS", "--set", f"who={node.member} {number}", date="2000-01-01", **options)
 
 
 def write_on_both(left, right):
     """Each side has entries of its own, final there."""
     for node in (left, right):
         for number in range(3):
-            pay(node, number)
+            write(node, number)
     one, two = left.status(), right.status()
     expect(one["height"] > 0 and two["height"] > 0, "a side has no quorum")
     expect(one["log_root"] != two["log_root"], "both sides have one ledger")
@@ -146,7 +146,7 @@ def honest_stop(left, right, traitors):
 
     wait_until(lambda: sees(left, right) and sees(right, left), 60, "the honest members to see each other")
     # A block more on one side: its certificate goes to everybody.  Nobody waits: who has stopped makes none.
-    pay(left, 9, timeout=5, check=False)
+    write(left, 9, timeout=5, check=False)
     wait_until(lambda: halted(left) or halted(right), 180, "an honest member to see the fork")
     for node in filter(halted, (left, right)):
         node.stop()

@@ -157,7 +157,8 @@ def events(api):
     entry = {"type": "PAYMENT", "case": "INV-21", "date": today(), "ref": "E-1", "body": {"payment": "E-1", "amount_minor": 700}}
     same([api.post("/v1/entries", **entry)["repeated"] for _ in range(2)], [False, True], "a repeated entry")
     api.post("/v1/entries", 422, type="PLACEMENT_RECALL", case="INV-21", date=today())
-    api.post("/v1/entries", 207, **entry | {"case": "0" * 31 + "7"})
+    missing = api.post("/v1/entries", 422, **entry | {"case": "0" * 31 + "7"})
+    same([row["rule"] for row in missing["rules"]], ["engine.authority"], "a payment on a missing case")
     for ref, payment, status in (("E-2", "E-0", 207), ("E-3", "E-1", 201), ("E-4", "E-1", 207)):
         api.post("/v1/entries", status, **entry | {"type": "PAYMENT_REVERSAL", "ref": ref, "body": {"payment": payment}})
     for kind, body, words in (("DISPUTE_RESOLVED", {"dispute": "D-0", "outcome": "upheld_full"}, "no dispute"),

@@ -68,12 +68,25 @@ def requests(document, known):
                     yield (method.upper(), url + "?" + urllib.parse.urlencode(rest), None) if method == "get" else (method.upper(), url, rest)
 
 
+def is_own_denial(event):
+    """Only the author of an entry that it may not send gets the denial, which has nothing of the case."""
+    data = event["data"]
+    own = (data.get("author"), data.get("no_effect")) == ("agency-a", "denied") or data.get("rule") == "engine.authority"
+    return own and "subject" in event and not data.keys() & {"number", "currency"}
+
+
 def search(api, secrets, method, url, body):
-    """A reply may repeat what the request said."""
+    """A reply may repeat what the request said, and a denial in the feed the case that its entry named."""
     reply = api.send(method, url, body)
     expect(reply.status < 500, f"{method} {url} {body} gets {reply.status}: {reply.raw}")
     asked = url + json.dumps(body)
-    found = [secret for secret in secrets if secret not in asked and shows(reply.raw, secret)]
+    raw = reply.raw
+    if reply.status == 200 and url.startswith("/v1/events?"):
+        events = reply.json
+        for event in filter(is_own_denial, events):
+            del event["subject"], event["data"]["case"]
+        raw = json.dumps(events).encode()
+    found = [secret for secret in secrets if secret not in asked and shows(raw, secret)]
     if reply.status == 200 and reply.raw.startswith(b"{") and reply.json.get("next"):
         found += search(api, secrets, "GET", reply.json["next"], None)
     return found
@@ -101,7 +114,6 @@ def api_rivals(build, _):
                      "purpose": ["audit"], "date": [ledger.today]}
             document = api.get("/v1/openapi.json")
             tried = sorted(requests(document, known), key=lambda request: request[0] != "GET")  # writes can end its own case
-            # Money that any member received counts, so only these change the others' cases.
             tried += [("POST", "/v1/entries", {"type": "PAYMENT", "case": case, "date": ledger.today, "ref": "x",
                                                "body": {"payment": "x", "amount_minor": 1}}) for case in ids]
             tried += [request for request in tried if request[0] == "GET" and not any(name in request[1] for name in ("cases/", "records/"))]
@@ -111,4 +123,4 @@ def api_rivals(build, _):
             expect({"Xanthe", "731340", "quillfeather", "RIVAL-", before["RIVAL-1"]["case"]} <= seen, f"the search finds only {seen} for the rival")
             ledger.level("agency-a", "creditor")
             same({row["number"]: (row["owed_minor"], row["holder"]) for row in ledger.ask("creditor", "query") if row["number"] != "OWN-1"},
-                 {number: (row["owed_minor"] - 1, row["holder"]) for number, row in before.items()}, "the others' cases")
+                 {number: (row["owed_minor"], row["holder"]) for number, row in before.items()}, "the others' cases")

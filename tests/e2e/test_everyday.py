@@ -286,9 +286,10 @@ def placed(c, agency):
         row, = agency.ask("pay", name, "100", ref="CHK-4")["entries"]
         expect((row["number"], row["outcome"]) == ("G1", outcome), f"the payment of {name}: {row}")
     ends(agency.run("pay", "C83", "100", check=False), 6, "--again")
-    ends(agency.run("pay", "G1", "5", check=False), 3, "holds no debt")
+    ends(agency.run("hold", "G1", check=False), 3, "holds no debt")
     row, = agency.ask("pay", "C83", "5")["entries"]
     expect((row["number"], row["balance_minor"]) == ("G2", 9500), f"the next payment: {row}")
+    ends(agency.run("pay", "G1", "7", check=False), 0, "G1 has left you", "already recorded")
 
 
 def everyday(build, rng):

@@ -145,19 +145,18 @@ def cosigned(consortium, witness, leaves, **options):
     return wait_until(came, 30, f"{leaves} leaves to be cosigned")
 
 
-def payments(consortium, first, count):
+def entries(consortium, first, count):
     for number in range(first, first + count):
-        consortium["creditor"].run("submit", "PAYMENT", "--set", "amount_minor=100", case=f"{number:032x}",
-                                   date="2000-01-01", ref=f"payment {number}")
+        consortium["creditor"].run("submit", "AUDIT_ACCESS", "--set", f"who=clerk {number}", date="2000-01-01")
     return consortium.agree()["log_size"]
 
 
 def growing(consortium, witness):
     """Each checkpoint continues the last one, also across a crash of the witness; any member may ask."""
-    cosigned(consortium, witness, payments(consortium, 1, 1))
-    cosigned(consortium, witness, payments(consortium, 2, 3))
+    cosigned(consortium, witness, entries(consortium, 1, 1))
+    cosigned(consortium, witness, entries(consortium, 2, 3))
     witness.restart()
-    size = payments(consortium, 5, 2)
+    size = entries(consortium, 5, 2)
     cosigned(consortium, witness, size, node="agency-a")
     path = os.path.join(consortium.base, "checkpoint")
     cosigned(consortium, witness, size, out=path)
@@ -235,7 +234,7 @@ def rolled_back(consortium, witness):
     for node in consortium.nodes:
         shutil.copytree(node.dir, node.dir + ".kept", ignore=shutil.ignore_patterns("*.sock"))
     consortium.start()
-    ahead = payments(consortium, 20, 3)
+    ahead = entries(consortium, 20, 3)
     cosigned(consortium, witness, ahead)
     consortium.stop()
     for node in consortium.nodes:
@@ -245,11 +244,11 @@ def rolled_back(consortium, witness):
     done = ask(consortium, witness)
     expect(done.returncode == 20, f"a shorter log: {done.returncode}, {done.stdout}")
     number = 40
-    while payments(consortium, number, 1) < ahead:
+    while entries(consortium, number, 1) < ahead:
         number += 1
     done = ask(consortium, witness)
     expect(done.returncode == 21, f"another log of that size: {done.returncode}, {done.stdout}")
-    payments(consortium, number + 1, 1)
+    entries(consortium, number + 1, 1)
     done = ask(consortium, witness)
     expect(done.returncode == 21, f"another, longer log: {done.returncode}, {done.stdout}")
 
@@ -271,7 +270,7 @@ def witness(build, rng):
     with Consortium(build, members=PAIR) as consortium:
         transcript(consortium.build, consortium.base)
         consortium.start()
-        payments(consortium, 900, 1)
+        entries(consortium, 900, 1)
         published(consortium)
         w = Witness(consortium.tally_path, consortium.base, [os.path.join(consortium.base, "tiles", "policy")]).start()
         try:
