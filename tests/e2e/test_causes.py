@@ -1,7 +1,9 @@
 """A file that cannot be written or read is named with the system's cause, and a failed write leaves nothing whole."""
+import contextlib
 import os
 import pathlib
 import resource
+import sqlite3
 import subprocess
 
 from consortium import expect, wait_until
@@ -55,12 +57,24 @@ def files_in(folder):
     return sorted(str(path.relative_to(folder)) for path in folder.rglob("*") if path.is_file())
 
 
+@contextlib.contextmanager
+def records_open(node, command, unwritable):
+    """A Metro 2 file waits for the member's records.  They take room to open, unless another program has them open."""
+    records = os.path.join(node.dir, "records", "records.db")
+    ends(run(node, command, unwritable), 13)
+    ends(run(node, command, unwritable, limit=8), 11, "records.db", "File too large")
+    with contextlib.closing(sqlite3.connect(records)) as db:
+        db.execute("SELECT count(*) FROM sqlite_master").fetchall()
+        yield
+
+
 def failed_writes(node, base):
     plain = pathlib.Path(written(node, "plain-file", ""))
     for number, (name, command) in enumerate(writers(node)):
         folder = base / f"out{number}"
         folder.mkdir()
-        ends(run(node, command, folder / name, limit=8), 13, str(folder / name), "File too large")
+        with records_open(node, command, plain / name) if name == "x.m2" else contextlib.nullcontext():
+            ends(run(node, command, folder / name, limit=8), 13, str(folder / name), "File too large")
         expect(not files_in(folder), f"{name}: a failed write left {files_in(folder)}")
         ends(run(node, command, plain / name), 13, str(plain), "Not a directory")
         if not name.endswith("/"):

@@ -66,11 +66,16 @@ static enum tl_status status_of(int code)
 static bool failed(struct sqlite *lite, int code)
 {
     struct tl_db *db = lite->queuing ? &lite->queued : &lite->db;
+    int cause;
 
     if (code == SQLITE_OK || code == SQLITE_DONE || code == SQLITE_ROW)
         return false;
-    if (db->status == TL_OK)
-        db->status = tl_why_set(&db->why, status_of(code), "%s", sqlite3_errmsg(lite->handle));
+    if (db->status != TL_OK)
+        return true;
+    /* SQLite's words are the same for a quota, a size limit and a broken disk. */
+    cause = (code & 0xff) == SQLITE_IOERR ? sqlite3_system_errno(lite->handle) : 0;
+    db->status = tl_why_set(&db->why, status_of(code), "%s%s%s", sqlite3_errmsg(lite->handle),
+                            cause != 0 ? ": " : "", cause != 0 ? strerror(cause) : "");
     return true;
 }
 
