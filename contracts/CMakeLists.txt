@@ -35,6 +35,7 @@ tl_room(tl_contracts PURE
             entries/sale.c entries/spoken.c entries/taken_over.c entries/open_items.c entries/undo.c
             entries/person_effects.c entries/person_ties.c entries/report_answer.c
             entries/overrule.c entries/overrule_protection.c entries/review.c entries/void_note.c
+            entries/refunds.c
             # epochs, keys, adopted policies, remittances
             members/authors.c members/portal_key.c members/daily.c members/governance.c members/guilt.c members/inventory.c
             members/engagements.c members/law_tables.c members/motions.c members/policies.c members/remittances.c

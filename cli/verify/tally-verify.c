@@ -2069,6 +2069,7 @@ static bool voids(const struct event *e)
 /* What the statement knows as it goes. */
 static struct {
     int64_t balance, over, forgiven; /* owed; received and not applied; by the last settlement */
+    int64_t refunded;                /* out of what was over */
     int64_t undone;                  /* of a charge that the entry at hand undoes, not posted yet */
 } account;
 
@@ -2179,27 +2180,23 @@ static void post_service(const struct event *e)
 static void post_stage(const struct event *e)
 {
     enum { SOLD = 103, DISCHARGED, CANCELLED };
+    static const char *const ends[] = {"Sold", "Discharged in bankruptcy", "Cancelled"};
     int64_t to = number_of(e, "to");
     if (to >= SOLD && to <= CANCELLED)
-        post(e,
-             to == SOLD         ? "Sold"
-             : to == DISCHARGED ? "Discharged in bankruptcy"
-                                : "Cancelled",
-             -account.balance);
+        post(e, ends[to - SOLD], -account.balance);
 }
 
 static void post_entry(const struct event *e)
 {
     enum { UPHELD_PART = 1, MODIFIED = 1 };
     uint64_t type = e->type->code;
+    int64_t amount = number_of(e, "amount_minor"), refund = 0;
     if (e->is_void)
         return;
     if (type == TYPE_AGREEMENT)
         post(e, "Principal", number_of(e, "principal_minor"));
-    else if (type == TYPE_CHARGE)
-        post(e, "Charge", number_of(e, "amount_minor"));
-    else if (type == TYPE_ADJUSTMENT)
-        post(e, "Adjustment", number_of(e, "amount_minor"));
+    else if (type == TYPE_CHARGE || type == TYPE_ADJUSTMENT)
+        post(e, type == TYPE_CHARGE ? "Charge" : "Adjustment", amount);
     else if ((type == TYPE_DISPUTE_RESOLVED && number_of(e, "outcome") == UPHELD_PART) ||
              (type == TYPE_ACDV_RESPONSE && number_of(e, "outcome") == MODIFIED))
         post(e, "Correction after a dispute", -number_of(e, "corrected_minor"));
@@ -2208,10 +2205,13 @@ static void post_entry(const struct event *e)
     else if (type == TYPE_SCRA_ACTIVE)
         post_service(e);
     else if (type == TYPE_REFUND_PAID)
-        account.over -= number_of(e, "amount_minor") < account.over ? number_of(e, "amount_minor")
-                                                                    : account.over;
+        refund = amount < account.over ? amount : account.over;
+    else if (type == TYPE_OVERRULE && number_of(e, "about") == TYPE_REFUND_PAID)
+        refund = amount < account.refunded ? -amount : -account.refunded;
     else if (type == TYPE_SETTLEMENT_ACCEPT || type == TYPE_SETTLEMENT_CHOSEN)
         account.forgiven = 0;
+    account.over -= refund;
+    account.refunded += refund;
 }
 
 /* No leaf states the paid part of an undone charge, or what a recalculated settlement forgave. */

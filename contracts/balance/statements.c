@@ -4,6 +4,7 @@
  * so a month that is over stays as it is; its reversal goes into the month of
  * the reversal, at the payment's own rate. */
 #include "balance.h"
+#include "refund_line.h"
 
 #include "tl/check.h"
 #include "tl/commission.h"
@@ -143,7 +144,7 @@ struct tl_remittance tl_remittance_of(const struct tl_statement *s)
 static enum tl_line_kind line_kind(const struct tl_paid *paid, int64_t sign)
 {
     if (sign > 0)
-        return TL_LINE_PAYMENT;
+        return paid->leaf == TL_LEAF_NONE ? TL_LINE_REFUND : TL_LINE_PAYMENT;
     return paid->reversed ? TL_LINE_REVERSAL : TL_LINE_REFUND;
 }
 
@@ -200,6 +201,13 @@ static void statement_lines(struct run *r, const struct work *w, const struct tl
         statement_add(r, w, paid, TL_COLLECTED_BY_AGENCY, amount, sign);
     if (earned && paid->receiver != paid->earner)
         statement_add(r, w, paid, TL_COLLECTED_BY_CREDITOR, amount, sign);
+}
+
+void tl_refund_line_undo(struct run *r, const struct work *w, uint8_t member, int64_t amount)
+{
+    const struct tl_paid refund = {.receiver = member, .earner = w->c.owner, .leaf = TL_LEAF_NONE};
+
+    statement_lines(r, w, &refund, amount, 1);
 }
 
 /* ---- earning ----------------------------------------------------------- */

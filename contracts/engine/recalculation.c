@@ -196,6 +196,21 @@ static void undone_find(const struct run *r, const struct work *w, const struct 
         plan->inexact = TOO_OLD;
 }
 
+/* Part of the payment that is undone was refunded, and the debtor owes that part.  A rerun would
+ * find nothing to refund, and so forgive it. */
+static bool was_refunded(const struct run *r, const struct work *w,
+                         const struct tl_timeline_row *row)
+{
+    struct told told;
+
+    tl_timeline_read(row, &told);
+    if (!tl_run_has(r, FIX_OWNER_UNDOES))
+        return false;
+    if (told.e.type == TL_ENTRY_PAYMENT_SHARE)
+        return told.b.share.amount_minor > w->c.paid_minor;
+    return told.e.type == TL_ENTRY_PAYMENT && told.b.payment.amount_minor > w->c.paid_minor;
+}
+
 static enum recalculation_step step_of(struct run *r, const struct work *w,
                                        const struct tl_entry *e, const union tl_body *b,
                                        struct recalculation *plan)
@@ -217,6 +232,10 @@ static enum recalculation_step step_of(struct run *r, const struct work *w,
         undone_find(r, w, e, b, plan);
     if (undo && (plan->at == plan->t.count || (!days_count(w) && w->c.list_rows.count != 0)))
         return RECALCULATION_RESTART;
+    if (undo && was_refunded(r, w, &plan->t.row[plan->at])) {
+        plan->inexact = days_count(w) ? TANGLED : NULL;
+        return RECALCULATION_RESTART;
+    }
     if (!undo && !place_find(r, w, e, plan))
         return RECALCULATION_KEEP;
     if (past_repeats(r, w, plan))
@@ -236,6 +255,7 @@ void tl_recalculation_begin(struct run *r, struct work *w, const struct tl_entry
     w->paced = false;
     plan->refusals = w->c.denials + w->c.duplicates;
     plan->reversals = w->c.reversals;
+    plan->paid_minor = w->c.paid_minor;
     plan->step = step_of(r, w, e, b, plan);
     w->provisional = plan->step == RECALCULATION_RERUN;
 }
@@ -247,6 +267,21 @@ static bool had_effect(const struct work *w, const struct tl_entry *e,
 {
     return w->c.denials + w->c.duplicates == plan->refusals &&
            (e->type != TL_ENTRY_PAYMENT_REVERSAL || w->c.reversals != plan->reversals);
+}
+
+/* Another member's refund stays at what counted, even if an undo leaves more to refund. */
+static void refund_fix(struct run *r, const struct work *w, const struct tl_entry *e,
+                       const union tl_body *b, struct recalculation *plan)
+{
+    union tl_body counted = *b;
+    struct tl_timeline_row row;
+
+    if (!tl_run_has(r, FIX_OWNER_UNDOES) || r->author.member == w->c.owner)
+        return;
+    counted.refund.amount_minor = plan->paid_minor - w->c.paid_minor;
+    if (!tl_timeline_row_of(r, e, &counted, &row) && !tl_timeline_row_of(r, e, b, &row))
+        TL_UNREACHABLE(); /* it had a row before */
+    plan->row.entry = row.entry;
 }
 
 static void timeline_change(struct run *r, const struct work *w, const struct tl_entry *e,
@@ -263,6 +298,8 @@ static void timeline_change(struct run *r, const struct work *w, const struct tl
             TL_UNREACHABLE(); /* TL_DEAL_PARTS_MAX days are far less than a row */
         plan->row.entry = row.entry;
     }
+    if (e->type == TL_ENTRY_REFUND_PAID)
+        refund_fix(r, w, e, b, plan);
     if (takes_row_out(e->type))
         tl_timeline_remove(&plan->t, plan->at, 1);
     else

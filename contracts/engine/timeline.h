@@ -115,6 +115,7 @@ struct recalculation {
     uint32_t dates;    /* for tl_correct_to */
     uint32_t refusals; /* denials and duplicates before the entry */
     uint32_t reversals;
+    int64_t paid_minor;  /* before the entry */
     const char *inexact; /* why the result may depend on the order of entry; NULL: it does not */
     struct rerun rerun;
 };

@@ -8,6 +8,7 @@
 #include "tl/fcra.h"
 #include "tl/hash.h"
 #include "tl/law.h"
+#include "tl/outlook.h"
 
 #include <string.h>
 
@@ -91,22 +92,39 @@ static int32_t grace_of(const struct run *r, const struct work *w, const struct 
                                                                       : TL_DATE_NONE;
 }
 
+/* The time to answer runs from the bureau's receipt (15 USC 1681s-2(b)(2)), and the bureau has five
+ * business days to pass a dispute on (1681i(a)(2)).  An older date is the bureau's fault, or false,
+ * so the furnisher has the whole time from the day of recording. */
+static void bureau_grace(const struct run *r, const struct work *w, struct tl_open_dispute *dispute)
+{
+    struct tl_open_dispute fresh = *dispute;
+    enum tl_law rule;
+
+    if (dispute->grace_on == TL_DATE_NONE || (r->author.roles & TL_ROLE_BUREAU) == 0)
+        return;
+    fresh.opened_on = tl_recorded_late_on(r, dispute->opened_on);
+    if (fresh.opened_on != TL_DATE_NONE)
+        dispute->grace_on = later(dispute->grace_on,
+                                  tl_law_dispute_due(w->policy, &w->c, &w->facets, &fresh, &rule));
+}
+
 void tl_dispute_open(struct run *r, struct work *w, const struct tl_entry *e,
                      const struct tl_body_dispute *b)
 {
-    const struct tl_open_dispute dispute = {dispute_name(b->dispute),
-                                            b->regime,
-                                            b->reason,
-                                            hold_of(w, e, b),
-                                            e->value_date,
-                                            r->entry_leaf,
-                                            false,
-                                            tl_run_has(r, FIX_DISPUTE_LAW) ? b->disputed_minor : 0,
-                                            TL_DATE_NONE,
-                                            answerer_of(r, w, b),
-                                            grace_of(r, w, b)};
+    struct tl_open_dispute dispute = {dispute_name(b->dispute),
+                                      b->regime,
+                                      b->reason,
+                                      hold_of(w, e, b),
+                                      e->value_date,
+                                      r->entry_leaf,
+                                      false,
+                                      tl_run_has(r, FIX_DISPUTE_LAW) ? b->disputed_minor : 0,
+                                      TL_DATE_NONE,
+                                      answerer_of(r, w, b),
+                                      grace_of(r, w, b)};
 
     TL_CHECK(b->regime <= TL_REGIME_APPEAL);
+    bureau_grace(r, w, &dispute);
     w->c.disputes_opened++;
     w->c.disputed_on = e->value_date;
     w->c.disputed_leaf = r->entry_leaf;

@@ -5,6 +5,7 @@
 #include "balance/balance.h"
 #include "entries.h"
 #include "lifecycle/lifecycle.h"
+#include "refunds.h"
 #include "review.h"
 
 #include "tl/check.h"
@@ -39,6 +40,8 @@ static struct tl_body_undo as_undo(const struct undone *u)
     } else if (u->e.type == TL_ENTRY_PAYMENT_REVERSAL) {
         undo.payment = u->b.reversal.payment;
         undo.amount_minor = u->b.reversal.fee_minor;
+    } else if (u->e.type == TL_ENTRY_REFUND_PAID) {
+        undo.amount_minor = u->b.refund.amount_minor;
     }
     if (is_payment(u->e.type) && undo.payment.len == 0)
         undo.payment = u->e.ext_ref;
@@ -155,6 +158,20 @@ static void undo_fact(struct run *r, struct work *w, const struct tl_entry *e,
     answer_undo(r, w, e, u, why);
 }
 
+static void undo_refund(struct run *r, struct work *w, const struct undone *u,
+                        const struct why *why)
+{
+    const int64_t counted = u->review.lowered_minor;
+
+    if (counted != 0) {
+        tl_listed_unmove(r, w, u->e.value_date, counted);
+        tl_refund_take_back(r, w, u->review.member, counted);
+        tl_case_settle(r, w, why);
+        tl_refund_funded(r, w, counted);
+    }
+    tl_refund_undone(r, w);
+}
+
 static const char *overrule(struct run *r, struct work *w, const struct tl_entry *e,
                             const struct undone *u, const struct why *why)
 {
@@ -163,6 +180,10 @@ static const char *overrule(struct run *r, struct work *w, const struct tl_entry
 
     if (is_payment(u->e.type) || u->e.type == TL_ENTRY_PAYMENT_REVERSAL)
         return tl_undo_money_of(r, w, e, &undo, u->review.member);
+    if (u->e.type == TL_ENTRY_REFUND_PAID) {
+        undo_refund(r, w, u, why);
+        return NULL;
+    }
     fault = obstacle(w, u);
     if (fault == NULL)
         undo_fact(r, w, e, u, why);
@@ -187,7 +208,7 @@ void tl_apply_overrule(struct run *r, struct work *w, const struct tl_entry *e,
     }
     tl_review_put(r, w, u.leaf, NULL);
     /* Its author may say it again; but a file that is read twice must not pay again. */
-    if (!is_payment(u.e.type))
+    if (!is_payment(u.e.type) && u.e.type != TL_ENTRY_REFUND_PAID)
         tl_work_drop_ref(w, u.review.member, u.e.type, u.e.ext_ref);
     tl_case_settle(r, w, &why);
 }

@@ -3,9 +3,11 @@
  * Three numbers per bucket move together: owed = charged + adjusted - paid.
  * Every function here that changes one of them posts the same amount. */
 #include "balance/balance.h"
+#include "balance/refund_line.h"
 #include "entries.h"
 #include "lifecycle/known_since.h"
 #include "lifecycle/lifecycle.h"
+#include "refunds.h"
 
 #include "tl/allocation.h"
 #include "tl/check.h"
@@ -344,6 +346,7 @@ static void take_refunded(struct run *r, struct work *w, const struct tl_paid *p
     w->c.adjusted_minor += left;
     w->c.paid_minor += left;
     tl_deals_rebase(w, 0, left);
+    tl_refund_unfunded(r, w, left);
     take_from(r, w, TL_BUCKET_PRINCIPAL, left, paid, back);
 }
 
@@ -506,4 +509,15 @@ void tl_apply_refund(struct run *r, struct work *w, const struct tl_entry *e,
     tl_commission_back(r, w, &back, amount, &why);
     if (w->relisted_count != 0)
         tl_case_settle(r, w, &why);
+}
+
+void tl_refund_take_back(struct run *r, struct work *w, uint8_t member, int64_t amount)
+{
+    w->c.unapplied_minor += amount;
+    w->c.paid_minor += amount;
+    tl_deals_rebase(w, 0, amount);
+    tl_books_post(r, w->c.currency, money_at(w, member),
+                  (struct side){TL_ACCOUNT_UNAPPLIED, w->c.owner}, amount);
+    money_moves(r, w, member, amount);
+    tl_refund_line_undo(r, w, member, amount);
 }

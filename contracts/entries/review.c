@@ -3,6 +3,7 @@
 
 #include "entries.h"
 #include "lifecycle/lifecycle.h"
+#include "refunds.h"
 
 #include "tl/check.h"
 
@@ -122,6 +123,7 @@ void tl_review_begin(const struct run *r, const struct work *w, const struct tl_
     before->guards = tl_guards_of(w, before->debtor);
     before->net_minor = net_today(r, w);
     before->paid_minor = w->c.paid_minor;
+    before->reversals = w->c.reversals;
     before->disputes = w->c.disputes.count;
     memcpy(before->dispute, w->dispute, before->disputes * sizeof w->dispute[0]);
     before->review = tl_review_of(w, before->debtor);
@@ -155,6 +157,17 @@ static bool moves_payment(uint16_t type)
 static bool decides_bankruptcy(uint16_t type)
 {
     return type == TL_ENTRY_BANKRUPTCY_DISCHARGED || type == TL_ENTRY_REAFFIRMED;
+}
+
+/* Of the holder's entries, besides those that lift a protection or end the debt.  Any other hold
+ * by hand claims a legal state without the fact that would bring it. */
+static bool is_weighty(const struct tl_entry *e, const union tl_body *b)
+{
+    if (e->type == TL_ENTRY_HOLD_SET)
+        return b->hold.hold != TL_HOLD_MANUAL && b->hold.hold != TL_HOLD_HARDSHIP &&
+               b->hold.hold != TL_HOLD_DISPUTE;
+    return decides_bankruptcy(e->type) || e->type == TL_ENTRY_REFUND_PAID ||
+           e->type == TL_ENTRY_VAULT_PUT;
 }
 
 /* An entry closes one at most. */
@@ -210,7 +223,18 @@ static bool keep(struct run *r, const struct work *w, const struct tl_entry *e,
     review.member = (uint8_t)r->author.member;
     review.entry = tl_buf_bytes(&bytes);
     tl_review_put(r, w, r->entry_leaf, &review);
+    if (e->type == TL_ENTRY_REFUND_PAID)
+        tl_refund_kept(r, w);
     return true;
+}
+
+/* The author needs its own entry to understand an undo of it, but none of what follows it. */
+static void show_author(struct run *r)
+{
+    const uint32_t witnesses = r->witnesses;
+
+    tl_notes_witness(r, r->author.member);
+    r->witnesses = witnesses;
 }
 
 static void ask(struct run *r, struct work *w, uint16_t type, bool undoable)
@@ -228,7 +252,9 @@ static bool review(struct run *r, struct work *w, const struct tl_entry *e, cons
                    const struct review_before *before)
 {
     const struct tl_open_dispute *closed = dispute_closed(w, before);
-    const bool paid = w->c.paid_minor != before->paid_minor;
+    const bool refund = e->type == TL_ENTRY_REFUND_PAID;
+    /* The reversal of a payment that was refunded leaves the sum as it is. */
+    const bool paid = w->c.paid_minor != before->paid_minor || w->c.reversals != before->reversals;
     uint8_t memory[64];
     struct tl_buf room = tl_buf_by(r->rules, memory, sizeof memory);
     struct tl_review one = before->review;
@@ -236,8 +262,7 @@ static bool review(struct run *r, struct work *w, const struct tl_entry *e, cons
 
     one.lifted = before->guards & ~tl_guards_of(w, before->debtor);
     one.ended = !before->ended && tl_case_ended(&w->c) && !paid;
-    if (one.lifted == 0 && !one.ended && !decides_bankruptcy(e->type) && before->holder &&
-        e->type != TL_ENTRY_VAULT_PUT)
+    if (one.lifted == 0 && !one.ended && !is_weighty(e, b) && before->holder)
         return false;
     if (!before->holder && (is_routine(e->type) || (moves_payment(e->type) && !paid)))
         return false;
@@ -245,11 +270,15 @@ static bool review(struct run *r, struct work *w, const struct tl_entry *e, cons
         tl_list_add(&one.closed, &room, &tl_open_dispute_record, closed);
         one.lowered_minor = before->net_minor - net_today(r, w);
     }
+    if (refund)
+        one.lowered_minor = before->paid_minor - w->c.paid_minor;
     TL_CHECK(!room.full);
-    undoable = moves_payment(e->type) || decides_bankruptcy(e->type) || one.lifted != 0 ||
+    undoable = refund || moves_payment(e->type) || decides_bankruptcy(e->type) || one.lifted != 0 ||
                closed != NULL || w->c.disputes.count > before->disputes ||
                tl_guard_asked(e, b) != GUARD_NONE;
     undoable = undoable && keep(r, w, e, b, one);
+    if (undoable)
+        show_author(r);
     if (r->author.member != w->c.owner)
         ask(r, w, e->type, undoable);
     return undoable;
@@ -273,9 +302,15 @@ void tl_review_end(struct run *r, struct work *w, const struct tl_entry *e, cons
 void tl_apply_reviewed(struct run *r, struct work *w, const struct tl_body_reviewed *b)
 {
     struct tl_review one;
+    struct tl_entry was;
 
-    if (b->entry_leaf >= r->entry_leaf)
+    if (b->entry_leaf >= r->entry_leaf) {
         tl_finding(r, w, TL_DECISION_DENIED, TL_ENTRY_REVIEWED, "there is no such record yet");
-    else if (tl_review_load(r, w, b->entry_leaf, &one, NULL))
-        tl_review_put(r, w, b->entry_leaf, NULL);
+        return;
+    }
+    if (!tl_review_load(r, w, b->entry_leaf, &one, NULL))
+        return;
+    if (tl_entry_decode(&was, NULL, NULL, one.entry) == TL_OK && was.type == TL_ENTRY_REFUND_PAID)
+        tl_refund_accepted(r, w);
+    tl_review_put(r, w, b->entry_leaf, NULL);
 }

@@ -4,6 +4,7 @@
  * Under TL_STATE_REVIEW and the case's id the state has
  *
  *   leaf u64be       tl_review: an entry that can be undone, until the owner answers
+ *   (nothing)        while a refund by another member stands: refunds.h
  *   guard, debtor    tl_claim: a protection that rests on such entries alone
  *
  * Nothing here happens under rules 15, or in a rerun. */
@@ -19,7 +20,7 @@
     FIELD(T, U8, member, TL_MEMBERS_MAX - 1u, NULL)                                                \
     FIELD(T, BIN, entry, REVIEW_ENTRY_BYTES, NULL)                                                 \
     FIELD(T, U64, lifted, UINT64_MAX, NULL) /* protections of the entry's debtor */                \
-    FIELD(T, I64, lowered_minor, 0, NULL)   /* by the answer to a dispute */                       \
+    FIELD(T, I64, lowered_minor, 0, NULL)   /* by an answer or a refund */                         \
     FIELD(T, BOOL, ended, 0, NULL)          /* the debt */                                         \
     FIELD(T, LIST, closed, 1, &tl_open_dispute_record)                                             \
     FIELD(T, U8, chapter, 15, NULL)                                                                \
@@ -48,6 +49,7 @@ struct review_before {
     uint64_t guards;
     int64_t net_minor;
     int64_t paid_minor;
+    uint32_t reversals;
     uint32_t disputes;
     struct tl_open_dispute dispute[TL_CASE_DISPUTES_MAX];
     struct tl_review review;

@@ -4,6 +4,7 @@
 #include "balance/balance.h"
 #include "entries.h"
 #include "lifecycle/lifecycle.h"
+#include "refunds.h"
 
 #include "tl/check.h"
 
@@ -44,6 +45,8 @@ static const char *undo_payment(struct run *r, struct work *w, const struct tl_e
         return fault;
     if (p.paid.reversed)
         return "the payment is reversed: undo the reversal first";
+    if (tl_refund_waits(r, w))
+        return "a refund waits for review: the owner undoes or accepts that first";
     w->on = p.paid.paid_on; /* it put off no due date */
     then.value_date = w->on;
     tl_apply_reversal(r, w, &then,
@@ -80,6 +83,7 @@ static const char *undo_reversal(struct run *r, struct work *w, const struct tl_
                                   p.paid.not_debit ? TL_PAY_OTHER : TL_PAY_DIRECT_DEBIT},
         b->entry_on);
     w->on = now;
+    tl_refund_funded(r, w, tl_paid_total(&p.paid));
     return NULL;
 }
 
@@ -217,6 +221,8 @@ static const char *undo_of_owner(struct run *r, struct work *w, const struct tl_
         return "no entry of that type is undone: record the entry that ends its effect";
     if (r->author.member != w->c.owner)
         return "only the debt's owner undoes that";
+    if (b->about == TL_ENTRY_REFUND_PAID && b->entry_ref.len == 0 && tl_refund_stands(r, w))
+        return "undo another member's refund in its review, and your own by its reference";
     if (b->about == TL_ENTRY_AGREEMENT)
         return undo_agreement(r, w, e);
     if (b->about == TL_ENTRY_CANCEL_DEBT)

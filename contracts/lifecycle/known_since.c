@@ -332,6 +332,11 @@ int32_t tl_grace_on(const struct run *r)
     return sooner(recorded_on(r) + GRACE_DAYS, TL_DATE_MAX);
 }
 
+int32_t tl_recorded_late_on(const struct run *r, int32_t dated_on)
+{
+    return recorded_on(r) - GRACE_DAYS > dated_on ? recorded_on(r) : TL_DATE_NONE;
+}
+
 static bool is_tracked(const struct run *r)
 {
     return tl_run_has(r, FIX_KNOWN_SINCE) && !r->rerun;

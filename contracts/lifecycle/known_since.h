@@ -25,6 +25,9 @@ void tl_known_end(struct run *r, struct work *w, const struct tl_entry *e, const
 
 /* The day before which no deadline of another member may end that the entry at hand starts. */
 int32_t tl_grace_on(const struct run *r);
+/* The day on which the entry at hand is recorded, if that is more than a week after `dated_on`;
+ * else none. */
+int32_t tl_recorded_late_on(const struct run *r, int32_t dated_on);
 
 /* A case as a member could know it.  Its views borrow the case that it was made from. */
 struct known_case {

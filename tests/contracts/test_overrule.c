@@ -203,6 +203,187 @@ static void an_undone_reversal_puts_the_money_back_with_its_receiver(void **stat
     end();
 }
 
+/* ---- refunds ---- */
+
+struct money_entry {
+    uint64_t leaf; /* 0: undone */
+    enum tl_type type;
+    char payment[4];
+    int64_t minor;
+};
+
+static uint32_t draw(uint32_t *seed, uint32_t below)
+{
+    *seed = *seed * 1664525u + 1013904223u;
+    return (*seed >> 12) % below;
+}
+
+static uint64_t refunds(uint32_t member, int64_t minor)
+{
+    return says(member, TL_ENTRY_REFUND_PAID, &(struct tl_body_refund){minor});
+}
+
+/* Whether the member's statements of these months add up to nothing. */
+static void statements_are_empty(uint32_t member)
+{
+    for (enum tl_remit_mode mode = 0; mode <= TL_REMIT_COMBINED; mode++) {
+        int64_t sum[3] = {0};
+
+        for (uint32_t period = 202501; period <= 202506; period++) {
+            const struct tl_state_key key =
+                tl_key_statement(840, (uint8_t)member, CITY, mode, period);
+            struct tl_statement s;
+            struct tl_bytes value;
+
+            if (tl_overlay_get(p.rig.state, tl_state_key_bytes(&key), &value) != TL_OK)
+                continue;
+            assert_int_equal(tl_record_decode(&tl_statement_record, &s, value), TL_OK);
+            sum[0] += s.held_minor;
+            sum[1] += s.held_commission_minor + s.direct_commission_minor;
+            sum[2] += s.direct_minor;
+        }
+        assert_true(sum[0] == 0 && sum[1] == 0 && sum[2] == 0);
+    }
+}
+
+static void nothing_is_left_of(uint32_t member)
+{
+    static const enum tl_account_no owners[] = {TL_ACCOUNT_CASH,       TL_ACCOUNT_DUE_FROM,
+                                                TL_ACCOUNT_UNAPPLIED,  TL_ACCOUNT_PAYABLE,
+                                                TL_ACCOUNT_ADJUSTMENT, TL_ACCOUNT_CUSTOMER_CREDIT};
+    const struct tl_case c = rig_case(&p.rig, 1);
+
+    assert_int_equal(owed(1), owed(2));
+    assert_int_equal(c.principal_minor, 90000);
+    assert_true(c.paid_minor == 0 && c.adjusted_minor == 0 && !tl_case_ended(&c));
+    for (size_t i = 0; i < sizeof owners / sizeof owners[0]; i++)
+        assert_int_equal(account_of(owners[i], CITY), 0);
+    for (enum tl_account_no account = TL_ACCOUNT_CASH; account <= TL_ACCOUNT_ADVANCED; account++)
+        assert_int_equal(account_of(account, member), 0);
+    statements_are_empty(member);
+    statements_are_empty(NORTH);
+}
+
+static void a_refund_is_undone_before_its_payment(void **state)
+{
+    uint64_t payment;
+    uint64_t refund;
+
+    (void)state;
+    begin();
+    recall();
+    payment = pays(NORTH, 1, "big", 500000);
+    refund = refunds(NORTH, 400000);
+    undo_money(payment, NORTH, TL_ENTRY_PAYMENT, "big", 500000);
+    assert_non_null(strstr(seen.finding, "a refund waits"));
+    says(NORTH, TL_ENTRY_UNDO,
+         &(struct tl_body_undo){
+             .about = TL_ENTRY_PAYMENT, .payment = tl_bytes_str("big"), .entry_on = p.today});
+    assert_non_null(strstr(seen.finding, "a refund waits"));
+    says(CITY, TL_ENTRY_UNDO,
+         &(struct tl_body_undo){
+             .about = TL_ENTRY_REFUND_PAID, .entry_on = p.today, .amount_minor = 400000});
+    assert_non_null(strstr(seen.finding, "in its review"));
+    undo_money(refund, NORTH, TL_ENTRY_REFUND_PAID, "", 400000);
+    undo_money(payment, NORTH, TL_ENTRY_PAYMENT, "big", 500000);
+    nothing_is_left_of(NORTH);
+    end();
+}
+
+static void a_true_refund_is_owed_when_its_payment_bounces_or_is_undone(void **state)
+{
+    (void)state;
+    for (uint32_t bounces = 0; bounces < 2; bounces++) {
+        uint64_t payment;
+
+        begin();
+        recall();
+        payment = pays(NORTH, 1, "big", 500000);
+        says(CITY, TL_ENTRY_REVIEWED, &(struct tl_body_reviewed){refunds(NORTH, 400000)});
+        if (bounces)
+            says(NORTH, TL_ENTRY_PAYMENT_REVERSAL,
+                 &(struct tl_body_reversal){.payment = tl_bytes_str("big"),
+                                            .reason = TL_REVERSAL_BOUNCED});
+        else
+            undo_money(payment, NORTH, TL_ENTRY_PAYMENT, "big", 500000);
+        assert_int_equal(owed(1), owed(2) + 400000);
+        assert_int_equal(account_of(TL_ACCOUNT_DUE_FROM, CITY), -400000);
+        end();
+    }
+}
+
+/* False: it had no effect. */
+static bool money_record(uint32_t member, uint32_t *seed, struct money_entry *all, uint32_t at)
+{
+    const struct tl_case c = rig_case(&p.rig, 1);
+    const uint32_t kind = at == 0 ? 0 : draw(seed, 4);
+    struct money_entry *one = &all[at];
+
+    if (kind == 1) {
+        *one = all[draw(seed, at)];
+        one->type = TL_ENTRY_PAYMENT_REVERSAL;
+        one->minor = 0;
+        one->leaf = says(member, one->type,
+                         &(struct tl_body_reversal){.payment = tl_bytes_str(one->payment),
+                                                    .reason = TL_REVERSAL_BOUNCED});
+        return rig_case(&p.rig, 1).reversals != c.reversals;
+    }
+    if (kind != 0 && c.unapplied_minor != 0) {
+        *one = (struct money_entry){.type = TL_ENTRY_REFUND_PAID,
+                                    .minor = c.unapplied_minor * (1 + draw(seed, 5)) / 4 + 1};
+        one->leaf = refunds(member, one->minor);
+        return true;
+    }
+    *one = (struct money_entry){
+        0, TL_ENTRY_PAYMENT, {'p', (char)('a' + at)}, 1000 + draw(seed, 200000)};
+    one->leaf = pays(member, 1, one->payment, one->minor);
+    return true;
+}
+
+/* In any order; an undo that is refused says what comes first, and is tried again later. */
+static void money_undo(uint32_t member, uint32_t *seed, struct money_entry *all, uint32_t count)
+{
+    for (uint32_t tries = 0; count != 0; tries++) {
+        struct money_entry *one = &all[draw(seed, count)];
+        const uint32_t denials = rig_case(&p.rig, 1).denials;
+
+        assert_true(tries < 100);
+        undo_money(one->leaf, member, one->type, one->payment, one->minor);
+        if (rig_case(&p.rig, 1).denials == denials)
+            *one = all[--count];
+        else if (strstr(seen.finding, " first") == NULL)
+            fail_msg("%s", seen.finding);
+    }
+}
+
+static void any_money_entries_that_are_all_undone_leave_nothing(void **state)
+{
+    (void)state;
+    for (uint32_t round = 0; round < 90; round++) {
+        struct money_entry all[6];
+        uint32_t seed = round;
+        uint32_t member = NORTH;
+        uint32_t count = 0;
+
+        begin();
+        if (round % 3 != 0) /* else the holder */
+            recall();
+        if (round % 3 == 2) {
+            member = SOUTH;
+            rig_roles(&p.rig, SOUTH, TL_ROLE_PROCESSOR);
+            on(p.today, CITY, TL_ENTRY_ENGAGEMENT, 0,
+               &(struct tl_body_engagement){tl_bytes_str(names[SOUTH]), true});
+        }
+        for (uint32_t i = 0; i < 6; i++) {
+            count += money_record(member, &seed, all, count);
+            wait_days((int32_t)draw(&seed, 3));
+        }
+        money_undo(member, &seed, all, count);
+        nothing_is_left_of(member);
+        end();
+    }
+}
+
 /* ---- a discharge ---- */
 
 static void discharge_and_undo(uint32_t rules, int32_t backdated, bool charged_off)
@@ -531,11 +712,47 @@ static void the_owner_reviews_the_holders_change_of_personal_data(void **state)
     }
 }
 
+static void a_bureau_that_is_late_leaves_the_whole_time_to_answer(void **state)
+{
+    (void)state;
+    for (int32_t late = 4; late <= 60; late += 56) {
+        begin();
+        recall();
+        says(CITY, TL_ENTRY_FURNISHED, &(struct tl_body_furnished){.account_status = 11});
+        on(p.today - late, BUREAU, TL_ENTRY_ACDV_REQUEST, 1,
+           &(struct tl_body_acdv){.control = tl_bytes_str("c")});
+        seen.missed = 0;
+        wait_days(late == 4 ? 25 : 29);
+        assert_int_equal(seen.missed, 0);
+        wait_days(1);
+        assert_int_equal(seen.missed, 1);
+        end();
+    }
+}
+
+static void a_holders_weighty_hold_is_reviewed(void **state)
+{
+    uint64_t leaf;
+
+    (void)state;
+    begin();
+    leaf = says(NORTH, TL_ENTRY_HOLD_SET, &(struct tl_body_hold){.hold = TL_HOLD_DISCHARGED});
+    assert_int_equal(seen.reviews, 1);
+    undo(leaf, NORTH, TL_ENTRY_HOLD_SET);
+    assert_int_equal(holds(1), 0);
+    end();
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_late_payment_is_undone_with_its_trust_and_commission),
         cmocka_unit_test(an_undone_reversal_puts_the_money_back_with_its_receiver),
+        cmocka_unit_test(a_refund_is_undone_before_its_payment),
+        cmocka_unit_test(a_true_refund_is_owed_when_its_payment_bounces_or_is_undone),
+        cmocka_unit_test(any_money_entries_that_are_all_undone_leave_nothing),
+        cmocka_unit_test(a_bureau_that_is_late_leaves_the_whole_time_to_answer),
+        cmocka_unit_test(a_holders_weighty_hold_is_reviewed),
         cmocka_unit_test(a_false_discharge_leaves_no_trace_in_the_money),
         cmocka_unit_test(the_stay_returns_when_only_the_discharge_is_undone),
         cmocka_unit_test(a_discharge_outlives_a_flooded_timeline),

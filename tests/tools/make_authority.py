@@ -31,6 +31,20 @@ def conditions(root: pathlib.Path) -> dict[str, str]:
     return dict(re.findall(r'case TL_MAY_(\w+):\s*return "([^"]+)";', text))
 
 
+def roles(root: pathlib.Path) -> dict[str, str]:
+    """The roles that may write each type of entry about a debt."""
+    text = generated_page.source(root / "ledger/block/entry_types.c")
+    groups = dict(re.findall(r"#define (\w+) +\(([\w |]+)\)\n", text))
+    order = re.findall(r"TL_ROLE_(\w+) = 1u", generated_page.source(root / "ledger/include/tl/genesis_schema.h"))
+
+    def expand(mask: str) -> set[str]:
+        return {role for name in re.findall(r"\w+", mask)
+                for role in (expand(groups[name]) if name in groups else {name.removeprefix("TL_ROLE_")})}
+
+    return {name: "any" if "ALL" in expand(mask) else ", ".join(role.lower() for role in sorted(expand(mask), key=order.index))
+            for name, mask in re.findall(r'(?:FACT|ACT)\(\w+,\s*"(\w+)",\s*\w+,([^,]+),', text)}
+
+
 def who(cells: list[str]) -> str:
     return ", ".join(party if cell == "YES" else f"{party} ({word(cell)})"
                      for party, cell in zip(PARTIES, cells, strict=True) if cell != "NO")
@@ -42,17 +56,19 @@ def page(root: pathlib.Path) -> list[str]:
         raise generated_page.Fault("PARTIES differs from enum tl_party")
     text = generated_page.source(root / "contracts/include/tl/authority.def")
     rows = generated_page.rows(re.sub(r"LEDGER\(\w+\)", "", text), "CASE")
+    needs = roles(root)
     return [
         "# Who may record what",
         ("Under rules 16, an entry about a debt takes effect only if its author has one of the listed relations to that debt.\n"
-         "The author also needs the type's [role and right](records.md). Any member with those can open a new case by an AGREEMENT.\n"
+         "The author also needs one of the listed roles, and a key with the right `submit`. Any member with those can open a new case by an AGREEMENT.\n"
          "[Who can change a debt](../concepts/parties.md) has a summary."),
         "## Relations",
         generated_page.table(("relation", "the author"), PARTIES.items()),
         "## Conditions",
         generated_page.table(("condition", "meaning"), ((word(cell), says) for cell, says in conditions(root).items())),
         "## Entries",
-        generated_page.table(("type", "who may record it"), ((row[0], who(row[1:])) for row in rows)),
+        generated_page.table(("type", "who may record it", "with one of these roles"),
+                             ((row[0], who(row[1:]), needs[row[0]]) for row in rows)),
     ]
 
 

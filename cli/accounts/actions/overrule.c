@@ -52,6 +52,8 @@ static bool take_entry(void *host, const struct tl_db_row *row)
         if (body.payment.len == 0 && row->cell[3].kind == TL_CELL_TEXT)
             body.payment = row->cell[3].bytes;
         body.amount_minor = tl_json_get_int(said, reversal ? "fee_minor" : "amount_minor");
+    } else if (body.about == TL_ENTRY_REFUND_PAID) {
+        body.amount_minor = tl_json_get_int(said, "amount_minor");
     }
     p->found = true;
     if (body.about == TL_ENTRY_VAULT_PUT)

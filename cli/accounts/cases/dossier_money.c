@@ -16,6 +16,7 @@ struct statement {
     struct tl_json *postings;
     int64_t balance_minor;
     int64_t over_minor;     /* received and not applied, as far as the leaves say */
+    int64_t refunded_minor; /* out of what was over */
     int64_t forgiven_minor; /* by the last settlement, while it stands */
     int64_t undone_minor;   /* of a charge that the entry at hand undoes, and not posted yet */
     enum tl_edition edition;
@@ -223,7 +224,18 @@ static void post_refund(struct statement *s, const struct tl_json *row)
 {
     int64_t amount = of_body(row, "amount_minor");
 
-    s->over_minor -= amount < s->over_minor ? amount : s->over_minor;
+    amount = amount < s->over_minor ? amount : s->over_minor;
+    s->over_minor -= amount;
+    s->refunded_minor += amount;
+}
+
+static void undo_refund(struct statement *s, const struct tl_json *row)
+{
+    int64_t amount = of_body(row, "amount_minor");
+
+    amount = amount < s->refunded_minor ? amount : s->refunded_minor;
+    s->over_minor += amount;
+    s->refunded_minor -= amount;
 }
 
 static void post_entry(struct statement *s, const struct tl_json *row)
@@ -247,6 +259,8 @@ static void post_entry(struct statement *s, const struct tl_json *row)
         post_service(s, row);
     else if (is(row, "REFUND_PAID"))
         post_refund(s, row);
+    else if (is(row, "OVERRULE") && of_body(row, "about") == TL_ENTRY_REFUND_PAID)
+        undo_refund(s, row);
     else if (is(row, "SETTLEMENT_ACCEPT") || is(row, "SETTLEMENT_CHOSEN"))
         s->forgiven_minor = 0;
 }

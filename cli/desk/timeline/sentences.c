@@ -91,6 +91,8 @@ static const struct tl_sentence sentences[] = {
      "The owner undid a payment of {amount_minor}", OVERRULED},
     {"OVERRULE", "about=PAYMENT_REVERSAL", TL_TOPIC_MONEY,
      "The owner undid a reversal: the payment counts again", OVERRULED},
+    {"OVERRULE", "about=REFUND_PAID", TL_TOPIC_MONEY, "The owner undid a refund of {amount_minor}",
+     OVERRULED},
     {"OVERRULE", "about=BANKRUPTCY_DISCHARGED", TL_TOPIC_PROTECTION, "The owner undid a discharge",
      OVERRULED},
     {"OVERRULE", NULL, TL_TOPIC_PROTECTION, "The owner undid an earlier entry", OVERRULED},

@@ -163,10 +163,26 @@ static bool undoes_charge(const struct tl_json *undo)
     return about == TL_ENTRY_CHARGE || about == TL_ENTRY_PAYMENT_REVERSAL;
 }
 
+/* It cancels the refund's own row, which has what counted, on that row's day. */
+static void overrule_refund(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                            struct tl_posting *posting)
+{
+    const struct tl_cell refund = tl_book_number(leaf->body, "entry_leaf");
+
+    posting->kind = "refund";
+    posting->amount_minor =
+        -tl_db_number(book->db, "SELECT amount_minor FROM posting WHERE leaf = ?", &refund, 1, 0);
+    posting->on = (int32_t)tl_db_number(book->db, "SELECT day FROM posting WHERE leaf = ?", &refund,
+                                        1, posting->on);
+}
+
 /* A reversal's fee is loose, because the contract takes back no more fees than the case has. */
 static void by_undo(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                     struct tl_posting *posting)
 {
+    if (tl_book_type_is(leaf, "OVERRULE") &&
+        tl_json_get_int(leaf->body, "about") == TL_ENTRY_REFUND_PAID)
+        overrule_refund(book, leaf, posting);
     if (!undoes_charge(leaf->body))
         return;
     posting->amount_minor = -tl_json_get_int(leaf->body, "amount_minor");
