@@ -72,14 +72,16 @@ void tl_notes_witness(struct run *r, uint32_t member)
     add_parties(r, r->entry_leaf, r->witnesses);
 }
 
+/* Who took more than was owed must learn of it, to tell the debtor and pay it back. */
 void tl_notes_decision(const struct run *r, uint64_t leaf, enum tl_type type, const void *body)
 {
     const struct tl_body_commission *commission = body;
 
     if (type == TL_DECISION_COMMISSION_DUE)
         add_parties(r, leaf, r->witnesses & UINT32_C(1) << commission->agency);
-    else if (type == TL_DECISION_ALLOCATION || type == TL_DECISION_DENIED ||
-             type == TL_DECISION_DUPLICATE || type == TL_DECISION_VIOLATION)
+    else if (type == TL_DECISION_ALLOCATION || type == TL_DECISION_REFUND_DUE ||
+             type == TL_DECISION_DENIED || type == TL_DECISION_DUPLICATE ||
+             type == TL_DECISION_VIOLATION)
         add_parties(r, leaf, r->witnesses);
 }
 
