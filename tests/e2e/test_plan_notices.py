@@ -21,8 +21,8 @@ def told(m, day):
 
 
 def told_after_a_reply(m, day):
-    """A stranger's reply pauses each customer that it names, but not the notice of an automatic payment."""
-    m.replies.add("From: law@example.org\nSubject: INV-1\n\nI write about INV-1, INV-2 and INV-3, above all INV-2.\n")
+    """A lawyer's letter pauses each customer that it names, but not the notice of an automatic payment."""
+    m.replies.add("From: law@example.org\nSubject: INV-1\n\nAs their attorney, I write about INV-1, INV-2 and INV-3, above all INV-2.\n")
     sent = told(m, day)
     replies = m.ask("send", "replies")
     same((sorted(sent), len(replies)), ([3], 3), "emails and replies while the reply waits")

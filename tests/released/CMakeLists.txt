@@ -22,6 +22,8 @@ foreach(release IN ITEMS 0.1.0 0.2.0)
             ENVIRONMENT "TALLY_RELEASE=${release};TALLY_SOURCE=${CMAKE_SOURCE_DIR};PYTHONDONTWRITEBYTECODE=1")
     endforeach()
 endforeach()
+# The stored members listen on the ports of their genesis files.
+set_tests_properties(e2e_released_0.1.0 e2e_released_0.2.0 PROPERTIES RESOURCE_LOCK stored_ports)
 
 # The replay again, with one more field in every record of the state, since the next rules: adding one changes nothing
 # that was stored.  It compiles ledger/ and contracts/ again without our flags, so a sanitizer would see nothing.

@@ -295,6 +295,22 @@ static enum tl_status end_for_customer(struct recording *r, uint32_t carry, stru
     return status;
 }
 
+static void undo_on_debt(struct recording *r, const struct tl_consumer_undo_request *request,
+                         struct tl_act_step step, const union tl_body *body)
+{
+    const struct tl_case *c = &r->a.debt[step.debt].c;
+    const bool recorded = has_fact(c, &debtor_on(r, c)->d, request->fact) ||
+                          tl_act_has_ref(&r->a, step.debt, step.type, r->a.ref);
+
+    if (!recorded || (undo_spreads(request) && is_covered(r, step.debt)))
+        return;
+    tl_act_add(&r->a, step, body);
+    if (request->fact == TL_FACT_STOP_TEXTS)
+        undo_recorded_calls(r, step, *body);
+    if (request->fact == TL_FACT_STOP_CALLING)
+        keep_recorded_calls_closed(r, step, body->protection_end.debtor);
+}
+
 enum tl_status tl_consumer_undo(struct tl_workspace *ws,
                                 const struct tl_consumer_undo_request *request,
                                 struct tl_sink *sink, struct tl_why *why)
@@ -318,19 +334,8 @@ enum tl_status tl_consumer_undo(struct tl_workspace *ws,
     if (request->fact == TL_FACT_BANKRUPT && request->reason != TL_UNDO_ENDED)
         tl_act_undo_discharges(&r.a, r.debtor,
                                request->reason == TL_UNDO_ERROR ? "error" : "disproved");
-    for (; step.debt < r.a.debts && r.a.status == TL_OK; step.debt++) {
-        const struct tl_case *c = &r.a.debt[step.debt].c;
-
-        if ((has_fact(c, &debtor_on(&r, c)->d, request->fact) ||
-             tl_act_has_ref(&r.a, step.debt, step.type, r.a.ref)) &&
-            !(undo_spreads(request) && is_covered(&r, step.debt))) {
-            tl_act_add(&r.a, step, &body);
-            if (request->fact == TL_FACT_STOP_TEXTS)
-                undo_recorded_calls(&r, step, body);
-            if (request->fact == TL_FACT_STOP_CALLING)
-                keep_recorded_calls_closed(&r, step, body.protection_end.debtor);
-        }
-    }
+    for (; step.debt < r.a.debts && r.a.status == TL_OK; step.debt++)
+        undo_on_debt(&r, request, step, &body);
     tl_act_check_once(&r.a, step.type);
     if (r.a.steps == 0)
         tl_act_fail(&r.a, TL_ERR_NOT_FOUND, NULL, "'%s' is not on record for '%s'%s", what + 5,
