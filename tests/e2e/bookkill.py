@@ -149,15 +149,9 @@ def sums_are_right(follower, whole, certified):
     return len(rows)
 
 
-def without_unauthorized(leaves):
-    """An entry that its author may not record, and the denial that follows it, are no part of the case that it names."""
-    denials = {leaf["leaf"] for leaf in leaves if leaf.get("rule") == "engine.authority"}
-    return [leaf for leaf in leaves if not {leaf["leaf"], leaf["leaf"] + 1} & denials]
-
-
 def is_right(followers, auditor):
     everything, _ = feed.follow(auditor, auditor.key)
-    whole, by_case = {leaf["leaf"]: leaf for leaf in everything}, feed.by_case(without_unauthorized(everything))
+    whole, by_case = {leaf["leaf"]: leaf for leaf in everything}, feed.by_case(everything)
     certified = {case["case"]: (case["paid_minor"], case["principal_minor"]) for case in auditor.ask("query")}
     expect(certified, "there are no cases")
     cases = {}

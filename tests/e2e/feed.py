@@ -111,9 +111,11 @@ def is_its_own(member, seen, histories):
 
 
 def by_case(leaves):
+    """An entry that its author may not record, and the denial that follows it, are no part of the case that it names."""
+    denials = {leaf["leaf"] for leaf in leaves if leaf.get("rule") == "engine.authority"}
     found = collections.defaultdict(list)
     for leaf in leaves:
-        if leaf.get("case"):
+        if leaf.get("case") and not {leaf["leaf"], leaf["leaf"] + 1} & denials:
             found[leaf["case"]].append(leaf)
     return found
 
