@@ -641,9 +641,8 @@ static void tell_receiver(struct run *r, struct work *w, const struct tl_entry *
     }
     if ((r->k->member[paid.receiver].roles & TL_ROLE_AGENCY) == 0)
         return;
-    /* Only the last agency learns that the debt which it saw paid is open again. */
-    if (tl_run_has(r, FIX_OWNER_UNDOES) &&
-        (payment.len == 0 || paid.receiver != w->c.agency || e->type == TL_ENTRY_OVERRULE)) {
+    /* Only the last agency learns that its money has paid the debt, or that it is open again. */
+    if (tl_run_has(r, FIX_OWNER_UNDOES) && paid.receiver != w->c.agency) {
         tl_notes_witness(r, paid.receiver);
         return;
     }
