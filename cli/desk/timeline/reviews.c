@@ -58,6 +58,13 @@ struct listing {
 
 enum { RECORD, UNDOABLE = 10, BODY, CURRENCY };
 
+static void put_type(struct tl_line *line, const char *type)
+{
+    tl_line_word(line, type);
+    for (char *at = line->text; *at != '\0'; at++)
+        *at = (char)tolower((unsigned char)*at);
+}
+
 static void describe(struct tl_json *to, const struct tl_json *body, int64_t currency)
 {
     const char *type = tl_json_get_str(to, "type");
@@ -71,9 +78,7 @@ static void describe(struct tl_json *to, const struct tl_json *body, int64_t cur
     if (sentence != NULL) {
         tl_line_fill(&line, sentence->title, body);
     } else {
-        tl_line_word(&line, type);
-        for (char *at = line.text; *at != '\0'; at++)
-            *at = (char)tolower((unsigned char)*at);
+        put_type(&line, type);
     }
     tl_line_set(&line, to, "what");
     tl_line_fill(&line, sentence != NULL ? sentence->detail : NULL, body);

@@ -25,10 +25,10 @@ static const char *const by_phone[] = {
     "see your message when i get where",
     "^ i m not receiving notifications",
     "^ if this is urgent reply urgent",
-    "^ i m driving|^ i am driving|^ driving can t text&sent from my car|sent from my $|auto "
-    "reply|autoreply|automatic|automated",
-    "^ auto reply |^ autoreply |^ automatic reply |^ auto response |^ respuesta automatica "
-    "&driving|do not disturb|can t |unavailable|busy|conduciendo|manejando",
+    ("^ i m driving|^ i am driving|^ driving can t text&sent from my car|sent from my $|auto "
+     "reply|autoreply|automatic|automated"),
+    ("^ auto reply |^ autoreply |^ automatic reply |^ auto response |^ respuesta automatica "
+     "&driving|do not disturb|can t |unavailable|busy|conduciendo|manejando"),
     "^ this is an auto&driving|do not disturb",
     "^ do not disturb is on $|has notifications silenced $",
     "conduciendo|manejando&modo |no molestar|enfoque|concentracion&activad",
