@@ -2188,7 +2188,7 @@ static void post_stage(const struct event *e)
 
 static void post_entry(const struct event *e)
 {
-    enum { UPHELD_PART = 1, MODIFIED = 1 };
+    enum { CORRECTED = 1 }; /* upheld in part, or modified */
     uint64_t type = e->type->code;
     int64_t amount = number_of(e, "amount_minor"), refund = 0;
     if (e->is_void)
@@ -2197,8 +2197,8 @@ static void post_entry(const struct event *e)
         post(e, "Principal", number_of(e, "principal_minor"));
     else if (type == TYPE_CHARGE || type == TYPE_ADJUSTMENT)
         post(e, type == TYPE_CHARGE ? "Charge" : "Adjustment", amount);
-    else if ((type == TYPE_DISPUTE_RESOLVED && number_of(e, "outcome") == UPHELD_PART) ||
-             (type == TYPE_ACDV_RESPONSE && number_of(e, "outcome") == MODIFIED))
+    else if ((type == TYPE_DISPUTE_RESOLVED || type == TYPE_ACDV_RESPONSE) &&
+             number_of(e, "outcome") == CORRECTED)
         post(e, "Correction after a dispute", -number_of(e, "corrected_minor"));
     else if (judges(e))
         post_judgment(e);

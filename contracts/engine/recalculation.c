@@ -211,6 +211,12 @@ static bool was_refunded(const struct run *r, const struct work *w,
     return told.e.type == TL_ENTRY_PAYMENT && told.b.payment.amount_minor > w->c.paid_minor;
 }
 
+static const char *if_lateness_counts(const struct run *r, const struct work *w,
+                                      const struct tl_entry *e, const char *cause)
+{
+    return e->value_date <= r->clock.closed_on && days_count(w) ? cause : NULL;
+}
+
 static enum recalculation_step step_of(struct run *r, const struct work *w,
                                        const struct tl_entry *e, const union tl_body *b,
                                        struct recalculation *plan)
@@ -220,12 +226,12 @@ static enum recalculation_step step_of(struct run *r, const struct work *w,
     if (is_barrier(e->type))
         return RECALCULATION_RESTART;
     if (w->c.aside != TL_ASIDE_NONE) { /* a rerun would run the rules that rest */
-        plan->inexact = e->value_date <= r->clock.closed_on && days_count(w) ? SET_ASIDE : NULL;
+        plan->inexact = if_lateness_counts(r, w, e, SET_ASIDE);
         return RECALCULATION_RESTART;
     }
     if (!tl_timeline_load(r, &w->c.id, &plan->t) || !tl_timeline_row_of(r, e, b, &plan->row) ||
         !room_make(r, w, plan)) {
-        plan->inexact = e->value_date <= r->clock.closed_on && days_count(w) ? TOO_OLD : NULL;
+        plan->inexact = if_lateness_counts(r, w, e, TOO_OLD);
         return RECALCULATION_RESTART;
     }
     if (undo)

@@ -332,6 +332,17 @@ static void disown(struct receiving *r)
     tl_journal_move(&r->given, m, TL_BOUNCED);
 }
 
+static void opt_out(struct receiving *r)
+{
+    const struct tl_journal_row *m = &r->message;
+
+    stop(r, &r->address);
+    stop(r, m->id[0] != '\0' ? &m->address : &r->lost.address);
+    /* With a detail, it is the provider's reason for not delivering this text. */
+    if (r->named && m->way == TL_WAY_TEXTS && r->in->detail != NULL)
+        come_back(r);
+}
+
 static void apply(struct receiving *r)
 {
     struct tl_journal_row *m = &r->message;
@@ -343,11 +354,7 @@ static void apply(struct receiving *r)
         (tl_journal_is(m, TL_UNCLEAR) || tl_journal_is(m, TL_SENDING)))
         tl_journal_move(&r->given, m, TL_SENT);
     if (r->kind == TL_INBOUND_OPT_OUT) {
-        stop(r, &r->address);
-        stop(r, m->id[0] != '\0' ? &m->address : &r->lost.address);
-        /* With a detail, it is the provider's reason for not delivering this text. */
-        if (r->named && m->way == TL_WAY_TEXTS && r->in->detail != NULL)
-            come_back(r);
+        opt_out(r);
     } else if (r->kind == TL_INBOUND_WRONG_PERSON) {
         disown(r);
     } else if (is_failure(r->kind)) {

@@ -35,16 +35,20 @@ const char *const *tl_setting_keys(enum tl_setting setting)
     return keys[setting];
 }
 
+static size_t field_bytes(const char *key, bool lines)
+{
+    if (strcmp(key, "ended_on") == 0)
+        return TL_OAUTH_ADDRESS_MAX;
+    return lines ? LINES_BYTES : LINE_BYTES;
+}
+
 static enum tl_status clean(struct tl_json *into, const char *key, const char *text,
                             struct tl_why *why)
 {
     const bool template = strcmp(key, "text") == 0;
     const bool lines = template || strcmp(key, "address") == 0 || strcmp(key, "pay") == 0;
     const bool exact = template || strstr(key, "password") != NULL;
-    const size_t most = template                       ? TEMPLATE_BYTES
-                        : strcmp(key, "ended_on") == 0 ? TL_OAUTH_ADDRESS_MAX
-                        : lines                        ? LINES_BYTES
-                                                       : LINE_BYTES;
+    const size_t most = template ? TEMPLATE_BYTES : field_bytes(key, lines);
     const struct tl_bytes raw =
         exact ? tl_bytes_str(text) : tl_trimmed(tl_bytes_str(text), " \t\r\n", " \t\r\n");
     char *kept = tl_mem_new(raw.len + 1u, 1);

@@ -388,6 +388,16 @@ static bool keeps_case(uint16_t type)
            type == TL_ENTRY_CREDIT_MOVED;
 }
 
+static bool concerns_others(const struct tl_case *c)
+{
+    return c->reporting == TL_REPORTING_FURNISHED || c->legal != TL_LEGAL_NONE || c->for_sale;
+}
+
+static bool has_money(const struct tl_case *c)
+{
+    return c->paid_minor != 0 || c->credit_minor != 0;
+}
+
 /* Where the run opened the case and it cannot go, its other entries stay too: undoing only those
  * could leave a debt that was never owed. */
 static const char *obstacle_of(const struct history *h)
@@ -407,15 +417,14 @@ static const char *obstacle_of(const struct history *h)
         disputes -= past->ours && past->entry.type == TL_ENTRY_DISPUTE_OPENED;
         if (past->ours)
             continue;
-        if (keeps_case(past->entry.type) && (c->paid_minor != 0 || c->credit_minor != 0))
+        if (keeps_case(past->entry.type) && has_money(c))
             return "the case holds later payments or credit; undo those first";
         later_lists = later_lists || past->entry.type == TL_ENTRY_LISTED;
         obstacle = later_entries;
     }
     if (later_lists)
         return "a later list changed the case; undo that first";
-    if (disputes > 0 || c->reporting == TL_REPORTING_FURNISHED || c->legal != TL_LEGAL_NONE ||
-        c->for_sale)
+    if (disputes > 0 || concerns_others(c))
         return "the debt is disputed, reported, in court or for sale";
     if (!tl_listing_follows(c) && (c->voided.count == 0 || c->voided_by_fact))
         return "the debt has ended";
