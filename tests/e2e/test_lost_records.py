@@ -37,6 +37,7 @@ def is_stopped(acme, cause, *more):
         acme.tally(*words, code=None)
         expect(cause in acme.said and STOPS in acme.said and "tally records recover" in acme.said, f"{words}: {acme.said}")
     expect(cause in acme.ask("status")["records_problems"][0]["text"], "the status hides the loss")
+    acme.tally("status", "--check", code=11)
     same(len(acme.server.messages), before, "the emails")
 
 

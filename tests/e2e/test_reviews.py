@@ -110,7 +110,7 @@ def changed_data(ledger):
     row, = waiting(ledger)
     same((row["type"], row["undoable"]), ("VAULT_PUT", False), "the item")
     expect("changed by agency-a" in ledger.run(OWNER, "case", "timeline", "V-1").stdout, "the timeline hides the change")
-    expect("tally vault put" in ledger.run(OWNER, "review", "undo", str(row["record"]), "--reason", "no", code=6).stderr, "no remedy")
+    expect("enter the right data" in ledger.run(OWNER, "review", "undo", str(row["record"]), "--reason", "no", code=6).stderr, "no remedy")
     said, got = invoice("V-3")
     expect("another member" in said and "name" not in got, f"before the review: {said} {got}")
     ledger.run(OWNER, "review", "accept", str(row["record"]))

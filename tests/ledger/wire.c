@@ -65,6 +65,7 @@ extern const struct tl_record tl_wire_score_band_record;
  * lifecycle/known_since.c. */
 extern const struct tl_record tl_review_record;
 extern const struct tl_record tl_claim_record;
+extern const struct tl_record tl_refunds_record;
 extern const struct tl_record tl_known_change_record;
 extern const struct tl_record tl_known_changes_record;
 

@@ -159,7 +159,7 @@ static void people_who_quote_bounces_are_heard(void **state)
         "From: postmaster@example.org\nSubject: Re: Hi\nIn-Reply-To: " OURS "\n\n" DEAD,
         "From: postmaster@example.org\nSubject: Delivery failures\n\nWe have fixed this:\n" DEAD
             COPY,
-        "From: postmaster@example.org\nSubject: About Pat\n\nThis is mended:\n" DEAD};
+        ("From: postmaster@example.org\nSubject: About Pat\n\nThis is mended:\n" DEAD)};
 
     (void)state;
     for (size_t i = 0; i < COUNT(emails); i++)

@@ -59,7 +59,7 @@ static bool take_entry(void *host, const struct tl_db_row *row)
     if (body.about == TL_ENTRY_VAULT_PUT)
         tl_act_fail(p->a, TL_ERR_REFUSED, NULL,
                     "the vault keeps no earlier version of personal data; enter the right data "
-                    "with `tally vault put CASE --field NAME=VALUE`, then accept this record");
+                    "on the case, then accept this record");
     p->step.amount_minor = reversal ? 0 : body.amount_minor;
     tl_act_add(p->a, p->step,
                tl_act_has_ref(p->a, p->step.debt, p->step.type, p->step.ref) ? NULL : &body);

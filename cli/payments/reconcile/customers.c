@@ -448,7 +448,7 @@ static void warn_of_withheld(const struct tl_reconcile *r)
     if (count > 0)
         tl_warn(tl_workspace_listener(r->ws), NULL,
                 "debts that did not get their customer's name or address, because another member "
-                "changed the personal data: %zu, such as %s; check the change in `tally review`, "
+                "changed the personal data: %zu, such as %s; review that change, "
                 "and give these debts the right details",
                 count, example);
 }
