@@ -61,7 +61,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/settings/sending*", "/help/staff/settings#start-sending"},
     {"/settings/schedule", "/help/staff/settings#change-the-schedule"},
     {"/settings/templates*", "/help/staff/settings#change-a-messages-wording"},
-    {"/settings/rules", "/help/staff/settings"},
+    {"/settings/rules", "/help/staff/settings#adopt-newer-rules"},
     {"/settings/members", "/help/staff/settings#name-the-members"},
     {"/settings/staff*", "/help/staff/users"},
     {"/settings/tokens*", "/help/staff/users#give-a-program-access"},
