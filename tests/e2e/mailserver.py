@@ -86,7 +86,7 @@ class MailServer:
         """Closes every open connection, as a server does with idle ones."""
         async def close():
             for session in self._sessions:
-                if session.transport is not None:
+                if session.transport is not None and not session.transport.is_closing():
                     if last_words:
                         session.transport.write(last_words.encode() + b"\r\n")
                     session.transport.abort()
