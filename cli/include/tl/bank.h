@@ -81,6 +81,12 @@ struct tl_bank_assign_request {
     const char *stamp;  /* of that candidate as it was shown, or NULL; else TL_ERR_STALE */
     const struct tl_bank_target *targets;
     size_t target_count;
+    /* What the bank or a processor kept of the payment, in the entry's currency, instead of a fee
+     * that the file states.  The debts fall by the entry and the fee. */
+    struct tl_amount fee;
+    /* For debts in another currency: how much of it one unit of the entry's buys, such as "1.0842".
+     * The result is rounded half up.  Without it, each such target needs its amount. */
+    const char *rate;
     bool rest_aside;   /* set aside what the targets do not take */
     bool once;         /* do not remember the payer */
     const char *payer; /* words of the entry to remember; NULL: the payer that the bank names */

@@ -36,7 +36,11 @@ static const char *const steps[] = {
     "CREATE TABLE bank_pause (case_id TEXT PRIMARY KEY, stamp INTEGER NOT NULL);",
     ("DROP INDEX bank_entry_state;"
      "CREATE INDEX bank_entry_state ON bank_entry (state, booked_on, id);"),
-    "ALTER TABLE bank_share ADD COLUMN listed_on INTEGER NOT NULL DEFAULT 0;"};
+    "ALTER TABLE bank_share ADD COLUMN listed_on INTEGER NOT NULL DEFAULT 0;",
+
+    ("ALTER TABLE bank_entry ADD COLUMN fee_minor INTEGER NOT NULL DEFAULT 0;"
+     "ALTER TABLE bank_share ADD COLUMN fee_minor INTEGER NOT NULL DEFAULT 0;"
+     "ALTER TABLE bank_share ADD COLUMN share_currency INTEGER NOT NULL DEFAULT 0;")};
 static const struct tl_records_part part = {"bank", steps, sizeof steps / sizeof steps[0]};
 
 enum tl_status tl_register_need(struct tl_records *records, struct tl_why *why)

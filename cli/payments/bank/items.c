@@ -57,8 +57,8 @@ static int by_amount(const void *left, const void *right)
 
     if (a->currency != b->currency)
         return TL_ORDER(a->currency, b->currency);
-    if (a->amount_minor != b->amount_minor)
-        return TL_ORDER(a->amount_minor, b->amount_minor);
+    if (tl_bank_line_gross(a) != tl_bank_line_gross(b))
+        return TL_ORDER(tl_bank_line_gross(a), tl_bank_line_gross(b));
     return TL_ORDER(a->booked_on, b->booked_on);
 }
 
@@ -227,6 +227,8 @@ void tl_item_post(struct tl_items *all, struct tl_item *item, struct tl_choice c
 {
     const char *name = tl_item_payment(all, item);
 
+    if (choice.fee_minor == 0 && choice.currency == 0)
+        choice.fee_minor = item->line.fee_minor;
     item->chosen = choice;
     item->candidates = 0;
     for (size_t i = 0; i < choice.count; i++) {

@@ -42,6 +42,10 @@ struct tl_choice {
     const char *other;  /* the entry that it is the return or a repeat of; or "" */
     bool named;         /* the bank's text names the customer or the debt */
     int32_t listed_on;  /* it is the money that the list of this day has shown; or 0 */
+    /* Of a credit.  The shares are gross, and this much of them never arrived.  It is in the
+     * shares' currency.  tl_item_post fills in the fee that the line states. */
+    int64_t fee_minor;
+    uint32_t currency; /* of the shares, if a person has converted the credit; else 0 */
 };
 
 struct tl_item {
@@ -79,7 +83,7 @@ struct tl_items {
     int32_t today;
     int32_t first_on; /* of the register */
     /* Made by tl_items_index. */
-    struct tl_item **credit; /* by currency, amount and day */
+    struct tl_item **credit; /* by currency, gross amount and day */
     size_t credits;
     struct tl_item **foreign; /* by party, amount and day */
     size_t foreigns;
@@ -94,7 +98,7 @@ struct tl_item *tl_item_add(struct tl_items *all);
 void tl_items_free(struct tl_items *all);
 /* Finds each share's debt, and orders the items by day, money in first. */
 void tl_items_index(struct tl_items *all);
-/* The credits of an amount between two days. */
+/* The credits of a gross amount between two days. */
 struct tl_places tl_items_credits(const struct tl_items *all, const struct tl_bank_line *line,
                                   int64_t minor, int32_t from, int32_t to);
 /* The foreign payments of a party with the line's amount, within some days of it. */

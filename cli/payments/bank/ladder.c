@@ -634,7 +634,7 @@ void tl_ladder_climb(struct tl_items *all, struct tl_item *item, const struct tl
     c.d = &all->debts;
     c.item = item;
     c.clues = clues;
-    c.minor = item->line.amount_minor;
+    c.minor = tl_bank_line_gross(&item->line);
     c.on = item->line.booked_on;
     c.waits = item->line.doubt[0] != '\0' ? item->line.doubt : NULL;
     if (!by_numbers(&c))
