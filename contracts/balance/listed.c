@@ -45,7 +45,7 @@ static void post(struct run *r, struct work *w, int32_t on, int64_t amount, cons
     owed = tl_net_move(r, w, amount, TL_ACCOUNT_UNEXPLAINED);
     w->c.unexplained_minor += amount;
     TL_CHECK(w->relisted_count <= TL_LIST_ROWS_MAX);
-    w->relisted[w->relisted_count++] = (struct tl_movement){w->on, owed};
+    w->relisted[w->relisted_count++] = (struct tl_movement){.on = w->on, .amount_minor = owed};
     w->on = on; /* reports date it so, also while earlier days are still open */
     tl_adjusted_note(r, w, owed, owed - amount, &why);
     w->on = now;
@@ -91,7 +91,7 @@ void tl_listed_move(struct run *r, struct work *w, int32_t on, int64_t amount)
     if (!counts(r, w, amount))
         return;
     tl_listing_read(&listing, &w->c);
-    tl_listing_add_movement(&listing, (struct tl_movement){on, amount});
+    tl_listing_add_movement(&listing, (struct tl_movement){.on = on, .amount_minor = amount});
     tl_listed_keep(r, w, &listing, "engine.explained");
 }
 
@@ -102,8 +102,9 @@ void tl_listed_unmove(struct run *r, struct work *w, int32_t on, int64_t amount)
     if (!counts(r, w, amount))
         return;
     tl_listing_read(&listing, &w->c);
-    if (!tl_listing_remove_movement(&listing, (struct tl_movement){on, amount}))
-        tl_listing_add_movement(&listing, (struct tl_movement){on, -amount});
+    if (!tl_listing_remove_movement(&listing,
+                                    (struct tl_movement){.on = on, .amount_minor = amount}))
+        tl_listing_add_movement(&listing, (struct tl_movement){.on = on, .amount_minor = -amount});
     tl_listed_keep(r, w, &listing, "engine.explained");
 }
 
@@ -115,7 +116,7 @@ int64_t tl_listed_would(const struct run *r, const struct work *w, int32_t on, i
     if (!counts(r, w, amount))
         return 0;
     tl_listing_read(&listing, &w->c);
-    tl_listing_add_movement(&listing, (struct tl_movement){on, amount});
+    tl_listing_add_movement(&listing, (struct tl_movement){.on = on, .amount_minor = amount});
     return tl_listing_solve(&listing, unexplained);
 }
 

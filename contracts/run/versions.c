@@ -61,7 +61,8 @@ static const uint32_t fix_since[FIXES] = {
     [FIX_UNSCHEDULED] = 15,     [FIX_AUTHORITY] = 16,
     [FIX_KNOWN_SINCE] = 16,     [FIX_OWNER_UNDOES] = 16,
     [FIX_REPORT_SOURCE] = 16,   [FIX_PUBLISHER] = 16,
-    [FIX_DAY_IS_OVER] = 16,     [FIX_WORK_BOUND] = 16,
+    [FIX_LOSSES] = 16,          [FIX_DAY_IS_OVER] = 16,
+    [FIX_WORK_BOUND] = 16,
 };
 
 bool tl_rules_include(uint32_t rules, enum fix fix)

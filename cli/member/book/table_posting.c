@@ -7,6 +7,8 @@
  * from table_payment.c. */
 #include "posting.h"
 
+#include "tl/loss.h"
+
 #include <string.h>
 
 #define INSERT                                                                                     \
@@ -85,9 +87,16 @@ static void by_bucket(struct tl_casebook *book, const struct tl_book_leaf *leaf,
 static void by_adjustment(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                           struct tl_posting *posting)
 {
+    const bool waiver = says(leaf, "reason", "waiver");
+
     (void)book;
-    if (posting->amount_minor >= 0 || says(leaf, "reason", "waiver") ||
-        says(leaf, "reason", "court"))
+    if (posting->amount_minor >= 0 || says(leaf, "reason", "court"))
+        return;
+    if (waiver && says(leaf, "note", TL_WRITE_OFF_NOTE) && says(leaf, "bucket", "principal"))
+        posting->kind = "write_off";
+    else if (waiver || says(leaf, "reason", "goodwill"))
+        posting->ref = TL_POSTING_FORGIVEN;
+    if (waiver)
         return;
     if (says(leaf, "bucket", "principal"))
         posting->kind = "credit_note";
@@ -123,7 +132,8 @@ static void by_stage(struct tl_casebook *book, const struct tl_book_leaf *leaf,
 
 static bool take_undone(void *host, const struct tl_db_row *row)
 {
-    static const char *const kinds[] = {"refund", "fee", "interest", "cost", "adjustment"};
+    static const char *const kinds[] = {"refund", "fee",        "interest",
+                                        "cost",   "adjustment", "write_off"};
 
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(kinds[i])))
@@ -210,6 +220,14 @@ static void undo_void(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                 cells);
 }
 
+/* NULL: the decision is not about a loss. */
+static const char *loss_kind(const struct tl_book_leaf *leaf)
+{
+    if (tl_bytes_eq(leaf->rule.bytes, tl_bytes_str(TL_RULE_RECOVERED)))
+        return "recovery";
+    return tl_bytes_eq(leaf->rule.bytes, tl_bytes_str(TL_RULE_WRITTEN_OFF)) ? "write_off" : NULL;
+}
+
 /* The entry states a credit note and a refund in full, and credit that is used changes nothing. */
 static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                         struct tl_posting *posting)
@@ -220,9 +238,11 @@ static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *lea
     bool again = tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.recalculated"));
     struct tl_book_entry entry;
 
-    if (!undo && !moved && !sold && !again &&
-        !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.listed")) &&
-        !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.explained")))
+    if (loss_kind(leaf) != NULL)
+        posting->kind = loss_kind(leaf);
+    else if (!undo && !moved && !sold && !again &&
+             !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.listed")) &&
+             !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.explained")))
         return;
     posting->amount_minor =
         tl_json_get_int(leaf->body, "owed_minor") - tl_json_get_int(leaf->body, "credit_minor");
