@@ -210,6 +210,7 @@ static void pay(struct run *r, struct work *w, const struct tl_entry *e,
                             .dated_on = e->value_date,
                             .not_debit = b->method != TL_PAY_DIRECT_DEBIT,
                             .by_portal = is_portals(r)};
+    tl_started_end(w, name);
     due = tl_schedule_reached(r, w);
     w->c.payments++;
     w->c.receivers |= 1u << r->author.member;

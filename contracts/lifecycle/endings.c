@@ -210,6 +210,8 @@ static bool settlement_paid(struct run *r, const struct work *w)
 {
     if (w->provisional || w->c.deal != TL_DEAL_SETTLEMENT || tl_deal_paid(&w->c) < w->c.deal_minor)
         return false;
+    if (tl_run_has(r, FIX_STARTED) && w->c.paid_on <= w->c.deal_next_on)
+        return true; /* that day may have waited for the payment */
     return w->c.paid_on <= (tl_deal_in_parts(&w->c) ? tl_part_until(r, w, w->c.deal_parts - 1u)
                                                     : w->c.deal_next_on);
 }

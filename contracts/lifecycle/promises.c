@@ -9,7 +9,7 @@ static void decide(struct run *r, struct work *w, bool kept, const struct why *w
 {
     struct tl_body_deal_end body = {w->c.promise_minor, w->c.paid_minor - w->c.promise_base_minor,
                                     0};
-    int32_t day = w->c.promise_on;
+    int32_t day = tl_promise_day(&w->c);
     uint64_t leaf;
 
     TL_CHECK(w->c.promise_on != TL_DATE_NONE && w->c.promise_minor > 0);

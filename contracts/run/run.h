@@ -93,6 +93,7 @@ struct work {
     uint8_t place[8]; /* the jurisdiction, after a move */
     uint8_t voided[TL_BUCKETS * 16u];
     uint8_t shifts[TL_DEAL_SHIFTS_MAX * 8u];
+    uint8_t started[TL_STARTED_MAX * 32u];
     /* what the entry at hand changed in the debt from the day of each list on */
     struct tl_movement relisted[RELISTED_MAX];
     uint32_t relisted_count;
@@ -316,6 +317,7 @@ enum fix {
     FIX_PUBLISHER,     /* policies and scorecards belong to their publisher */
     FIX_DAY_IS_OVER,   /* among several members, a day closes only when it is over */
     FIX_WORK_BOUND,    /* a case whose timers do not end is set aside */
+    FIX_STARTED,       /* a deadline waits for a payment that was started in time */
     FIXES
 };
 

@@ -62,7 +62,7 @@ static const uint32_t fix_since[FIXES] = {
     [FIX_KNOWN_SINCE] = 16,     [FIX_OWNER_UNDOES] = 16,
     [FIX_REPORT_SOURCE] = 16,   [FIX_PUBLISHER] = 16,
     [FIX_LOSSES] = 16,          [FIX_DAY_IS_OVER] = 16,
-    [FIX_WORK_BOUND] = 16,
+    [FIX_WORK_BOUND] = 16,      [FIX_STARTED] = 16,
 };
 
 bool tl_rules_include(uint32_t rules, enum fix fix)
@@ -145,6 +145,7 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_OVERRULE:
     case TL_ENTRY_REVIEWED:
     case TL_ENTRY_ENGAGEMENT:
+    case TL_ENTRY_PAYMENT_STARTED:
     case TL_ENTRY_REPORT_ANSWERED:
         return 16;
     }

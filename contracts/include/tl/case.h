@@ -140,6 +140,15 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, U16, number, TL_DEAL_PARTS_MAX, NULL)                                                 \
     FIELD(T, I32, due_on, 0, NULL)
 
+/* A payment that is on its way (tl/started.h).  `name` is the first eight bytes of its name's hash.
+ */
+#define TL_STARTED_MAX 8u
+#define TL_STARTED_FIELDS(FIELD, T)                                                                \
+    FIELD(T, U64, name, UINT64_MAX, NULL)                                                          \
+    FIELD(T, I64, amount_minor, 0, NULL)                                                           \
+    FIELD(T, I32, on, 0, NULL)                                                                     \
+    FIELD(T, I32, until_on, 0, NULL)
+
 #define TL_CASE_FIELDS(FIELD, T)                                                                   \
     FIELD(T, ID, id, 0, NULL)                                                                      \
     FIELD(T, ID, debt_id, 0, NULL)                                                                 \
@@ -401,7 +410,9 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, ENUM, aside, TL_ASIDE_ALL, &tl_aside_names, 16, 0)                                    \
     FIELD(T, I32, aside_on, 0, NULL, 16, 0)                                                        \
     FIELD(T, U8, aside_rule, UINT8_MAX, NULL, 16, 0) /* from 1; 0: none */                         \
-    FIELD(T, BOOL, unconfirmed, 0, NULL, 16, 0)      /* another owner's report stops contact */    \
+    FIELD(T, LIST, started, TL_STARTED_MAX, &tl_started_record, 16)                                \
+    FIELD(T, I32, promise_wait_on, 0, NULL, 16, TL_DATE_NONE) /* not judged before: money comes */ \
+    FIELD(T, BOOL, unconfirmed, 0, NULL, 16, 0) /* another owner's report stops contact */         \
     /* Write-offs and forgiven amounts: tl/loss.h says what these are */                           \
     FIELD(T, I64, lost_minor, 0, NULL, 16, 0)                                                      \
     FIELD(T, I64, written_off_minor, 0, NULL, 16, 0)                                               \
@@ -429,6 +440,7 @@ TL_DECLARE_RECORD(tl_credit, TL_CREDIT_FIELDS)
 TL_DECLARE_RECORD(tl_movement, TL_MOVEMENT_FIELDS)
 TL_DECLARE_RECORD(tl_list_row, TL_LIST_ROW_FIELDS)
 TL_DECLARE_RECORD(tl_deal_shift, TL_DEAL_SHIFT_FIELDS)
+TL_DECLARE_RECORD(tl_started, TL_STARTED_FIELDS)
 TL_DECLARE_RECORD(tl_open_dispute, TL_OPEN_DISPUTE_FIELDS)
 TL_DECLARE_RECORD(tl_rule_use, TL_RULE_USE_FIELDS)
 TL_DECLARE_RECORD(tl_case, TL_CASE_FIELDS)
