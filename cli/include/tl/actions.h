@@ -29,6 +29,7 @@ struct tl_target {
     /* The reference stands for one request, and no person chose it.  So it does not show that an
      * entry that equals an earlier one is meant, and that raises a doubt. */
     bool automatic_ref;
+    bool by_program; /* it came through the API, which is a route of its own (ADR 97) */
     enum tl_doubts doubts;
 };
 
@@ -58,7 +59,8 @@ struct tl_pay_request {
     struct tl_amount amount;
     enum tl_pay_method method;
     enum tl_pay_listed listed;
-    bool again;
+    bool again;          /* it is none of the recorded payments */
+    const char *same_as; /* the recorded payment that it is, or several with commas; or NULL */
 };
 TL_MUST_USE enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *request,
                                   struct tl_sink *sink, struct tl_why *why);

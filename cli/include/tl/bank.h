@@ -93,10 +93,18 @@ struct tl_bank_assign_request {
     /* Whether a list has shown the credit.  TL_ERR_CONFLICT with the field "listed": it must say.
      */
     enum tl_pay_listed listed;
+    /* Recorded payments that the credit holds, with commas between them; the targets take the rest.
+     * TL_ERR_CONFLICT with the field "same_as": it may hold one, and needs this or `again`. */
+    const char *same_as;
+    bool again;
 };
 TL_MUST_USE enum tl_status tl_bank_assign(struct tl_workspace *ws,
                                           const struct tl_bank_assign_request *request,
                                           struct tl_sink *sink, struct tl_why *why);
+
+/* After tl_pay, it settles the entries of the inbox that the payment explains.  It only warns of a
+ * failure. */
+void tl_bank_follow_payment(struct tl_workspace *ws, const struct tl_pay_request *request);
 
 enum tl_bank_aside { TL_ASIDE_OTHER, TL_ASIDE_REFUNDED, TL_ASIDE_RECORDED };
 extern const struct tl_names tl_bank_aside_words;

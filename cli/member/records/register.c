@@ -2,6 +2,7 @@
 #include "register.h"
 
 #include "labels.h"
+#include "sightings.h"
 
 /* Days count from 1970.  `sealed` is encrypted with the records' key.
  *
@@ -45,7 +46,9 @@ static const struct tl_records_part part = {"bank", steps, sizeof steps / sizeof
 
 enum tl_status tl_register_need(struct tl_records *records, struct tl_why *why)
 {
-    return tl_records_need(records, &part, why);
+    const enum tl_status status = tl_records_need(records, &part, why);
+
+    return status == TL_OK ? tl_sightings_need(records, why) : status;
 }
 
 bool tl_register_exists(struct tl_records *records)
@@ -68,6 +71,7 @@ void tl_register_erase(struct tl_records *records, const struct tl_id *id)
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cell = tl_cell_case(hex, id);
 
+    tl_sightings_erase(records->db, id);
     if (!tl_register_exists(records))
         return;
     tl_db_put(records->db, "UPDATE bank_entry SET sealed = NULL WHERE id" OF_CASE, &cell, 1);

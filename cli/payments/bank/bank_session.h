@@ -81,6 +81,8 @@ void tl_bank_session_load_items(struct tl_bank_session *b, int32_t from_on, int3
 void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
                                 const struct tl_cell *cells, size_t count);
 void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_item *item);
+/* sighted.c; tl_bank_session_write_item calls it. */
+void tl_bank_session_write_sightings(struct tl_bank_session *b, const struct tl_item *item);
 void tl_bank_session_write_pauses(struct tl_bank_session *b);
 
 /* ---- identity.c, admit.c, periods.c ---- */

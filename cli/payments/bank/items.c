@@ -203,6 +203,14 @@ const char *tl_item_payment(struct tl_items *all, const struct tl_item *item)
     return tl_pool_text(&all->debts.pool, tl_bytes_str(name));
 }
 
+bool tl_item_owns(const struct tl_item *item, const struct tl_share *share)
+{
+    const size_t prefix = strlen(TL_ITEM_PREFIX);
+
+    return strncmp(share->payment, TL_ITEM_PREFIX, prefix) == 0 &&
+           strncmp(share->payment + prefix, item->id, TL_ITEM_ID) == 0;
+}
+
 int32_t tl_item_paid_on(const struct tl_item *item)
 {
     const int32_t listed_on = item->line.amount_minor > 0 ? item->chosen.listed_on : 0;

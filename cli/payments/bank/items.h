@@ -66,11 +66,12 @@ struct tl_item {
     const struct tl_item *returned_by; /* the item that `chosen.other` names, if it is here */
     bool stored;                       /* the register had it, in this state: */
     enum tl_item_state was;
-    bool seen;      /* a file of this run has it */
-    bool in_file;   /* the file at hand has it */
-    bool echoed;    /* it is a report's, and a statement of this run has it too */
-    bool dirty;     /* to be written */
-    bool own_debit; /* a foreign payment that one of the member's debits has made */
+    bool seen;          /* a file of this run has it */
+    bool in_file;       /* the file at hand has it */
+    bool echoed;        /* it is a report's, and a statement of this run has it too */
+    bool names_invoice; /* its text or a person did, in this run */
+    bool dirty;         /* to be written */
+    bool own_debit;     /* a foreign payment that one of the member's debits has made */
 };
 
 struct tl_items {
@@ -106,6 +107,9 @@ struct tl_places tl_items_foreign(const struct tl_items *all, const struct tl_ba
                                   uint32_t party, int32_t days);
 /* The name of its payments on the ledger. */
 const char *tl_item_payment(struct tl_items *all, const struct tl_item *item);
+/* The credit has posted this share.  A deposit's other shares are payments that it only confirms.
+ */
+bool tl_item_owns(const struct tl_item *item, const struct tl_share *share);
 /* The date of a credit's payments.  A list shows only what is dated up to its own day. */
 int32_t tl_item_paid_on(const struct tl_item *item);
 /* It is a credit that was posted to the party, and has not been reversed. */

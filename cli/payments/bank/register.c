@@ -256,6 +256,7 @@ void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_item 
     tl_db_put(db, "DELETE FROM bank_share WHERE entry = ?", cells, 1);
     for (size_t number = 0; number <= item->candidates; number++)
         write_choice(db, item, number);
+    tl_bank_session_write_sightings(b, item);
 }
 
 void tl_bank_session_write_pauses(struct tl_bank_session *b)
