@@ -130,6 +130,17 @@ def come_again(creditor, case):
     privacy.submit(creditor, "PLACEMENT_OFFER", case, LAST, "agency=agency-a", ref="again")
 
 
+def denied_meanwhile(creditor, agency, case):
+    """The agency's denied entries name the case, and must not pass for the leaves that it missed."""
+    privacy.submit(creditor, "PLACEMENT_RECALL", case, LAST, "reason=test", ref="back once more")
+    privacy.submit(creditor, "NOTICE", case, LAST, "kind=reminder", "channel=letter", ref="unseen")
+    for number in range(3):
+        done = privacy.submit(agency, "PLACEMENT_RETURN", case, LAST, "reason=uncollectible", ref=f"gone {number}", check=False)
+        expect("not this member's" in done.stdout + done.stderr, f"a former agency's return: {done.stdout} {done.stderr}")
+    privacy.submit(creditor, "PLACEMENT_OFFER", case, LAST, "agency=agency-a", ref="once more")
+    creditor.consortium.agree()
+
+
 def booktables(build, rng):
     """Each table of the reporting database matches the leaves."""
     with Consortium(build, members=TRIO, after_keys=privacy.with_clerks, genesis_options=bureau.RECENT) as consortium:
@@ -149,7 +160,10 @@ def booktables(build, rng):
         privacy.submit(consortium["creditor"], "HOLD_SET", debtor, LAST, "hold=cease", ref="hold")
         privacy.submit(consortium["creditor"], "CONTACT_ATTEMPT", debtor, LAST, "channel=letter", "person=debtor",
                        "purpose=collect", "outcome=no_answer", ref="in-spite-of-it")
-        come_again(consortium["creditor"], rng.choice([c["case"] for c in auditor.ask("query") if c["holder"] == "agency-a"]))
+        placed = rng.choice([c["case"] for c in auditor.ask("query") if c["holder"] == "agency-a"])
+        come_again(consortium["creditor"], placed)
+        agency.run("book", book=own, key=key)
+        denied_meanwhile(consortium["creditor"], agency, placed)
         auditor.run("book", book=book)
         agency.run("book", book=own, key=key)
         cases, voids = told(feed.follow(auditor, auditor.key)[0])
@@ -158,5 +172,5 @@ def booktables(build, rng):
         with sqlite3.connect(own) as base:
             mine = {row[0] for row in base.execute("SELECT case_id FROM case_now WHERE party <> 0")}
         again = [case for case in mine if len(cases[case].rows["placement"]) > 1]
-        expect(again, "no case came to the agency again")
+        expect(placed in again, "no case came to the agency again")
         print(f"{counts}; of the agency's {len(mine)} cases, {len(again)} came again: {compare(own, cases, mine)}")

@@ -7,6 +7,8 @@
 #include "policies.h"
 #include "schema.h"
 
+#include "tl/authority.h"
+
 #include "base/mem.h"
 
 #include <string.h>
@@ -26,7 +28,8 @@ struct tl_book_batched {
 /* ---- what the book lacks ---- */
 
 /* Leaves of the case's history that are there.  An entry that came before there was a case, from a
- * key that was gone, or as one too many names the case and is not in it. */
+ * key that was gone, or as one too many names the case and is not in it.  Nor is one that its
+ * author may not record, and there the denial names the case too. */
 static int64_t count_leaves(struct tl_casebook *book, const struct tl_cell *id, uint64_t opened)
 {
     const struct tl_cell from = tl_cell_int((int64_t)opened);
@@ -35,9 +38,10 @@ static int64_t count_leaves(struct tl_casebook *book, const struct tl_cell *id, 
     /* Two counts, each from an index: the rows of a case lie all over the table. */
     return tl_db_number(book->db,
                         "SELECT (SELECT count(*) FROM leaf WHERE case_id = ? AND leaf >= ?) -"
-                        " (SELECT count(*) FROM leaf l WHERE l.case_id = ? AND l.leaf >= ? AND"
-                        " l.void = 1 AND EXISTS (SELECT 1 FROM leaf d WHERE d.leaf = l.leaf + 1"
-                        " AND d.cause = l.leaf AND d.case_id IS NULL))",
+                        " (SELECT count(*) + count(d.case_id) FROM leaf l CROSS JOIN leaf d WHERE"
+                        " l.case_id = ? AND l.leaf >= ? AND l.void = 1 AND d.leaf = l.leaf + 1 AND"
+                        " d.cause = l.leaf AND (d.case_id IS NULL OR d.rule = '" TL_AUTHORITY_RULE
+                        "'))",
                         cells, sizeof cells / sizeof cells[0], 0);
 }
 
