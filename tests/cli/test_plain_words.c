@@ -160,6 +160,32 @@ static void a_long_text_on_another_subject_gets_no_guess(void **state)
     assert_false(read.understood);
 }
 
+static void a_dispute_in_its_own_sentence_counts_in_a_long_text(void **state)
+{
+    const struct tl_intents read = read_text("I dispute this.\n" OFFICE_NEWS OFFICE_NEWS);
+
+    (void)state;
+    assert_int_equal(read.found & ~read.guessed & BIT(DISPUTE), BIT(DISPUTE));
+    assert_false(read_text(OFFICE_NEWS "I dispute this reading of the minutes.").is_protected);
+}
+
+static void signs_do_not_make_a_text_long(void **state)
+{
+    static const char *const signs[] = {"=", "#", "\xcf", "\U0001F9A9"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
+        char text[600];
+        char *end = stpcpy(text, "This is not mine. ");
+        struct tl_intents read;
+
+        for (size_t count = 0; count < 120; count++)
+            end = stpcpy(end, signs[i]);
+        read = read_text(text);
+        assert_int_equal(read.found & ~read.guessed & BIT(DISPUTE), BIT(DISPUTE));
+    }
+}
+
 static void a_question_on_another_subject_gets_no_guess(void **state)
 {
     (void)state;
@@ -202,6 +228,8 @@ int main(void)
         cmocka_unit_test(everyday_words_are_no_safety_concern),
         cmocka_unit_test(an_indirect_warning_is_a_guess_that_comes_first),
         cmocka_unit_test(a_long_text_on_another_subject_gets_no_guess),
+        cmocka_unit_test(a_dispute_in_its_own_sentence_counts_in_a_long_text),
+        cmocka_unit_test(signs_do_not_make_a_text_long),
         cmocka_unit_test(a_question_on_another_subject_gets_no_guess),
         cmocka_unit_test(thanks_are_small_talk),
         cmocka_unit_test(a_hint_of_a_payment_is_not_answered),

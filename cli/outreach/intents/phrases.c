@@ -5,6 +5,8 @@
 
 #include "tl/check.h"
 
+#include <string.h>
+
 #define SIGNATURE_MAX 12u /* lexemes */
 #define BRIEF_MAX     50u /* lexemes */
 #define NOTE_MAX      90u /* lexemes of a message in which an anchor needs no word about a debt */
@@ -316,14 +318,30 @@ static void note_signature(struct tl_reading *reading)
     }
 }
 
+/* A ruled line, a row of emoji or damaged bytes give a message no second subject.  Some signs are
+ * read as words ("#" is "number"), so a repeat does not count either. */
+static size_t length_of(const struct tl_lexemes *lexemes)
+{
+    size_t length = 0;
+
+    for (size_t i = 0; i < lexemes->count; i++) {
+        const char *word = lexemes->item[i].word;
+
+        length += strcmp(word, "<sign>") != 0 &&
+                  (i == 0 || strcmp(word, lexemes->item[i - 1u].word) != 0);
+    }
+    return length;
+}
+
 /* Decides what counts, now that the length and the subject of the whole text are known. */
 static void conclude(const struct reader *r)
 {
     struct tl_reading *out = r->out;
-    const bool near = out->lexemes.count <= NOTE_MAX || out->about_debt;
+    const size_t length = length_of(&out->lexemes);
+    const bool near = length <= NOTE_MAX || out->about_debt;
     uint32_t stated = near ? r->anchored : 0;
 
-    out->brief = out->lexemes.count <= BRIEF_MAX;
+    out->brief = length <= BRIEF_MAX;
     stated |= out->brief || out->about_debt ? r->implied : 0;
     stated |= out->about_collection ? r->of_collection : 0;
     out->plain |= stated & ~out->vetoed;
