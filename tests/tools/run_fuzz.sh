@@ -7,7 +7,7 @@
 #
 # Well-formed inputs of today's formats, those kept in tests/fuzz/corpus/NAME.pack and
 # what earlier runs of this build found go first.  A finding stays as a file BUILD_DIR/findings/NAME-*, and a fuzzer's
-# own words in BUILD_DIR/findings/NAME.log.
+# own words in BUILD_DIR/findings/NAME.log.  The output ends with a few lines for each finding.
 set -eu
 
 build=${1:?usage: run_fuzz.sh BUILD_DIR SECONDS [FUZZER...]}
@@ -28,11 +28,13 @@ fi
     exit 1
 }
 mkdir -p "$build/findings"
+failed=$build/findings/failed.txt
+: >"$failed"
 
 # What one fuzzer does; the first of its lines says how far it came.
 # shellcheck disable=SC2016  # expanded by the shell that runs it
 one='
-    fuzzer=$1 build=$2 seconds=$3 seed=$4
+    fuzzer=$1 build=$2 seconds=$3 seed=$4 failed=$5
     name=$(basename "$fuzzer")
     fresh=$build/corpus/$name
     kept=$build/kept/$name
@@ -47,14 +49,27 @@ one='
     else
         printf "%-20s FINDING\n" "$name"
         tail -n 40 "$log"
+        echo "$name" >>"$failed"
         exit 1
     fi
 '
+
+# What went wrong, the first frames in our code, and the input.
+decisive() {
+    grep -a -E -m 4 'ERROR|runtime error|check failed|SUMMARY' "$1" || tail -n 4 "$1"
+    grep -a -E '^ +#[0-9]+ .* /[^ ]*\.[ch]:[0-9]+' "$1" | head -n 5
+    grep -a -E '^Base64:|Test unit written' "$1" || true
+}
+
 count=$(printf '%s\n' "$fuzzers" | wc -l)
 printf '== fuzz: %s fuzzers, %s s each, %s at once, seed %s\n' "$count" "$seconds" "$jobs" "$seed"
 if ! printf '%s\n' "$fuzzers" |
-    xargs -P "$jobs" -I '{}' sh -c "$one" fuzz '{}' "$build" "$seconds" "$seed"; then
-    printf 'fuzz: findings, see %s/findings (seed %s)\n' "$build" "$seed"
+    xargs -P "$jobs" -I '{}' sh -c "$one" fuzz '{}' "$build" "$seconds" "$seed" "$failed"; then
+    sort "$failed" | while read -r name; do
+        echo "== $name"
+        decisive "$build/findings/$name.log" | cut -c 1-400
+    done
+    printf 'fuzz: findings in %s; see %s/findings (seed %s)\n' "$(sort "$failed" | paste -s -d ' ' -)" "$build" "$seed"
     exit 1
 fi
 echo "fuzz: $count fuzzers, no findings (seed $seed)"
