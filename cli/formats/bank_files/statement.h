@@ -33,7 +33,8 @@ enum tl_bank_line_kind {
     TL_LINE_ORDER     /* of a file that was meant for the bank: nothing has happened yet */
 };
 
-/* What a table's status or type says of a row.  The register does not keep it. */
+/* What a table's status or type says of a row.  The register does not keep it.  Where cells
+ * disagree, the later one here counts. */
 enum tl_bank_standing {
     TL_ROW_BOOKED,
     TL_ROW_UNKNOWN,   /* a status that may or may not mean money; it has a doubt */
@@ -45,6 +46,9 @@ enum tl_bank_standing {
     TL_ROW_FAILED
 };
 
+/* How the doubt of TL_ROW_UNKNOWN begins. */
+#define TL_BANK_UNKNOWN_STATUS "its status "
+
 /* A booked entry.  One whose details add up to it comes as a line for each detail instead. */
 struct tl_bank_line {
     size_t statement; /* its place in the file's statements */
@@ -55,7 +59,7 @@ struct tl_bank_line {
     int32_t booked_on;
     int32_t value_on;     /* or TL_DATE_NONE */
     int64_t amount_minor; /* into the account: above zero.  An entry's lines add up to it. */
-    int64_t entry_minor;  /* of the whole entry */
+    int64_t entry_minor;  /* of the whole entry, for its identity: gross where a table has it so */
     uint32_t detail;      /* 0: the whole entry; else its position, from 1 */
     /* What the payer sent, or what a return takes back, where the file states it apart from the
      * bank's charges: without a sign, in `currency`.  Otherwise 0. */
@@ -63,14 +67,15 @@ struct tl_bank_line {
     /* What the file says that the bank or processor kept of it, which is the member's cost.  Below
      * zero only on money out, where a fee comes back with a refund.  See tl_bank_line_gross. */
     int64_t fee_minor;
-    bool known_by_gross; /* its identity has the gross amount, which its table calls the amount */
     enum tl_bank_standing standing;
-    const char *bank_ref;      /* the bank's own, of the entry */
-    const char *our_ref;       /* end-to-end id; NACHA's identification number */
-    const char *batch_ref;     /* of the batch or file that we sent */
-    const char *trace;         /* NACHA: of the original entry */
-    const char *reference;     /* structured, as the payer gave it: RF..., invoice numbers */
-    const char *payer;         /* the other party's name, also on a return */
+    int64_t
+        refunded_minor;    /* of a contested row, if the file says; the register does not keep it */
+    const char *bank_ref;  /* the bank's own, of the entry */
+    const char *our_ref;   /* end-to-end id; NACHA's identification number */
+    const char *batch_ref; /* of the batch or file that we sent */
+    const char *trace;     /* NACHA: of the original entry */
+    const char *reference; /* structured, as the payer gave it: RF..., invoice numbers */
+    const char *payer;     /* the other party's name, also on a return */
     const char *payer_account; /* the other party's */
     const char *check;         /* the check's number, if it has a field of its own */
     const char *text;          /* all free text */

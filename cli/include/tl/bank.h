@@ -85,11 +85,13 @@ struct tl_bank_assign_request {
      * that the file states.  The debts fall by the entry and the fee. */
     struct tl_amount fee;
     /* For debts in another currency: how much of it one unit of the entry's buys, such as "1.0842".
-     * The result is rounded half up.  Without it, each such target needs its amount. */
+     * The result is rounded half up.  Without it, each such target needs its amount, which names
+     * its currency or is in `currency`. */
     const char *rate;
-    bool rest_aside;   /* set aside what the targets do not take */
-    bool once;         /* do not remember the payer */
-    const char *payer; /* words of the entry to remember; NULL: the payer that the bank names */
+    const char *currency; /* of the targets' debts and amounts; NULL: the entry's, or by the rate */
+    bool rest_aside;      /* set aside what the targets do not take */
+    bool once;            /* do not remember the payer */
+    const char *payer;    /* words of the entry to remember; NULL: the payer that the bank names */
     /* Whether a list has shown the credit.  TL_ERR_CONFLICT with the field "listed": it must say.
      */
     enum tl_pay_listed listed;

@@ -1,6 +1,7 @@
 /* Posts an entry of the inbox where a person says. */
 #include "decide.h"
 
+#include "terms.h"
 #include "tokens.h"
 
 #include "actions/act.h"
@@ -13,6 +14,7 @@ struct target {
     struct tl_id *id; /* the invoice's, or all of the customer's */
     size_t count;
     int64_t minor; /* 0: not stated */
+    uint32_t currency;
     bool customer;
     struct tl_bank_key entry; /* instead of the rest, for a return */
 };
@@ -22,15 +24,15 @@ struct assigning {
     const struct tl_bank_assign_request *request;
     struct target *target;
     size_t debts; /* of all targets */
+    struct tl_terms terms;
 };
 
 /* ---- targets ---- */
 
 static void target_find(struct assigning *a, const struct tl_bank_target *typed, struct target *out)
 {
-    const struct tl_currency *currency = tl_currency_numbered(a->d.key.currency);
     const struct tl_target target = {.name = typed->name,
-                                     .currency = currency != NULL ? currency->code : NULL};
+                                     .currency = tl_terms_currency(&a->d, a->request, typed)};
     struct tl_action_session act;
 
     if (tl_deciding_find(&a->d, typed->name, &out->entry) == 1)
@@ -41,6 +43,7 @@ static void target_find(struct assigning *a, const struct tl_bank_target *typed,
     tl_act_find(&act, TL_TARGET_EITHER);
     out->minor =
         tl_act_amount(&act, &(struct tl_amount){typed->amount, typed->amount_minor}, false);
+    out->currency = act.currency;
     out->customer = act.whole;
     out->id = tl_pool_new(&a->d.b.all.debts.pool, act.debts, sizeof *out->id);
     for (size_t i = 0; i < act.debts; i++)
@@ -48,6 +51,9 @@ static void target_find(struct assigning *a, const struct tl_bank_target *typed,
             out->id[out->count++] = act.debt[i].c.id;
     a->debts += out->count;
     a->d.status = tl_act_free(&act);
+    if (a->d.status != TL_OK && a->request->currency == NULL && a->d.why->field != NULL &&
+        strcmp(a->d.why->field, "currency") == 0)
+        a->d.why->field = "rate";
 }
 
 static void request_check(struct assigning *a)
@@ -62,6 +68,9 @@ static void request_check(struct assigning *a)
     if (r->candidate != 0 && r->listed != TL_PAY_LISTED_UNKNOWN)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets",
                          "a candidate says by itself whether a list has shown it");
+    if (r->candidate != 0 && tl_terms_given(r))
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets",
+                         "a fee or a rate needs the invoices, and no candidate");
     if (r->once && r->payer != NULL)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "a payer is either remembered or not");
 }
@@ -135,12 +144,11 @@ static void give(struct tl_choice *choice, const struct tl_fit *fit, bool custom
 
 static void check_rest(struct assigning *a, int64_t left)
 {
-    const struct tl_bank_line *line = &a->d.item->line;
     char money[TL_MONEY_TEXT];
 
-    (void)tl_money_text(money, left < 0 ? -left : left, line->currency, TL_MONEY_FULL);
+    (void)tl_money_text(money, left < 0 ? -left : left, a->terms.currency, TL_MONEY_FULL);
     if (left < 0)
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "the amounts are %s more than the entry",
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, "fee", "the amounts are %s more than the entry",
                          money);
     else if (left > 0 && !a->request->rest_aside)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "rest_aside", "%s of the entry is left over", money);
@@ -148,11 +156,39 @@ static void check_rest(struct assigning *a, int64_t left)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "nothing is left to set aside");
 }
 
+static void terms_find(struct assigning *a)
+{
+    int64_t stated = 0;
+    bool all_stated = true;
+
+    for (size_t i = 0; i < a->request->target_count; i++) {
+        if (a->target[i].entry.id[0] != '\0')
+            tl_deciding_fail(&a->d, TL_ERR_NOT_FOUND, "targets", "that is none of your debts");
+        if (a->target[i].currency != a->target[0].currency)
+            tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets",
+                             "the debts are in different currencies");
+        all_stated = all_stated && a->target[i].minor > 0;
+        stated += a->target[i].minor;
+    }
+    if (a->d.status == TL_OK)
+        a->terms = tl_terms_of(&a->d, a->request, a->target[0].currency, all_stated ? stated : 0);
+}
+
+/* A currency also keeps a fee of 0 from being taken for the line's. */
+static void terms_apply(const struct assigning *a, struct tl_choice *choice)
+{
+    const struct tl_bank_line *line = &a->d.item->line;
+
+    choice->fee_minor = a->terms.fee_minor;
+    if (a->terms.currency != line->currency || (a->terms.fee_minor == 0 && line->fee_minor != 0))
+        choice->currency = a->terms.currency;
+}
+
 static struct tl_choice divide(struct assigning *a)
 {
     const struct tl_bank_assign_request *r = a->request;
     struct tl_choice choice = tl_choice_new(&a->d.b.all, a->debts, "a person's choice", true);
-    int64_t left = a->d.item->line.amount_minor;
+    int64_t left = a->terms.gross_minor;
     size_t last = r->target_count; /* without an amount: it takes the rest */
 
     for (size_t i = 0; i < r->target_count; i++) {
@@ -178,6 +214,7 @@ static struct tl_choice divide(struct assigning *a)
             give(&choice, &fit, a->target[i].customer);
     }
     check_rest(a, left);
+    terms_apply(a, &choice);
     if (r->rest_aside)
         choice.reason = "a person's choice; the rest is set aside";
     return choice;
@@ -303,6 +340,8 @@ static void heed_lists(struct assigning *a, struct tl_choice *choice)
     } else if (answer == TL_PAY_LISTED_YES ||
                (found == TL_LISTED_EITHER && answer != TL_PAY_LISTED_NO)) {
         listed.reason = choice->reason;
+        listed.fee_minor = choice->fee_minor;
+        listed.currency = choice->currency;
         *choice = listed;
     } else if (found == TL_LISTED_NOWHERE) {
         return;
@@ -362,6 +401,10 @@ static void assign_credit(struct assigning *a)
             tl_recorded_claim(a->d.item, foreign);
         return;
     }
+    if (candidate == NULL)
+        terms_find(a);
+    if (a->d.status != TL_OK)
+        return;
     choice = candidate != NULL ? *candidate : divide(a);
     if (a->d.status != TL_OK)
         return;
@@ -422,7 +465,7 @@ static struct tl_item *payment_meant(struct assigning *a)
     const struct tl_bank_assign_request *r = a->request;
     const struct tl_choice *candidate = r->candidate != 0 ? candidate_of(a) : NULL;
 
-    if (r->target_count > 1 || r->rest_aside || r->payer != NULL || r->once ||
+    if (r->target_count > 1 || r->rest_aside || tl_terms_given(r) || r->payer != NULL || r->once ||
         (r->target_count == 1 && (r->targets[0].amount != NULL || r->targets[0].amount_minor != 0)))
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "return", "a return takes back one whole payment");
     if (a->d.status != TL_OK)

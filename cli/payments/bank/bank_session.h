@@ -34,10 +34,11 @@ struct tl_bank_session {
 struct tl_bank_input {
     const char *path;
     struct tl_bank_file file;
-    const char *held;     /* why it does not post; or NULL */
-    bool new_account;     /* is the reason */
-    bool accepted;        /* it posts all the same */
-    int64_t *known_minor; /* of each of the file's totals: credits that the register had */
+    const char *held;      /* why it does not post; or NULL */
+    bool new_account;      /* is the reason */
+    bool accepted;         /* it posts all the same */
+    int64_t *known_minor;  /* of each of the file's totals: credits that the register had */
+    struct tl_item **item; /* of each line, and then of each failed row; or NULL */
 };
 
 /* ---- banking.c ---- */
@@ -84,6 +85,9 @@ void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_item 
 /* sighted.c; tl_bank_session_write_item calls it. */
 void tl_bank_session_write_sightings(struct tl_bank_session *b, const struct tl_item *item);
 void tl_bank_session_write_pauses(struct tl_bank_session *b);
+
+/* The register's format for the entries of a payment processor's export. */
+#define TL_BANK_PROCESSOR "processor"
 
 /* ---- identity.c, admit.c, periods.c ---- */
 

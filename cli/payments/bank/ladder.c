@@ -1,6 +1,8 @@
 /* Decides whose money a credit is: by reference, by invoice number, by name, or by a list. */
 #include "items.h"
 
+#include "fees.h"
+
 #include <string.h>
 
 /* A customer with more live debts is matched only by number. */
@@ -178,6 +180,8 @@ static bool settle(struct climb *c, struct tl_choice choice)
     if (objection == NULL && choice.count > 0 && is_displaced(c, &choice.share[0]))
         objection = "a deposit without a name was taken for this payment; if it was not the "
                     "customer's, undo it";
+    if (objection == NULL && choice.listed_on == 0 && tl_fee_is_likely(c->all, c->item, &choice))
+        objection = tl_item_short_wire;
     if (objection == NULL) {
         tl_item_post(c->all, c->item, choice);
         return true;
@@ -640,6 +644,7 @@ void tl_ladder_climb(struct tl_items *all, struct tl_item *item, const struct tl
     if (!by_numbers(&c))
         (clues->payers > 0 ? by_name : by_amount)(&c);
     by_list(&c);
+    tl_fee_offer(all, item);
     if (item->candidates > 0 && item->candidate[0].named &&
         objection_to_entry(&c, &item->candidate[0]) == reads_as_refund)
         c.waits = reads_as_refund;

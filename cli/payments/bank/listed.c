@@ -90,7 +90,7 @@ static void gather_from(struct search *s, const struct tl_bank_debt *debt, bool 
         const struct fall fall = {debt, debt->fall[i].on, debt->fall[i].minor, own,
                                   debt->fall[i].gone};
 
-        if (debt->currency == s->item->line.currency && is_in_doubt(s, &fall) &&
+        if (debt->currency == debt_of(s, 0)->currency && is_in_doubt(s, &fall) &&
             !is_old_credit(s, debt, i))
             s->fall[s->falls++] = fall;
     }

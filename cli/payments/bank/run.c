@@ -62,7 +62,7 @@ static enum tl_status file_check(const struct tl_bank_run *run, const struct tl_
         if (line->kind == TL_LINE_ORDER && (!run->request->dry_run || run->request->to_confirm))
             return tl_why_set(why, TL_ERR_USAGE,
                               "it orders payments, and is meant for the bank; it is no statement");
-        if (line->amount_minor > TL_AMOUNT_MAX || line->amount_minor < -TL_AMOUNT_MAX)
+        if (tl_bank_line_gross(line) > TL_AMOUNT_MAX || line->amount_minor < -TL_AMOUNT_MAX)
             return tl_why_set(why, TL_ERR_LIMIT, "the amount on line %zu is too large", line->line);
     }
     return TL_OK;
@@ -106,10 +106,14 @@ static int32_t first_day(const struct tl_bank_run *run)
 {
     int32_t first = run->b.all.today;
 
-    for (size_t f = 0; f < run->inputs; f++)
-        for (size_t i = 0; i < run->input[f].file.lines; i++)
-            if (run->input[f].file.line[i].booked_on < first)
-                first = run->input[f].file.line[i].booked_on;
+    for (size_t f = 0; f < run->inputs; f++) {
+        const struct tl_bank_file *file = &run->input[f].file;
+
+        for (size_t i = 0; i < file->lines; i++)
+            first = file->line[i].booked_on < first ? file->line[i].booked_on : first;
+        for (size_t i = 0; i < file->failures; i++)
+            first = file->failed[i].booked_on < first ? file->failed[i].booked_on : first;
+    }
     return first;
 }
 
@@ -139,6 +143,8 @@ static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
     for (size_t i = 0; i < run->inputs; i++)
         tl_bank_session_admit(b, &run->input[i], run->request->accept);
     tl_bank_session_join(b);
+    tl_bank_run_standings(run);
+    tl_bank_run_transfers(run);
     status = tl_bank_run_own_debits(run, why);
     if (status != TL_OK)
         return status;

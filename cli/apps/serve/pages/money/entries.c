@@ -22,6 +22,7 @@ static void shares_set(struct tl_page *page, struct tl_json *to, const struct tl
         const struct tl_json *share = tl_json_at(shares, i);
         const char *name =
             tl_json_get_str(share, tl_json_has_str(share, "name", "") ? "customer" : "name");
+        const struct tl_json *currency = tl_json_get(share, "currency");
         struct tl_json *item = tl_money_add(to, "shares");
 
         tl_page_saw(page, tl_json_get_str(share, "case"));
@@ -30,11 +31,12 @@ static void shares_set(struct tl_page *page, struct tl_json *to, const struct tl
         tl_json_set(item, "after", tl_json_bool(i > 0));
         if (strcmp(name, before) != 0)
             tl_json_set_str(item, "customer", name);
-        if (count > 1 ||
+        if (count > 1 || currency != NULL ||
             tl_json_get_int(share, "amount_minor") != tl_json_get_int(entry, "amount_minor"))
             tl_json_set(
                 item, "part",
-                tl_say_amount(tl_json_get(share, "amount_minor"), tl_json_get(entry, "currency")));
+                tl_say_amount(tl_json_get(share, "amount_minor"),
+                              currency != NULL ? currency : tl_json_get(entry, "currency")));
         before = name;
     }
     if (count > most)
@@ -56,6 +58,10 @@ static void candidates_set(struct tl_page *page, struct tl_json *to, const struc
         tl_json_set(item, "basis", tl_say_label(tl_json_get_str(candidate, "reason")));
         tl_json_set_str(item, "verb",
                         tl_money_wording(verbs, tl_json_get_str(candidate, "effect")));
+        if (tl_json_get_int(candidate, "fee_minor") > 0 && tl_json_get_int(row, "amount_minor") > 0)
+            tl_json_set(
+                item, "its_fee",
+                tl_say_amount(tl_json_get(candidate, "fee_minor"), tl_json_get(row, "currency")));
         shares_set(page, item, candidate, row);
     }
 }
@@ -76,6 +82,9 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
     tl_money_copy(to, row, "id");
     tl_json_set(to, "day", tl_say_date(tl_json_get(row, "date")));
     tl_json_set(to, "amount", tl_money_amount(row, "amount_minor"));
+    if (tl_json_get_int(row, "fee_minor") > 0)
+        tl_json_set(to, "fee", tl_money_amount(row, "fee_minor"));
+    tl_money_copy(to, row, "currency");
     tl_json_set(to, "out", tl_json_bool(out));
     tl_json_set_str(to, "payer",
                     payer[0] != '\0'  ? payer
@@ -160,6 +169,10 @@ void tl_money_entry_page(struct tl_page *page)
     tl_json_set(page->data, "has_shares", tl_json_bool(tl_json_get(page->data, "shares") != NULL));
     tl_json_set(page->data, "has_candidates",
                 tl_json_bool(tl_json_get(page->data, "candidates") != NULL));
+    tl_json_set(page->data, "terms_open",
+                tl_json_bool(tl_page_value(page, "fee") != NULL ||
+                             tl_page_value(page, "rate") != NULL ||
+                             tl_page_value(page, "to1") != NULL));
     tl_money_copy(page->data, row, "account");
     tl_money_copy(page->data, row, "other_entry");
     tl_json_set(page->data, "seen",
@@ -269,6 +282,8 @@ void tl_money_assign(struct tl_page *page)
     struct tl_bank_target target[TARGETS];
     struct tl_bank_assign_request request = {.entry = tl_page_exact(page, "entry"),
                                              .targets = target,
+                                             .fee = {.text = tl_page_value(page, "fee")},
+                                             .rate = tl_page_value(page, "rate"),
                                              .rest_aside =
                                                  tl_page_value(page, "rest_aside") != NULL,
                                              .once = tl_page_value(page, "forget") != NULL,
