@@ -673,6 +673,18 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Without an amount, all credit is refunded. The command records the refund; it moves no money.
 
+*tally overpaid* [--all]
+	List the debts that were paid twice or too much.
+
+	Each stays listed until its credit is refunded or applied.
+
+*tally overpaid refund* INVOICE [AMOUNT]
+	Refund an overpayment, to the card if it came by one.
+
+	If the last payment came through the card processor, the portal sends the money back that way. Otherwise the
+	command records that you have paid it back, and moves no money. With an amount, it refunds only if that is
+	still the amount to refund.
+
 *tally customer link* CUSTOMER OTHER
 	Say that two customers are one.
 

@@ -7,7 +7,7 @@ set(more later_debts portal_contact portal_validation portal_links portal_autopa
     portfolio reimport remittances metro2_vault report_options run_consumers run_quarter bank_quarter
     powercuts bookkill prunekill list_crash send_crash debit_crash metro2 newcomer pages_successor portal_user
     assistant_answers assistant_collector assistant_recall case_story meant_debts portal_card_charges
-    portal_card_returns report_figures second_words send_crossings tradelines two_creditors work_between
+    failed_payments paid_twice portal_card_returns report_figures second_words send_crossings tradelines two_creditors work_between
     joint_debtor portal_reach rules_released rules_by_plan)
 
 # tl_e2e([LARGE] [COST seconds] [LABELS label...] TESTS name...)

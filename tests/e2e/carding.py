@@ -11,9 +11,9 @@ from debiting import STEPS_LEFT
 from machine import HEAD
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "cli/apps/send/demo"))
-from processor import Processor, signature
+from processor import Processor, Rejected, signature
 
-__all__ = ["Processor", "hosted", "page_for", "shop", "signature"]
+__all__ = ["Processor", "Rejected", "hosted", "page_for", "shop", "signature"]
 
 
 def hosted(page, button, /, **values):

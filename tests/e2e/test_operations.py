@@ -157,6 +157,8 @@ class Offers:
         refused |= {"change_engagement", "list_engagements"}
         recorded |= {"review", "review accept", "review undo"}  # they name a record: test_reviews.py
         refused |= {"list_reviews", "accept_entry", "undo_entry"}
+        recorded |= {"overpaid", "overpaid refund"}  # the form is a button on Today: test_paid_twice.py
+        refused |= {"list_overpayments", "refund_overpayment"}
         same(self.commands.keys() - recorded, set(), "commands without a step that they record")
         same(set(self.commands.values()) - refused, set(), "operations without a step that they refuse")
 

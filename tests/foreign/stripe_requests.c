@@ -37,7 +37,7 @@ static void send_all(const struct tl_processor *p)
     char url[TL_CARD_URL];
 
     report("page", p->kind->page(p, &order, url, &why));
-    report("charge", p->kind->charge(p, &order, &why));
+    report("charge", p->kind->charge(p, &order, &fact.failure, &why));
     report("refund", p->kind->refund(p, &order, &fact, &why));
     (void)printf("refunded: %d\n", fact.kind == TL_FACT_REFUNDED ? (int)fact.amount_minor : 0);
     report("forget", p->kind->forget(p, order.card, &why));

@@ -171,6 +171,8 @@ const struct tl_subject tl_subjects[] = {
      {
          &tl_cmd_customer_apply,
          &tl_cmd_customer_refund,
+         &tl_cmd_overpaid,
+         &tl_cmd_overpaid_refund,
          &tl_cmd_customer_link,
          &tl_cmd_customer_unlink,
          &tl_cmd_customer_similar,

@@ -28,6 +28,8 @@ extern const struct tl_cmd tl_cmd_reconcile;
 extern const struct tl_cmd tl_cmd_reconcile_undo;
 extern const struct tl_cmd tl_cmd_interchange;
 extern const struct tl_cmd tl_cmd_bank_debit;
+extern const struct tl_cmd tl_cmd_overpaid;
+extern const struct tl_cmd tl_cmd_overpaid_refund;
 extern const struct tl_cmd tl_cmd_card_list;
 extern const struct tl_cmd tl_cmd_card_refund;
 extern const struct tl_cmd tl_cmd_card_close;

@@ -66,9 +66,15 @@ TL_MUST_USE enum tl_status tl_card_checkout(struct tl_workspace *ws,
                                             const struct tl_card_shares *shares,
                                             struct tl_card_page *page, struct tl_why *why);
 
-/* tl_card_outcome tells what became of a hosted page: {state, case, debtor, amount_minor, currency}
- * and, once the ledger has it, `deed` (tl/debtor.h).  The state is open, pending, expired, failed
- * or paid; for a card to save, open, saved or stopped.  It needs no node.  TL_ERR_NOT_FOUND. */
+/* The id that tl_card_checkout gives for this key and these shares. */
+TL_MUST_USE enum tl_status tl_card_checkout_id(struct tl_workspace *ws, const char *key,
+                                               const struct tl_card_shares *shares,
+                                               char id[TL_CARD_ID], struct tl_why *why);
+
+/* tl_card_outcome tells what became of a hosted page: {state, case, debtor, amount_minor, currency,
+ * made_s, paid_s, automatic, usable} and, once the ledger has it, `deed` (tl/debtor.h).  The state
+ * is open, pending, expired, failed or paid; for a card to save, open, saved or stopped.  `usable`:
+ * the page can still be completed. It needs no node.  TL_ERR_NOT_FOUND. */
 TL_MUST_USE enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id,
                                            struct tl_json **out, struct tl_why *why);
 /* tl_card_or_debit_coming gives a debt's part of the portal's payments that are on their way to the

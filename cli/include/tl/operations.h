@@ -145,6 +145,7 @@ extern const struct tl_operation tl_op_invoice, tl_op_export, tl_op_result, tl_o
     tl_op_case_receipt, tl_op_dossier, tl_op_dossier_json, tl_op_dossier_evidence;
 extern const struct tl_operation tl_op_bank_inbox, tl_op_bank_entries, tl_op_bank_assign,
     tl_op_bank_set_aside, tl_op_bank_undo;
+extern const struct tl_operation tl_op_overpayments, tl_op_overpayment_refund;
 extern const struct tl_operation tl_op_engagement, tl_op_engagements;
 extern const struct tl_operation tl_op_replies, tl_op_suggestion_accept, tl_op_reply_undo,
     tl_op_guessed_acts, tl_op_guessed_acts_undo, tl_op_guessed_acts_keep;

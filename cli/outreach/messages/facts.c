@@ -2,6 +2,7 @@
 #include "pass.h"
 
 #include "autopay/account.h"
+#include "autopay/failures.h"
 #include "autopay/originator.h"
 #include "base/mem.h"
 #include "client/names.h"
@@ -71,7 +72,7 @@ static const char *step_of(const struct tl_told_debt *first)
                : due->correction ? "correction"
                                  : "notice";
     if (due->news != TL_PLAN_NO_NEWS)
-        return "plan_notice";
+        return due->news == TL_PAYMENT_FAILED ? "payment_failed" : "plan_notice";
     if (due->kind == TL_DUE_CAMPAIGN)
         return "call";
     /* It was not sent in time, or it asks for the customer's other debts. */
@@ -255,9 +256,10 @@ static void set_mandate(struct tl_json *facts, struct tl_outgoing *o, const stru
 
 static void set_plan(struct tl_json *facts, const struct tl_due *due)
 {
-    static const char *const words[] = {NULL, "coming", "missed", "declined", "ended"};
+    static const char *const words[] = {NULL, "coming", "missed", "declined", "ended", NULL};
 
     set_text(facts, "plan", words[due->news]);
+    set_text(facts, "failure", tl_failure_flag((enum tl_failure)due->failure));
     if (due->automatic_minor > 0)
         tl_json_set_int(facts, "automatic_minor", due->automatic_minor);
 }

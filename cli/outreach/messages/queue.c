@@ -206,7 +206,7 @@ static void add_notices(struct loading *l, const struct tl_due_list *list, uint8
     }
 }
 
-/* A letter would come too late for them, and they send the debtor to the portal. */
+/* A letter would come too late for them, and those about a plan send the debtor to the portal. */
 static void add_plan_notices(struct loading *l)
 {
     struct tl_pass *p = l->p;
@@ -215,8 +215,8 @@ static void add_plan_notices(struct loading *l)
 
     for (uint32_t i = 0; i < p->rules->reminder_count; i++)
         electronic = electronic || p->rules->reminders[i] != TL_WAY_LETTERS;
-    if (electronic && p->rules->links)
-        tl_outgoing_plan_notices(&o, NULL);
+    if (electronic)
+        tl_outgoing_plan_notices(&o, NULL, !p->rules->links);
     add_notices(l, &o.due, TL_KIND_PLAN_NOTICE);
     tl_due_free(&o.due);
 }

@@ -125,6 +125,8 @@ static void set_plan(struct tl_json *facts, const struct tl_sample *s)
     const char *missed = s->full ? "declined" : "missed";
 
     tl_json_set_str(facts, "plan", s->level == 1 ? "coming" : s->level == 2 ? missed : "ended");
+    if (s->level == 2 && s->full)
+        tl_json_set_str(facts, "failure", "card_expired");
     if (s->level == 1 && s->full)
         tl_json_set_int(facts, "automatic_minor", 120000);
 }
@@ -148,6 +150,8 @@ struct tl_json *tl_sample_facts(const struct tl_sample *s)
     set_debts(facts, s);
     if (is_plan(s))
         set_plan(facts, s);
+    if (s->form == TL_FORM_FAILED || s->form == TL_FORM_TEXT_FAILED)
+        tl_json_set_str(facts, "failure", s->full ? "debit_retried" : "bank_refused");
     if (s->full)
         tl_json_set_str(facts, "customer", "C-2291");
     if (s->full && s->consumer)

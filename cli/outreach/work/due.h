@@ -38,13 +38,14 @@ struct tl_contact_cap {
     uint8_t count[TL_CAP_DAYS_MAX][TL_CAP_SORTS]; /* the holder's, by days before the open day */
 };
 
-/* What a reminder tells of a plan or settlement. */
+/* What a reminder tells of a plan, a settlement or a payment. */
 enum tl_plan_news {
     TL_PLAN_NO_NEWS,
     TL_PLAN_COMING,
     TL_PLAN_MISSED,
     TL_PLAN_DECLINED,
-    TL_PLAN_ENDED
+    TL_PLAN_ENDED,
+    TL_PAYMENT_FAILED /* with or without a plan */
 };
 
 #define TL_PLACES_MAX 8u
@@ -104,7 +105,8 @@ struct tl_due {
     int64_t offer_minor;         /* of a settlement offer */
     uint32_t marks;              /* of an answer, in place of those of its way */
     enum tl_plan_news
-        news; /* if there is some, `due_on` is the day of that payment, or of the end */
+        news;        /* if there is some, `due_on` is the day of that payment, or of the end */
+    uint8_t failure; /* enum tl_failure, of the payment that the news is about */
     int64_t automatic_minor; /* what will be charged or debited of a payment that is coming */
 };
 

@@ -211,9 +211,10 @@ TL_MUST_USE enum tl_status tl_outgoing_read_if_any(struct tl_outgoing *o, const 
                                                    struct tl_work_person *out, struct tl_why *why);
 struct tl_permission_when tl_outgoing_when(const struct tl_outgoing *o);
 
-/* plan_notices.c: adds what is to be told of plans and settlements, at most one step for a debt.
+/* plan_notices.c: adds what is to be told of plans, settlements and failed payments, at most one
+ * step for a debt.
  * `only` is a case, or NULL.  Failures stay in the databases' handles. */
-void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only);
+void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only, bool failures_only);
 
 /* recipients.c */
 TL_MUST_USE enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why);

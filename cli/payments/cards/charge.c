@@ -2,8 +2,10 @@
  *
  * The checkout's id follows from the debt, the due date and the number of the try, and is the
  * idempotency key.  It is stored before the request, so each try is made at most once, by whichever
- * card.  Only a new authorization or a changed plan gets a new try, once the last has its result.
+ * card.  Only a new authorization or a changed plan gets a new try, once the last has its result;
+ * and a try that failed through no fault of the debtor's.
  */
+#include "failure.h"
 #include "mandate.h"
 
 #include "base/mem.h"
@@ -14,7 +16,8 @@
 
 #include <string.h>
 
-#define LOOK_S 3600
+#define LOOK_S        3600
+#define DOUBLINGS_MAX 5u
 /* A day has begun for every debtor once it has begun in American Samoa. */
 #define LAST_ZONE_MIN (-11 * 60)
 
@@ -86,6 +89,21 @@ static bool is_past(struct tl_card_session *k, const struct charging *ch, const 
                0) > 0;
 }
 
+/* Card networks limit retries, so after their faults the wait doubles with each try. */
+static bool was_not_tried(struct tl_card_session *k, const char *id, unsigned nth)
+{
+    const int64_t wait_s = (int64_t)LOOK_S << (nth < DOUBLINGS_MAX ? nth - 1u : DOUBLINGS_MAX - 1u);
+
+    return tl_db_number(k->db,
+                        "SELECT count(*) FROM card_checkout c JOIN card_failure f ON f.checkout ="
+                        " c.id WHERE c.id = ? AND c.due = c.done AND ((f.reason = ? AND c.made_s"
+                        " <= ?) OR (f.reason = ? AND c.made_s <= ?))",
+                        TL_CELLS(tl_cell_text(id), tl_cell_int(TL_FAILURE_ACCOUNT),
+                                 tl_cell_int(k->now_s - LOOK_S), tl_cell_int(TL_FAILURE_NETWORK),
+                                 tl_cell_int(k->now_s - wait_s)),
+                        0) > 0;
+}
+
 static void find_try(struct tl_card_session *k, const struct charging *ch, int32_t due_on,
                      char id[TL_CARD_ID])
 {
@@ -94,7 +112,7 @@ static void find_try(struct tl_card_session *k, const struct charging *ch, int32
 
     (void)snprintf(key, sizeof key, "charge %d", (int)due_on);
     tl_card_session_id(k, id, key, debt);
-    for (unsigned nth = 2; is_past(k, ch, id); nth++) {
+    for (unsigned nth = 2; is_past(k, ch, id) || was_not_tried(k, id, nth - 1u); nth++) {
         (void)snprintf(key, sizeof key, "charge %d %u", (int)due_on, nth);
         tl_card_session_id(k, id, key, debt);
     }
@@ -122,22 +140,30 @@ static void intend(struct tl_card_session *k, const struct charging *ch, const c
     tl_card_session_commit(k);
 }
 
-static void send_charge(struct tl_card_session *k, const struct tl_mandate *m,
-                        const struct tl_checkout *checkout)
+/* Gives why it failed, if it did.  `first`: no request with this id has left before. */
+static enum tl_failure send_charge(struct tl_card_session *k, const struct tl_mandate *m,
+                                   const struct tl_checkout *checkout, bool first)
 {
     struct tl_card_fact failed = {.kind = TL_FACT_FAILED, .live = m->live, .at_s = k->now_s};
-    const enum tl_status status = k->processor->kind->charge(
+    enum tl_status status = k->processor->kind->charge(
         k->processor,
         &(struct tl_card_order){.id = checkout->id,
                                 .amount_minor = checkout->course.share[0].amount_minor,
                                 .currency = m->currency,
                                 .customer = m->customer,
                                 .card = m->card},
-        k->why);
+        &failed.failure, k->why);
 
+    if (first && failed.failure != TL_FAILURE_NONE)
+        status = TL_ERR_REFUSED;
+    tl_card_fault_tell(k, TL_FAULT_CHARGES,
+                       status == TL_OK ||
+                               (status == TL_ERR_REFUSED && !tl_failure_is_ours(failed.failure))
+                           ? NULL
+                           : k->why->text);
     if (status != TL_OK && status != TL_ERR_REFUSED) {
         k->status = status;
-        return;
+        return TL_FAILURE_NONE;
     }
     (void)memcpy(failed.ours, checkout->id, TL_CARD_ID);
     (void)memcpy(failed.object, checkout->id, TL_CARD_ID);
@@ -149,6 +175,7 @@ static void send_charge(struct tl_card_session *k, const struct tl_mandate *m,
     tl_card_session_commit(k);
     if (status == TL_ERR_REFUSED)
         tl_checkout_settle(k, checkout->id);
+    return failed.failure;
 }
 
 static bool is_to_send(struct tl_card_session *k, const struct tl_mandate *m,
@@ -194,6 +221,9 @@ static const char listed[] = "is not charged, because a list shows a decrease th
 /* A pause, a hold or an outage outlasted the days that the authorization allows. */
 static const char too_late[] = "was not charged to the card, and it is too late to charge it. Ask "
                                "the debtor to pay it, or move it";
+static const char not_tried[] = "could not be charged, through no fault of the debtor's. The "
+                                "portal tries again for up to three "
+                                "days. If the agreement would end first, move the installment";
 static const char in_doubt[] =
     "is not charged, because a restore may have lost its payment. If the "
     "processor has one, record it. If not, move the installment";
@@ -212,6 +242,17 @@ static void tell_uncharged(struct tl_card_session *k, const struct tl_mandate *m
                     TL_URGENCY_TODAY);
 }
 
+/* Once for an installment, however many tries fail. */
+static void tell_not_tried(struct tl_card_session *k, const struct tl_mandate *m, int32_t due_on)
+{
+    char key[40];
+    char id[TL_CARD_ID];
+
+    (void)snprintf(key, sizeof key, "fault %d", (int)due_on);
+    tl_card_session_id(k, id, key, tl_bytes(m->case_id.b, TL_ID_BYTES));
+    tell_uncharged(k, m, id, due_on, not_tried);
+}
+
 static void charge(struct tl_card_session *k, const struct charging *ch)
 {
     const struct tl_mandate *m = ch->m;
@@ -222,6 +263,7 @@ static void charge(struct tl_card_session *k, const struct charging *ch)
     int64_t open;
     int64_t amount;
     bool in_time;
+    bool first;
 
     if (part == NULL)
         return;
@@ -229,8 +271,8 @@ static void charge(struct tl_card_session *k, const struct charging *ch)
     amount = lesser(open - ch->unposted, m->most_minor);
     in_time = part->due_on + TL_MANDATE_LATE_DAYS >= today;
     find_try(k, ch, part->due_on, id);
-    if (!tl_checkout_load(k, id, &checkout) && tl_card_session_ok(k) &&
-        amount >= TL_CARD_LEAST_MINOR) {
+    first = !tl_checkout_load(k, id, &checkout);
+    if (first && tl_card_session_ok(k) && amount >= TL_CARD_LEAST_MINOR) {
         if (may_be_lost(k, m, id, part->due_on))
             tell_uncharged(k, m, id, part->due_on, in_doubt);
         else if (may_be_listed(&ch->debt->plan, part))
@@ -242,17 +284,40 @@ static void charge(struct tl_card_session *k, const struct charging *ch)
         (void)tl_checkout_load(k, id, &checkout);
     }
     if (in_time && checkout.id[0] != '\0' && tl_card_session_ok(k) &&
-        is_to_send(k, m, &checkout, open))
-        send_charge(k, m, &checkout);
+        is_to_send(k, m, &checkout, open) &&
+        tl_failure_is_ours(send_charge(k, m, &checkout, first)))
+        tell_not_tried(k, m, part->due_on);
     tl_checkout_free(&checkout);
 }
 
+/* The debtor did all that was agreed, so a person must know that the agreement broke anyway. */
+static void tell_broken(struct tl_card_session *k, const struct tl_mandate *m,
+                        const struct tl_autopay_debt *debt)
+{
+    struct tl_failed_payment failed = {.reason = TL_FAILURE_NONE};
+    struct tl_action_session a;
+
+    if (!debt->ours || debt->broken == m->broken)
+        return;
+    tl_card_debts_open(k, &a);
+    if (a.status == TL_OK)
+        failed = tl_failed_payment_of(k->db, a.book, &m->case_id);
+    tl_card_debts_close(k, &a);
+    if (tl_card_session_ok(k) && tl_failure_is_ours(failed.reason))
+        tl_card_ask(k, (struct tl_card_payer){m->case_id, m->debtor, m->message}, m->id,
+                    "The plan or settlement ended after an automatic charge failed through no "
+                    "fault of the debtor's. Agree on it again if it should stand.",
+                    TL_URGENCY_TODAY);
+}
+
 /* Only this one: the debtor may be entering a card for the next arrangement. */
-static void end(struct tl_card_session *k, const struct tl_mandate *m)
+static void end(struct tl_card_session *k, const struct tl_mandate *m,
+                const struct tl_autopay_debt *debt)
 {
     char hex[TL_ACT_HEX];
     char stop[TL_CARD_ID];
 
+    tell_broken(k, m, debt);
     if (!tl_card_session_ok(k))
         return;
     tl_card_session_id(k, stop, "ended", tl_bytes_str(m->id));
@@ -280,7 +345,7 @@ void tl_mandate_charge(struct tl_card_session *k, const char *id)
         (void)tl_card_session_write(k, "UPDATE card_mandate SET state = 2 WHERE id = ?",
                                     TL_CELLS(tl_cell_text(id)));
     else if (!ch.debt->ours || tl_mandate_is_outlived(&m, ch.debt))
-        end(k, &m);
+        end(k, &m, ch.debt);
     else if (!ch.debt->held && live == m.live && tl_card_session_ok(k))
         charge(k, &ch);
     tl_mem_free(ch.debt);

@@ -66,6 +66,24 @@ static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visi
     tl_card_session_commit(k);
 }
 
+static void id_of(const struct tl_card_session *k, char id[TL_CARD_ID], const char *key,
+                  const struct tl_card_shares *shares)
+{
+    tl_card_session_id(k, id, key, tl_bytes(shares->item, shares->count * sizeof shares->item[0]));
+}
+
+enum tl_status tl_card_checkout_id(struct tl_workspace *ws, const char *key,
+                                   const struct tl_card_shares *shares, char id[TL_CARD_ID],
+                                   struct tl_why *why)
+{
+    struct tl_card_session k;
+
+    tl_card_session_open(&k, ws, NULL, why);
+    if (k.status == TL_OK)
+        id_of(&k, id, key, shares);
+    return k.status;
+}
+
 enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_processor *processor,
                                 const struct tl_card_visit *visit,
                                 const struct tl_card_shares *shares, struct tl_card_page *page,
@@ -80,8 +98,7 @@ enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_process
         tl_card_session_fail(&k, TL_ERR_RANGE, "debt", "a card payment is for 1 to 32 debts");
     if (k.status != TL_OK)
         return k.status;
-    tl_card_session_id(&k, page->id, visit->key,
-                       tl_bytes(shares->item, shares->count * sizeof shares->item[0]));
+    id_of(&k, page->id, visit->key, shares);
     if (!tl_checkout_load(&k, page->id, &checkout)) {
         keep_new(&k, visit, shares, page->id);
         (void)tl_checkout_load(&k, page->id, &checkout);
@@ -128,11 +145,18 @@ enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id, struct t
                           checkout.deed);
         tl_json_set_int(*out, "amount_minor", c->paid_minor > 0 ? c->paid_minor : sum_of(c));
         tl_json_set_int(*out, "currency", c->currency);
+        tl_json_set_int(*out, "made_s", checkout.made_s);
+        tl_json_set_int(*out, "paid_s", c->at_s[TL_CAUSE_PAYMENT]);
+        tl_json_set(*out, "automatic", tl_json_bool(checkout.automatic));
+        tl_json_set(
+            *out, "usable",
+            tl_json_bool(c->state == TL_COURSE_OPEN && k.now_s < checkout.made_s + TL_CARD_PAGE_S));
     } else if (tl_mandate_load(&k, id, &m)) {
         *out = outcome_of(m.state == TL_MANDATE_ASKED    ? "open"
                           : m.state == TL_MANDATE_ACTIVE ? "saved"
                                                          : "stopped",
                           &m.case_id, m.debtor, m.deed);
+        tl_json_set_int(*out, "made_s", m.made_s);
     } else {
         tl_card_session_fail(&k, TL_ERR_NOT_FOUND, "id", "there is no such card payment");
     }

@@ -1,4 +1,5 @@
 /* The chore that does what is due, whatever failed before. */
+#include "failure.h"
 #include "mandate.h"
 
 #include "base/today.h"
@@ -62,6 +63,7 @@ enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processo
     if (processor != NULL)
         tl_cards_poll(&c.k);
     go_on(&c);
+    tl_card_faults_age(&c.k);
     each(&c, "SELECT id FROM card_stop WHERE done = 0 AND ? > 0 ORDER BY made_s", tl_stop_record);
     each(&c,
          "SELECT id FROM card_checkout WHERE automatic = 1 AND answered < 2 AND state = 0 AND due ="

@@ -1,5 +1,5 @@
 /* Gets the address of a hosted page, for a payment or for a card to save. */
-#include "card_session.h"
+#include "failure.h"
 
 #include <string.h>
 
@@ -17,4 +17,5 @@ void tl_card_page_ask(struct tl_card_session *k, const struct tl_card_order *ord
         tl_card_session_fail(
             k, TL_ERR_ENCODING, NULL,
             "the card processor's page is not at the address of the setting page_url");
+    tl_card_fault_tell(k, TL_FAULT_PAGES, k->status != TL_OK ? k->why->text : NULL);
 }

@@ -2,7 +2,7 @@
  *
  * Each entry is in the records before it is sent, and its reference follows from its number there.
  * So after a crash the same entry is sent again, and has no second effect. */
-#include "card_session.h"
+#include "failure.h"
 
 #include "debtor/left.h"
 #include "work/due.h"
@@ -277,7 +277,10 @@ void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkou
         const char *cause;
     } parts[] = {{waits, " is not posted: ", why_held(c)},
                  {-waits, " went back, but the contract denied the entry", ""},
-                 {c->back_minor[TL_CAUSE_CHARGEBACK], " was charged back", ""},
+                 {c->back_minor[TL_CAUSE_CHARGEBACK], " was charged back",
+                  c->failure == TL_FAILURE_REVOKED
+                      ? " as not authorized, which ends automatic payments"
+                      : ""},
                  {owed_again(c), " was refunded, and is owed again", ""},
                  {-owed_again(c), " is credit again, because its refund failed", ""},
                  {credit_left_behind(c), " was overpaid on a debt that has left you", ""}};
@@ -400,6 +403,7 @@ static void settle_once(struct tl_card_session *k, const char *id)
     struct tl_checkout checkout;
 
     if (tl_checkout_load(k, id, &checkout)) {
+        tl_checkout_keep_failure(k, &checkout);
         for (uint32_t i = 0; checkout.course.state == TL_COURSE_PAID && turn(k, &checkout); i++)
             if (i == TURNS_MAX)
                 tl_card_session_fail(k, TL_ERR_LIMIT, NULL, "a card payment's entries do not end");

@@ -46,9 +46,9 @@ PAGE = """<!doctype html>
 
 
 class Rejected(Exception):
-    def __init__(self, status: int, code: str, kind: str = "invalid_request_error") -> None:
+    def __init__(self, status: int, code: str, kind: str = "invalid_request_error", **more: str) -> None:
         super().__init__(code)
-        self.answer = status, {"error": {"type": kind, "code": code}}
+        self.answer = status, {"error": {"type": kind, "code": code, **more}}
 
 
 def need(condition: object, code: str, status: int = 400) -> None:
@@ -67,8 +67,9 @@ class Processor:
         self.now: Callable[[], float] = time.time
         self.endpoint: str | None = None
         self.secret = SECRET
-        self.declines: Callable[[Thing], bool] = lambda payment: False
+        self.declines: Callable[[Thing], bool | str] = lambda payment: False  # or the decline code
         self.faults: list[str] = []  # for the next POSTs: "down" does nothing; "lost" does it, and answers 500
+        self.refusal: Rejected | None = None  # of every new POST, as when the merchant's account is at fault
         self.things: dict[str, Thing] = {}
         self.events: list[Thing] = []
         self.requests: list[tuple[str, dict[str, str]]] = []
@@ -183,9 +184,9 @@ class Processor:
         self.tell("refund.updated", refund)
         self.tell("refund.failed", refund)
 
-    def charge_back(self, payment: Thing, amount: int | None = None) -> Thing:
+    def charge_back(self, payment: Thing, amount: int | None = None, reason: str = "general") -> Thing:
         amount = amount or payment["amount_received"]
-        dispute = self.make("du", "dispute", payment_intent=payment["id"], amount=amount, currency=payment["currency"],
+        dispute = self.make("du", "dispute", payment_intent=payment["id"], amount=amount, currency=payment["currency"], reason=reason,
                             balance_transactions=[{"amount": -amount, "currency": payment["currency"]}])
         self.tell("charge.dispute.created", dispute)
         self.tell("charge.dispute.funds_withdrawn", dispute)
@@ -227,9 +228,11 @@ class Processor:
         need(self.things[form["payment_method"]]["customer"] == form["customer"], "resource_missing")
         payment = self.make("pi", "payment_intent", amount=int(form["amount"]), currency=form["currency"], amount_received=0,
                             status="requires_payment_method", metadata={"tallystick": form["metadata[tallystick]"]})
-        if self.declines(payment):
+        if code := self.declines(payment):
+            rejected = Rejected(402, "card_declined", "card_error", decline_code="generic_decline" if code is True else code)
+            payment["last_payment_error"] = rejected.answer[1]["error"]
             self.tell("payment_intent.payment_failed", payment)
-            raise Rejected(402, "card_declined", "card_error")
+            raise rejected
         self.succeed(payment)
         return payment
 
@@ -249,6 +252,8 @@ class Processor:
 
     def post(self, path: str, form: dict[str, str], once: str) -> tuple[int, Thing]:
         self.requests.append((path, form))
+        if self.refusal is not None and once not in self.answers:
+            return self.refusal.answer
         fault = self.faults.pop(0) if self.faults else None
         if fault != "down" and once not in self.answers:
             try:

@@ -385,6 +385,7 @@ void tl_summary_write(struct tl_summary *summary, const struct tl_round *round)
     node_add(&w);
     if (w.node_up) {
         count_add(&w, "bank inbox", "bank entries that wait in the inbox");
+        count_add(&w, "overpaid", "debts that were paid twice or too much");
         count_add(&w, "person waiting",
                   "other owners' reports about a customer, to confirm or reject");
         count_add(&w, "work approvals", "proposals, suits and offers that wait for approval");

@@ -55,6 +55,8 @@ static const struct tl_route routes[] = {
     ROUTE(POST, "/v1/credits", money, tl_op_credit, 0),
     ROUTE(POST, "/v1/credit-applications", money, tl_op_credit_apply, 0),
     ROUTE(POST, "/v1/refunds", money, tl_op_refund, 0),
+    ROUTE(GET, "/v1/overpayments", money, tl_op_overpayments, PAGED),
+    ROUTE(POST, "/v1/overpayments/refund", money, tl_op_overpayment_refund, 0),
     ROUTE(POST, "/v1/voids", money, tl_op_void, 0),
 
     ROUTE(POST, "/v1/due-dates", terms, tl_op_due_date, 0),

@@ -41,6 +41,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/cases*", "/help/staff/cases"},
     {"/customers/*", "/help/staff/cases#see-what-a-customer-owes"},
     {"/forms/payment", "/help/guides/payments"},
+    {"/overpayments*", "/help/guides/payments#refund-an-overpayment"},
     {"/reviews*", "/help/guides/other-parties"},
     {"/forms/invoice", "/help/guides/payments#record-one-invoice"},
     {"/forms/*", "/help/guides/payments"},

@@ -41,6 +41,7 @@ static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt
     int64_t minor;
     struct tl_id id;
 
+    tl_json_set(words, "failed", tl_portal_failure_words(page, debt));
     if (tl_portal_settings(page)->processor == NULL ||
         !tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_get(debt, "case"))) ||
         !tl_json_number(tl_json_get(debt, "currency"), &currency))

@@ -24,6 +24,7 @@ static const char *title_of(const struct tl_page *page, const char *word)
         {"correction", "Correction of an amount", "Corrección de un monto"},
         {"notice", "Notice", "Aviso"},
         {"debit_notice", "Notice of a debit", "Aviso de débito"},
+        {"payment_failed", "A payment did not go through", "Un pago no se realizó"},
         {"plan_notice", "About your payment agreement", "Sobre su acuerdo de pago"},
         {"contract", "Contract", "Contrato"},
         {"statement", "Statement", "Estado de cuenta"},

@@ -62,6 +62,8 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
         struct tl_json *row = tl_json_object();
 
         tl_desk_copy(row, problem, "failed");
+        tl_json_set(row, "cards",
+                    tl_json_bool(strncmp(tl_json_get_str(problem, "job"), "card ", 5) == 0));
         tl_json_set(row, "text", tl_say_sentence(tl_json_get_str(problem, "text")));
         tl_json_set(row, "at", tl_say_time(tl_json_get_int(problem, "at_s")));
         tl_json_add(shown, row);
@@ -139,7 +141,7 @@ void tl_desk_today(struct tl_page *page)
     }
     survey = tl_desk_survey(page);
     if (!add_needs(page, survey) || !tl_desk_add_sender(page) || !tl_desk_add_claim(page) ||
-        !tl_desk_add_reviews(page))
+        !tl_desk_add_reviews(page) || !tl_desk_add_overpayments(page))
         return;
     tl_desk_add_guesses(page);
     add_older_rules(page);

@@ -78,6 +78,8 @@ int64_t tl_desk_add_approvals(struct tl_page *page, const struct tl_today_part *
 void tl_desk_add_guesses(struct tl_page *page);
 /* Sets `reviews`, `to_review` and `undone` for parts/reviews. */
 bool tl_desk_add_reviews(struct tl_page *page);
+/* Sets `overpayments` and `overpaid` for parts/overpayments. */
+bool tl_desk_add_overpayments(struct tl_page *page);
 /* Sets `exports`. */
 void tl_desk_add_exports(struct tl_page *page, const struct tl_json *survey);
 /* Sets `claim` if the person has an account. */
@@ -105,6 +107,8 @@ void tl_desk_guesses_decide(struct tl_page *page);
 void tl_desk_reviews(struct tl_page *page);
 void tl_desk_reviews_undone(struct tl_page *page);
 void tl_desk_review_answer(struct tl_page *page);
+void tl_desk_overpayments(struct tl_page *page);
+void tl_desk_overpayment_refund(struct tl_page *page);
 void tl_desk_approvals(struct tl_page *page);
 void tl_desk_approval(struct tl_page *page);
 void tl_desk_approval_answer(struct tl_page *page);
