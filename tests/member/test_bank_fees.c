@@ -18,7 +18,7 @@ static const struct tl_json *activity(const char *rows)
 
     EACH (row, table(rows, "ago id type status gross fee net subject"))
         append(csv, "%s,,%s,%s,USD,%s,%s,%s,TX%s,%s\n", ago((int)number(row, "ago")),
-               replace(text(row, "type"), "_", " "), text(row, "status"), text(row, "gross"),
+               text(row, "type"), text(row, "status"), text(row, "gross"),
                text(row, "fee"), text(row, "net"), text(row, "id"), text(row, "subject"));
     return bank_file(csv);
 }

@@ -86,14 +86,14 @@ static void set_aside(struct tl_item *item, const char *reason)
 
 static void take_back(const struct following *f, struct tl_item *credit, bool certain)
 {
-    static const char doubt[] = "a later file says that its payment failed or was taken back";
+    static const char doubt[] = "a later file says that its payment failed or was reversed";
     struct tl_item *item;
 
     if (back_find(f, credit, 0) != NULL)
         return;
     for (uint64_t place = 1; (item = back_find(f, credit, place)) != NULL; place++)
         if (item->state == TL_ITEM_WAITING)
-            set_aside(item, "the whole payment was taken back since");
+            set_aside(item, "the whole payment was reversed since");
     item = back_add(f, credit, 0, tl_bank_line_gross(&credit->line), doubt);
     if (certain && credit->state != TL_ITEM_RECORDED)
         tl_return_take(&f->b->all, item, credit, "a later file says that it failed or went back");
