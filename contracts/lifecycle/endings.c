@@ -108,6 +108,7 @@ static void loss_back(struct run *r, struct work *w)
 
 void tl_case_withdraw(struct run *r, struct work *w, const struct why *why)
 {
+    tl_loss_withdraw(r, w);
     if (w->c.charged_off) {
         loss_back(r, w);
         w->c.charged_off_on = TL_DATE_NONE;

@@ -9,6 +9,7 @@
 
 #include "tl/days.h"
 #include "tl/law.h"
+#include "tl/loss.h"
 #include "tl/policy_choice.h"
 
 _Static_assert(TL_RULES_OLDEST <= TL_RULES_RELEASED && TL_RULES_RELEASED <= TL_RULES_NEWEST,
@@ -88,6 +89,11 @@ uint32_t tl_law_fixes(uint32_t rules)
 bool tl_rules_have_publishers(uint32_t version)
 {
     return tl_rules_include(version, FIX_PUBLISHER);
+}
+
+bool tl_rules_have_losses(uint32_t version)
+{
+    return tl_rules_include(version, FIX_LOSSES);
 }
 
 bool tl_days_must_be_over(const struct tl_epoch *epoch)

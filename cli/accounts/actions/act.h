@@ -123,6 +123,8 @@ const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_action_session
 void tl_act_doubt_excess(struct tl_action_session *a, int64_t amount);
 /* tl_act_divide adds to the shares as a payment goes, and returns what is left. */
 int64_t tl_act_divide(struct tl_action_session *a, int64_t amount);
+/* The same for money beyond all that is owed, which recovers what was written off. */
+int64_t tl_act_recover(struct tl_action_session *a, int64_t amount);
 
 /* ---- earlier.c ---- */
 
@@ -192,6 +194,11 @@ bool tl_act_is_disputed_so(const struct tl_case *c, const struct tl_body_dispute
 /* tl_notes_field gives the caller the notes in a person's field, from 1; NULL if it lacks that
  * field.  A note is an array: date, text, and perhaps the version of the data that added it. */
 struct tl_json *tl_notes_field(struct tl_list fields, unsigned number);
+
+/* ---- write_off.c ---- */
+
+/* After tl_act_send of a loss: it warns, if the debt is on the creditor's lists. */
+void tl_act_remind_to_book(struct tl_action_session *a, size_t debt);
 
 /* ---- credit.c ---- */
 

@@ -118,6 +118,10 @@ static void place_credit(struct tl_action_session *a, const struct tl_act_step *
         debt = tl_act_credit_case(a, ref);
     else
         tl_act_doubt_excess(a, step->amount_minor);
+    if (!a->whole && a->debt[0].c.written_off_minor > 0 &&
+        step->amount_minor > tl_case_balance(&a->debt[0].c))
+        tl_act_doubt(
+            a, "it is written off or forgiven already, so this becomes the customer's credit");
     a->debt[debt].share = step->amount_minor;
     tl_act_check_unlisted(a, step);
 }
@@ -149,7 +153,11 @@ enum tl_status tl_give_credit(struct tl_workspace *ws, const struct tl_credit_re
                                                     .bucket = TL_BUCKET_PRINCIPAL,
                                                     .amount_minor = -step.amount_minor});
     }
-    return tl_act_end(&a, sink);
+    tl_act_send(&a);
+    if (reason == TL_ADJUST_GOODWILL && !a.whole && request->listed != TL_PAY_LISTED_YES)
+        tl_act_remind_to_book(&a, 0);
+    tl_act_report(&a, sink);
+    return tl_act_free(&a);
 }
 
 /* ---- using it ---- */

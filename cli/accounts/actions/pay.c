@@ -14,7 +14,7 @@
 
 static void divide(struct tl_action_session *a, int64_t amount)
 {
-    const int64_t left = a->whole ? tl_act_divide(a, amount) : amount;
+    const int64_t left = a->whole ? tl_act_recover(a, tl_act_divide(a, amount)) : amount;
     size_t last = a->debts - 1u;
 
     while (a->whole && last > 0 && a->debt[last].share == 0)

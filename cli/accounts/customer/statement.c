@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/pay_reference.h"
 #include "base/tell.h"
+#include "book/posting.h"
 #include "report/aged.h"
 #include "report/report.h"
 #include "result/emit.h"
@@ -50,6 +51,8 @@ const char *tl_posting_words(const char *kind, int64_t amount)
         {"payment", "Payment reversed", "Payment"},
         {"returned_payment", "Returned payment", "Payment"},
         {"credit_note", "Credit note", "Credit note"},
+        {"write_off", "Write-off reversed", "Written off"},
+        {"recovery", "Write-off reversed", "Written off"},
         {"credit_applied", "Credit moved", "Credit applied"},
         {"unexplained", "Adjustment", "Payment or credit"},
         {"refund", "Refund", "Refund reversed"},
@@ -135,7 +138,8 @@ static bool add_posting(void *host, const struct tl_db_row *found)
 /* What cancels out was a mistake, or was explained later; the customer does not see it. */
 #define POSTINGS(OF)                                                                               \
     "SELECT p.kind, p.day, CAST(sum(p.amount_minor) AS BIGINT), coalesce(n.number, c.case_id),"    \
-    " p.ref" OF " AND c.currency = ? AND p.day BETWEEN ? AND ? GROUP BY p.day, c.case_id,"         \
+    " nullif(p.ref, '" TL_POSTING_FORGIVEN "')" OF                                                 \
+    " AND c.currency = ? AND p.day BETWEEN ? AND ? GROUP BY p.day, c.case_id,"                     \
     " n.number, p.kind, p.ref HAVING sum(p.amount_minor) <> 0 ORDER BY p.day, min(p.leaf)"
 #define SPAN(OF) "SELECT min(p.day), max(p.day)" OF " AND p.amount_minor <> 0"
 

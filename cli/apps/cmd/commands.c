@@ -87,6 +87,8 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_pay_reverse,
          &tl_cmd_credit,
          &tl_cmd_void,
+         &tl_cmd_write_off,
+         &tl_cmd_write_off_undo,
          &tl_cmd_due,
          &tl_cmd_hold,
          &tl_cmd_hold_release,

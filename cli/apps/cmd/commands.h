@@ -54,6 +54,8 @@ extern const struct tl_cmd tl_cmd_customer_apply;
 extern const struct tl_cmd tl_cmd_customer_refund;
 extern const struct tl_cmd tl_cmd_invoice;
 extern const struct tl_cmd tl_cmd_void;
+extern const struct tl_cmd tl_cmd_write_off;
+extern const struct tl_cmd tl_cmd_write_off_undo;
 extern const struct tl_cmd tl_cmd_due;
 extern const struct tl_cmd tl_cmd_promise;
 extern const struct tl_cmd tl_cmd_plan;

@@ -3,6 +3,7 @@
 
 #include "tl/agency.h"
 #include "tl/entry.h"
+#include "tl/write_off.h"
 
 #define INVOICES_MAX 100
 
@@ -162,6 +163,48 @@ static enum tl_status refund(struct tl_workspace *ws, const struct tl_arguments 
 
 const struct tl_operation tl_op_refund = {TL_ACTION("record_refund", refund, refund_params),
                                           .summary = "Record that credit was paid out"};
+
+static const struct tl_param write_off_params[] = {
+    TL_CASE_PARAM,
+    TL_AMOUNT_PARAM("default: all that is owed, or what the list that closed it took off", false),
+    TL_ENTRY_PARAMS,
+    LISTED_PARAM,
+    AGAIN_PARAM,
+    TL_PARAM_END};
+
+static enum tl_status write_off(struct tl_workspace *ws, const struct tl_arguments *in,
+                                struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_write_off_request request = {.target = tl_in_target(in),
+                                                 .amount = tl_in_amount(in),
+                                                 .listed = listed(in),
+                                                 .again = tl_in_flag(in, "again")};
+
+    return tl_write_off(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_write_off = {
+    TL_ACTION("write_off_invoice", write_off, write_off_params),
+    .summary = "Write off an invoice, or a part of it",
+    .about = "The amount becomes a loss. Later money is a recovery."};
+
+static const struct tl_param write_off_undo_params[] = {
+    TL_CASE_PARAM,
+    TL_PARAM("write_off", "its reference; default: the last one", TEXT, .max = TL_EXT_REF_MAX),
+    TL_PARAM_END};
+
+static enum tl_status write_off_undo(struct tl_workspace *ws, const struct tl_arguments *in,
+                                     struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_write_off_undo_request request = {tl_in_target(in), tl_in_text(in, "write_off")};
+
+    request.target.not_personal = true; /* the reference is on the ledger already */
+    return tl_write_off_undo(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_write_off_undo = {
+    TL_ACTION("undo_write_off", write_off_undo, write_off_undo_params),
+    .summary = "Undo a write-off"};
 
 /* ---- terms ---- */
 

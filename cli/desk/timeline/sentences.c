@@ -49,6 +49,8 @@ static const struct tl_sentence sentences[] = {
      "{owed_minor} owed[, {paid_minor} paid before]."},
     {"CHARGE", NULL, TL_TOPIC_MONEY, "Charge of {amount_minor} ({bucket})", "[Due on {due_on}.]"},
     {"FEE_ASSESSED", NULL, TL_TOPIC_MONEY, "{bucket} of {amount_minor} added", NULL},
+    {"ADJUSTMENT", "reason=waiver note=write-off", TL_TOPIC_MONEY, "Written off: {amount_minor}",
+     NULL},
     {"ADJUSTMENT", NULL, TL_TOPIC_MONEY, "Balance adjusted by {amount_minor}", "Reason: {reason}."},
     {"DUE_DATE", NULL, TL_TOPIC_MONEY, "Due date changed[ to {due_on}]", NULL},
     {"REAGE", NULL, TL_TOPIC_MONEY, "Account brought current", "[Next due on {due_on}.]"},

@@ -203,6 +203,8 @@ enum tl_status tl_today_needs(struct tl_workspace *ws, const struct tl_json *sur
         status = add_work(ws, &r, survey, why);
     if (status == TL_OK)
         status = add_records(ws, needs, why);
+    if (status == TL_OK)
+        status = tl_today_unbooked(ws, needs, why);
     if (r.count > 0)
         qsort(r.need, r.count, sizeof *r.need, by_rank);
     for (size_t i = 0; i < r.count; i++)

@@ -56,6 +56,9 @@ struct tl_open_customer {
 
 enum tl_open_kind { TL_OPEN_INVOICE, TL_OPEN_CREDIT_MEMO, TL_OPEN_PAYMENT /* not applied */ };
 
+/* The row's status says that a part was written off, and not how much. */
+#define TL_WRITTEN_OFF_SOME (-1)
+
 struct tl_open_item {
     enum tl_open_kind kind;
     const char *number; /* as the file has it; may be "" */
@@ -63,13 +66,14 @@ struct tl_open_item {
      * (check numbers repeat) and for a row without a number it is made of the kind, the number or
      * date, and a digest of the customer: "payment-5521-9f3c01ab". */
     const char *key;
-    size_t customer;        /* index into `customers` */
-    int32_t issued_on;      /* or TL_DATE_NONE */
-    int32_t due_on;         /* or TL_DATE_NONE */
-    int64_t open_minor;     /* above zero for an invoice, below zero for the other kinds */
-    int64_t original_minor; /* with the same sign; 0: not stated */
-    uint32_t currency;      /* ISO 4217 number */
-    size_t line;            /* of its first row */
+    size_t customer;           /* index into `customers` */
+    int32_t issued_on;         /* or TL_DATE_NONE */
+    int32_t due_on;            /* or TL_DATE_NONE */
+    int64_t open_minor;        /* above zero for an invoice, below zero for the other kinds */
+    int64_t original_minor;    /* with the same sign; 0: not stated */
+    uint32_t currency;         /* ISO 4217 number */
+    size_t line;               /* of its first row */
+    int64_t written_off_minor; /* in all, as far as the row says; or TL_WRITTEN_OFF_SOME */
 };
 
 enum tl_open_skip {
@@ -102,6 +106,7 @@ struct tl_open_closed {
     const char *number;
     enum tl_open_skip reason; /* PAID, VOID, WRITTEN_OFF or ZERO */
     size_t line;
+    int64_t written_off_minor; /* as an item's */
 };
 
 enum tl_open_tie {

@@ -36,6 +36,7 @@ struct tl_cells_column {
     size_t days;                    /* values in that sample that are dates */
     bool band;                      /* an aging band, such as "31 - 60" */
     bool deducted;                  /* from the amount: a deposit, credit or further payment */
+    bool written_off;               /* what was written off of each invoice */
 };
 
 struct tl_cells {
@@ -117,6 +118,8 @@ enum tl_row_type tl_says_type(const char *text);
 enum tl_row_status tl_says_status(const char *text);
 /* A word that casts doubt on a credit's type, as in "Late Payment Fee". */
 bool tl_says_charge(const char *text);
+/* A status or a heading, such as "Partly written off" or "Bad debt". */
+bool tl_says_write_off(const char *text);
 /* A word that casts doubt on a status that ends a debt, as in "Deposit Paid". */
 bool tl_says_not_yet(const char *text);
 /* Whether the text labels a total; `of` is what is left: "Alder" of "Total for Alder". */
@@ -152,6 +155,7 @@ struct tl_entry_row {
     int64_t signed_minor;               /* what the row adds to the list */
     int64_t open_minor;                 /* of the item, with the rows that were merged into it */
     int64_t original_minor;
+    int64_t written_off_minor; /* as an item's */
     int32_t issued_on;
     int32_t due_on;
     size_t customer;

@@ -129,7 +129,8 @@ TL_MUST_USE enum tl_status tl_operation_run(struct tl_workspace *ws, const struc
 struct tl_json *tl_result_rules(const struct tl_json *result);
 
 extern const struct tl_operation tl_op_pay, tl_op_pay_reverse, tl_op_credit, tl_op_credit_apply,
-    tl_op_refund, tl_op_void, tl_op_due_date, tl_op_promise, tl_op_plan, tl_op_settle, tl_op_call;
+    tl_op_refund, tl_op_write_off, tl_op_write_off_undo, tl_op_void, tl_op_due_date, tl_op_promise,
+    tl_op_plan, tl_op_settle, tl_op_call;
 extern const struct tl_operation tl_op_dispute, tl_op_dispute_resolve, tl_op_dispute_verify,
     tl_op_creditor_request, tl_op_hold, tl_op_hold_release, tl_op_consumer_report,
     tl_op_consumer_undo, tl_op_consumer_waiting, tl_op_consumer_confirm, tl_op_consumer_reject,

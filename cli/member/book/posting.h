@@ -10,6 +10,7 @@
  *   payment's reversal.  The payment's own row has its whole amount.
  * - a credit for goodwill or a waiver keeps its kind, and has this `ref`; so does its undo. */
 #define TL_POSTING_FORGIVEN "(forgiven)"
+#define TL_POSTING_IS_LOSS  "(kind = 'write_off' OR ref = '" TL_POSTING_FORGIVEN "')"
 
 struct tl_posting {
     const char *kind;

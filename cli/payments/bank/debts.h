@@ -34,6 +34,7 @@ struct tl_bank_debt {
     int64_t vault_leaf;
     int64_t open_minor;     /* what pays it off; 0 if it has ended */
     int64_t past_due_minor; /* or 0 */
+    int64_t lost_minor;     /* written off, so that only money which names it pays it */
     int64_t own_minor;      /* fees and interest that the creditor's lists lack */
     int64_t part_minor;     /* the next installment; or 0 */
     int64_t back_minor; /* returned payments that no list shows: they may have been paid again */

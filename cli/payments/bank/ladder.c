@@ -128,7 +128,7 @@ static const char *objection_to(const struct climb *c, const struct tl_share *sh
         return absorber->is_credit ? taken_by_credit : taken_by_payment;
     if (!covered && may_explain_wrongly(debt, share->minor, c->on))
         return "your last list may or may not include this payment";
-    return covered && fall + debt->back_minor == 0 ? tl_item_not_shown : NULL;
+    return covered && fall + debt->back_minor + debt->lost_minor == 0 ? tl_item_not_shown : NULL;
 }
 
 /* The decrease that another receipt has explained by its amount alone may have been this one. */
@@ -313,6 +313,18 @@ static const char *misfit_of(struct climb *c, int64_t whole)
                                                 : "neither amount nor name confirms the number";
 }
 
+/* It names one invoice, and pays some of what was written off of it.  Payers also use an old
+ * number again, so the amount must fit none of the open ones. */
+static bool recovers(struct climb *c, int64_t whole, bool confirmed)
+{
+    const struct tl_bank_debt *debt = c->named[0];
+    const struct tl_fit others = pool_beside(c, debt, "");
+    struct tl_choice found[TL_CANDIDATES];
+
+    return c->names == 1 && c->minor > whole && c->minor - whole <= debt->lost_minor &&
+           (confirmed || c->minor - whole == debt->lost_minor) && tl_fit_sets(&others, found) == 0;
+}
+
 static void weigh(struct climb *c, struct reading *r)
 {
     const bool named = tl_clues_name(c->clues, c->named[0]);
@@ -324,7 +336,9 @@ static void weigh(struct climb *c, struct reading *r)
         whole += tl_fit_whole(c->named[i], c->on);
     if (!named && c->clues->named && !c->clues->crowded)
         r->doubt = "the name and the number point to different customers";
-    if (r->reference && c->names == 1 && (c->minor != whole || c->named[0]->in_plan)) {
+    if ((r->strong || named) && recovers(c, whole, named || r->reference)) {
+        r->choice = all_to(c, c->named[0], "invoice number; it was written off");
+    } else if (r->reference && c->names == 1 && (c->minor != whole || c->named[0]->in_plan)) {
         by_reference(c, whole, r);
     } else if (tl_fit_all(&fit, &r->choice)) {
         if (!r->strong && !named && !is_rare(c))
@@ -449,6 +463,47 @@ static void suggest_payer(struct climb *c, const struct tl_payer *payer)
         tl_item_suggest(c->item, all_to(c, any, "name"));
 }
 
+/* The payer's only written-off debt of just this amount; else the first that is larger; or NULL. */
+static const struct tl_bank_debt *written_off_of(const struct climb *c,
+                                                 const struct tl_payer *payer, bool *exact)
+{
+    const struct tl_bank_party *party = &c->d->party[payer->party];
+    const struct tl_bank_debt *found = NULL;
+    size_t equal = 0;
+
+    for (size_t i = 0; i < party->count && party->count <= POOL_MAX; i++) {
+        const struct tl_bank_debt *debt = tl_bank_party_debt(c->d, payer->party, i);
+        const int64_t most = debt->open_minor + debt->lost_minor;
+
+        if (debt->lost_minor == 0 || debt->currency != c->item->line.currency ||
+            !tl_payer_has(payer, debt) || most < c->minor)
+            continue;
+        if (most == c->minor ? equal++ == 0 : found == NULL)
+            found = debt;
+    }
+    *exact = equal == 1;
+    return found;
+}
+
+/* For money that fits none of the payer's open invoices.  True: it is settled, or waits. */
+static bool by_write_off(struct climb *c, const struct tl_payer *payer)
+{
+    bool exact;
+    const struct tl_bank_debt *debt = written_off_of(c, payer, &exact);
+    const bool owes_else = pool_of(c, payer, "").count > (debt != NULL && debt->open_minor > 0);
+
+    if (debt == NULL || (owes_else && !exact))
+        return false;
+    if (exact && !owes_else && !tl_clues_other_initial(&c->item->line, debt)) {
+        (void)settle(c, all_to(c, debt, "name and amount; it was written off"));
+        return true;
+    }
+    tl_item_suggest(c->item, all_to(c, debt, "name; it was written off"));
+    if (owes_else)
+        suggest_payer(c, payer);
+    return false;
+}
+
 /* Moves the candidates that have the payer's name to the front, and counts them. */
 static size_t payers_first(struct climb *c)
 {
@@ -489,6 +544,8 @@ static void by_name(struct climb *c)
             tl_item_suggest(c->item, found[k]);
         fits += count;
     }
+    if (alone && fits == 0 && by_write_off(c, &clues->payer[0]))
+        return;
     for (size_t i = 0; i < clues->payers && fits == 0 && payers_first(c) < clues->payers; i++)
         suggest_payer(c, &clues->payer[i]);
     (void)payers_first(c);

@@ -3,6 +3,8 @@
 
 #include "base/words.h"
 
+#include "tl/loss.h"
+
 #include <string.h>
 
 bool tl_list_debt_differs(const struct tl_list_debt *debt)
@@ -18,6 +20,18 @@ static struct tl_body_listed row_of(const struct tl_reconcile *r, const struct t
             debt->item != NULL && debt->item->open_minor > 0 ? debt->item->due_on : TL_DATE_NONE,
         .complete_on = r->as_of - (int32_t)r->terms.lag_days,
         .with_credits = r->terms.with_credits};
+}
+
+/* A loss stands until the lists show it, so the lag does not end for it. */
+static struct tl_body_listed row_for(const struct tl_reconcile *r, const struct tl_list_debt *debt,
+                                     const struct tl_case *c)
+{
+    struct tl_body_listed row = row_of(r, debt);
+    const struct tl_unbooked unbooked = tl_loss_unbooked(c, row.open_minor);
+
+    if (unbooked.minor > 0 && unbooked.on <= row.complete_on)
+        row.complete_on = unbooked.on - 1;
+    return row;
 }
 
 static void as_new(const struct tl_reconcile *r, struct tl_list_debt *debt, uint32_t entries)
@@ -83,7 +97,6 @@ static struct tl_difference difference_by(const struct tl_list_debt *debt, const
     d.body = plan->body;
     d.change_minor = plan->change_minor;
     d.due_moves = plan->due_moves;
-    d.charge_off = d.kind == TL_CHANGE_WRITTEN_OFF && !c->charged_off && tl_case_balance(c) > 0;
     if (d.kind < TL_CHANGE_CAUGHT_UP)
         d.protection = protection_of(c);
     return d;
@@ -111,8 +124,9 @@ static void mark_ahead(struct tl_reconcile *r, struct tl_list_debt *debt, const 
                        const struct tl_listing *listing, int64_t change)
 {
     struct tl_list_mark mark = {TL_MARK_AHEAD, debt, .after_on = TL_DATE_NONE};
-    const int32_t lagged = row_of(r, debt).complete_on;
+    const int32_t lagged = row_for(r, debt, c).complete_on;
     struct tl_body_listed row = row_of(r, debt);
+    const struct tl_unbooked unbooked = tl_loss_unbooked(c, row.open_minor);
 
     row.with_credits = true; /* or a credit would stay on a case that is on no row */
     for (uint32_t i = 0; i < listing->movements && listing->movement[i].on <= r->run.list_on; i++) {
@@ -123,6 +137,7 @@ static void mark_ahead(struct tl_reconcile *r, struct tl_list_debt *debt, const 
         if (plan.what != TL_LISTING_SEND || plan.change_minor <= change)
             continue;
         mark.minor = plan.change_minor - change;
+        mark.loss = unbooked.minor > 0 && mark.on >= unbooked.on;
         change = plan.change_minor;
         if (mark.on < lagged) {
             row.complete_on = lagged;
@@ -140,13 +155,17 @@ static void mark(struct tl_reconcile *r, struct tl_list_debt *debt, const struct
     struct tl_body_listed row = row_of(r, debt);
     struct tl_listing_plan plan;
     struct tl_listing listing;
+    struct tl_list_debt written = *debt;
 
     row.complete_on = TL_DATE_NONE;
     plan = tl_listing_plan(c, r->run.list_on, row);
     tl_listing_read(&listing, c);
     mark_recorded(r, debt, &listing);
+    tl_list_write_off_find(r, &written, c, &plan);
     if (kind_of(debt, &plan) != TL_CHANGE_WRITTEN_OFF)
-        tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_FALL, debt, .minor = -plan.change_minor});
+        tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_FALL, debt,
+                                                  .minor = -plan.change_minor -
+                                                           written.difference.write_off_minor});
     if (debt->difference.holds_credit)
         tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_RISE, debt, .minor = plan.change_minor});
     if (plan.what == TL_LISTING_SEND && listing.movements > 0)
@@ -167,10 +186,18 @@ static bool forgets(const struct tl_case *c, int32_t on, const struct tl_listing
            tl_listing_plan(c, on, row).change_minor > plan->change_minor;
 }
 
+/* The row itself may be the first to show the loss. */
+static int64_t unbooked_after(const struct tl_case *c, const struct tl_listing_plan *plan)
+{
+    const int64_t unbooked = tl_loss_unbooked(c, plan->body.open_minor).minor;
+
+    return unbooked < -plan->after.ahead_minor ? unbooked : -plan->after.ahead_minor;
+}
+
 static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     struct tl_difference *d = &debt->difference;
-    const struct tl_body_listed row = row_of(r, debt);
+    const struct tl_body_listed row = row_for(r, debt, c);
     struct tl_listing_plan plan;
 
     /* A credit memo that was entered by hand after the list's day is still the list's row. */
@@ -181,6 +208,8 @@ static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const 
         mark(r, debt, c);
     plan = tl_listing_plan(c, r->run.list_on + d->later_by, row);
     *d = difference_by(debt, c, &plan);
+    tl_list_write_off_find(r, debt, c, &plan);
+    d->unbooked_minor = unbooked_after(c, &plan);
     d->reopens = plan.body.complete_on != TL_DATE_NONE && plan.change_minor > 0;
     if (d->reopens)
         d->note = "payment or credit on no list";

@@ -318,6 +318,7 @@ static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
     if ((r->request->allow & TL_RECONCILE_PROTECTED) != 0)
         tl_reconcile_release(r);
     warn_of_rows(r);
+    tl_list_losses_warn(r);
     tl_list_receipts_warn(r);
     tl_list_zip_codes_warn(r);
     tl_list_moves_warn(r);

@@ -40,8 +40,11 @@ struct tl_difference {
     int64_t change_minor;
     int64_t ahead_minor;
     int64_t own_minor;
-    uint32_t entries; /* that the case has had */
-    int32_t later_by; /* days from the list's day to that of its entry */
+    int64_t write_off_minor; /* to record before the row; or 0 */
+    int32_t write_off_on;
+    int64_t unbooked_minor; /* of the row: it was forgiven or written off here */
+    uint32_t entries;       /* that the case has had */
+    int32_t later_by;       /* days from the list's day to that of its entry */
     /* The debt on which the list has this one's movements up to a day; or NULL and none. */
     const struct tl_list_debt *booked_on;
     int32_t booked_until;
@@ -52,11 +55,12 @@ struct tl_difference {
     bool stray_credit;   /* credit for no invoice, which the lists still lack after the lag */
     bool holds_credit;   /* it never was a debt, or the last list had its overpayment */
     bool due_moves;
-    bool charge_off;
-    bool reopens; /* a payment that no list has shown is owed again */
-    bool forgets; /* a refund or reversal that no list has shown no longer counts */
-    bool foreign; /* the row may be about another debt */
-    bool news;    /* of an unrecorded row: it differs from the list before */
+    bool charge_off;     /* what a write-off gets under rules without losses */
+    bool only_write_off; /* an earlier list has recorded the row */
+    bool reopens;        /* a payment that no list has shown is owed again */
+    bool forgets;        /* a refund or reversal that no list has shown no longer counts */
+    bool foreign;        /* the row may be about another debt */
+    bool news;           /* of an unrecorded row: it differs from the list before */
 };
 
 /* In place of a name's hash, which is odd: the vault may still have the debt's former customer. */
@@ -123,6 +127,7 @@ struct tl_list_mark {
     struct tl_difference shown; /* what becomes of the debt if the movements count as shown */
     const char *customer;
     uint32_t currency;
+    bool loss; /* the movements have one, which only a credit row can stand for */
     bool matched;
 };
 
@@ -265,6 +270,12 @@ TL_MUST_USE enum tl_status tl_list_lost_find(struct tl_reconcile *r, struct tl_w
 TL_MUST_USE enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why);
 /* It has entries to send, which may wait for consent. */
 bool tl_list_debt_differs(const struct tl_list_debt *debt);
+
+/* losses.c */
+/* It makes the debt's difference a write-off, if its row says so. */
+void tl_list_write_off_find(const struct tl_reconcile *r, struct tl_list_debt *debt,
+                            const struct tl_case *c, const struct tl_listing_plan *plan);
+void tl_list_losses_warn(const struct tl_reconcile *r);
 
 /* reassigned.c */
 /* After the comparison.  It blocks the rows that take a debt from another customer or source. */

@@ -47,6 +47,28 @@ const struct tl_cmd tl_cmd_credit = {
     .words = "case amount_minor",
     TL_BINDINGS(NOT_IN_LIST)};
 
+const struct tl_cmd tl_cmd_write_off = {
+    .name = "write-off",
+    .usage = "INVOICE [AMOUNT]",
+    .summary = "write off an invoice, or a part of it, as a loss",
+    .more = "Nobody is asked for the amount again, and later money is a recovery. Book it in your "
+            "accounting system too; it counts once.",
+    .example = "tally write-off INV-1001",
+    .hints = tl_target_hints,
+    .operation = &tl_op_write_off,
+    .words = "case amount_minor",
+    TL_BINDINGS(NOT_IN_LIST)};
+
+const struct tl_cmd tl_cmd_write_off_undo = {
+    .name = "write-off undo",
+    .usage = "INVOICE [--write-off REF]",
+    .summary = "undo a write-off",
+    .more = "The amount is owed again, unless a list has shown the decrease.",
+    .example = "tally write-off undo INV-1001",
+    .hints = tl_target_hints,
+    .operation = &tl_op_write_off_undo,
+    .words = "case"};
+
 const struct tl_cmd tl_cmd_customer_apply = {
     .name = "customer apply",
     .usage = "CUSTOMER [INVOICE...] [--amount AMOUNT]",

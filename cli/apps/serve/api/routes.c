@@ -58,6 +58,8 @@ static const struct tl_route routes[] = {
     ROUTE(GET, "/v1/overpayments", money, tl_op_overpayments, PAGED),
     ROUTE(POST, "/v1/overpayments/refund", money, tl_op_overpayment_refund, 0),
     ROUTE(POST, "/v1/voids", money, tl_op_void, 0),
+    ROUTE(POST, "/v1/write-offs", money, tl_op_write_off, 0),
+    ROUTE(POST, "/v1/write-off-undos", money, tl_op_write_off_undo, 0),
 
     ROUTE(POST, "/v1/due-dates", terms, tl_op_due_date, 0),
     ROUTE(POST, "/v1/promises", terms, tl_op_promise, 0),

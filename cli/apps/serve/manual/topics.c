@@ -27,6 +27,8 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/cases/*/apply", "/help/guides/payments#record-other-entries"},
     {"/cases/*/refund", "/help/guides/payments#record-other-entries"},
     {"/cases/*/due-date", "/help/guides/payments#record-other-entries"},
+    {"/cases/*/write-off", "/help/guides/payments#write-off-an-invoice"},
+    {"/cases/*/write-off-undo", "/help/guides/payments#write-off-an-invoice"},
     {"/cases/*/void", "/help/guides/payments#record-other-entries"},
     {"/cases/*/report", "/help/guides/people#record-an-opt-out-bankruptcy-or-death"},
     {"/cases/*/report-end", "/help/guides/people#undo-a-fact"},

@@ -106,6 +106,14 @@ static const struct tl_form_field credit_fields[] = {
     RARE_DATE("Given on"),
     END};
 
+static const struct tl_form_field write_off_fields[] = {
+    {"amount_minor", "Amount", .note = "Leave it empty for all that is left."},
+    IN_LIST,
+    RARE_DATE("Written off on"),
+    END};
+
+static const struct tl_form_field write_off_undo_fields[] = {END};
+
 static const struct tl_form_field apply_fields[] = {
     {"amount_minor", "Amount", .note = "Leave it empty for as much as possible."},
     {"invoices", "Invoices",
@@ -317,6 +325,15 @@ const struct tl_case_form tl_case_forms[] = {
      .button = "Save due date", .done = "The due date is changed.", .fields = due_date_fields,
      .operation = &tl_op_due_date, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
      .is = TL_IS_OPEN | TL_IS_OWNED},
+    {"write-off", "Write off",
+     .about = "The amount becomes a loss, and nobody is asked for it again.", .button = "Write off",
+     .done = "The write-off is recorded.", .fields = write_off_fields,
+     .operation = &tl_op_write_off, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
+     .is = TL_IS_OWNED},
+    {"write-off-undo", "Undo the write-off", .about = "The last write-off is owed again.",
+     .button = "Undo write-off", .done = "The write-off is undone.",
+     .fields = write_off_undo_fields, .operation = &tl_op_write_off_undo, .group = TL_FORMS_MONEY,
+     .can = TL_CAN_BOOKKEEP, .is = TL_IS_OWNED | TL_IS_WRITTEN_OFF},
     {"void", "Void the invoice",
      .about = "For an invoice that was issued in error. Nothing is owed on it afterward.",
      .button = "Void invoice", .done = "The invoice is void.", .fields = void_fields,

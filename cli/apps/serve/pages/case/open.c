@@ -49,7 +49,10 @@ static struct tl_json *tags_of(const struct tl_json *standing)
     const struct tl_json *flags = tl_json_get(standing, "flags");
     struct tl_json *tags = tl_json_array();
 
-    tl_json_add(tags, tl_stage_tag(tl_json_get_str(standing, "stage")));
+    tl_json_add(tags, tl_stage_tag(tl_json_get_int(standing, "written_off_minor") > 0 &&
+                                           strcmp(tl_json_get_str(standing, "stage"), "paid") == 0
+                                       ? "written_off"
+                                       : tl_json_get_str(standing, "stage")));
     for (size_t i = 0; i < tl_json_count(flags); i++) {
         const char *kind = tl_json_get_str(tl_json_at(flags, i), "kind");
         struct tl_json *tag = tl_json_object();

@@ -84,6 +84,29 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
                 tl_desk_count(tl_json_get_int(survey, "set_aside"), "debt is", "debts are"));
 }
 
+static void add_unbooked(struct tl_page *page, const struct tl_json *needs)
+{
+    const struct tl_json *rows = tl_json_get(needs, "unbooked");
+    const int64_t count = tl_json_get_int(needs, "unbooked_count");
+    struct tl_json *shown = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *from = tl_json_at(rows, i);
+        struct tl_json *row = tl_json_object();
+
+        tl_desk_copy(row, from, "case");
+        tl_desk_copy(row, from, "number");
+        tl_json_set(
+            row, "amount",
+            tl_say_amount(tl_json_get(from, "amount_minor"), tl_json_get(from, "currency")));
+        tl_json_add(shown, row);
+    }
+    tl_json_set(page->data, "unbooked", tl_desk_count(count, "loss is", "losses are"));
+    tl_json_set(page->data, "unbooked_cases", shown);
+    tl_json_set(page->data, "more_unbooked",
+                tl_desk_count(count - (int64_t)tl_json_count(rows), "more", "more"));
+}
+
 static bool add_needs(struct tl_page *page, const struct tl_json *survey)
 {
     struct tl_why why = {0};
@@ -105,6 +128,7 @@ static bool add_needs(struct tl_page *page, const struct tl_json *survey)
                               "receipts match no debt"));
     tl_desk_date(page->data, needs, "receipts_since");
     add_troubles(page, survey, needs);
+    add_unbooked(page, needs);
     tl_json_free(needs);
     return true;
 }
