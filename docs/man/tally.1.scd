@@ -358,6 +358,17 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Nothing is owed on it afterward. What was paid on it becomes the customer's credit.
 
+*tally write-off* INVOICE [AMOUNT]
+	Write off an invoice, or a part of it, as a loss.
+
+	Nobody is asked for the amount again, and later money is a recovery. Book it in your accounting system too; it
+	counts once.
+
+*tally write-off undo* INVOICE [--write-off REF]
+	Undo a write-off.
+
+	The amount is owed again, unless a list has shown the decrease.
+
 *tally due* INVOICE DATE
 	Give an invoice a new due date.
 
