@@ -31,7 +31,8 @@ struct tl_act_step {
     int64_t amount_minor;
     struct tl_day due;
     char ref[TL_ACT_REF];
-    char *bytes; /* the entry; NULL: it is recorded already */
+    char same_as[TL_ACT_REF]; /* the payment of another route's that it is; or "" */
+    char *bytes;              /* the entry; NULL: it is recorded already */
     size_t len;
     enum { TL_STEP_RECORDED, TL_STEP_REPEAT, TL_STEP_FLAGGED, TL_STEP_DENIED } outcome;
     char *reason;
@@ -151,8 +152,9 @@ int64_t tl_act_entries_sum(const struct tl_act_entries *entries, const struct tl
 /* What the customer has put into the debts and not taken out again: payments and credit. */
 int64_t tl_act_put_in(struct tl_action_session *a);
 /* tl_act_is_new is false for a repeat, which gets its rows; and for a conflict, which fails.  An
- * amount of 0 equals any.  For a new entry, it drops the debts that have left the member, unless
- * it is a payment on one invoice; and notes a doubt if an earlier entry may be the same one. */
+ * amount of 0 equals any.  A payment is compared only by its reference (sighted.h).  For a new
+ * entry, it drops the debts that have left the member, unless it is a payment on one invoice; and
+ * notes a doubt if an earlier entry may be the same one. */
 bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool again);
 /* tl_act_check_once follows the planning.  It fails if a customer's repeated reference would add an
  * entry of this type: the first request cannot have meant the debts that fit only now. */

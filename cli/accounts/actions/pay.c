@@ -1,5 +1,5 @@
 /* Records a payment, and reverses one. */
-#include "act.h"
+#include "sighted.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -55,33 +55,47 @@ static void pay_late(struct tl_action_session *a, const struct tl_pay_request *r
     tl_act_doubt(a, "%s has left you, so its owner may review this payment", a->debt[0].number);
 }
 
+static void plan(struct tl_action_session *a, const struct tl_pay_request *request,
+                 struct tl_act_step step)
+{
+    const int64_t amount = step.amount_minor;
+
+    if (a->debt[0].former) {
+        pay_late(a, request, amount);
+    } else if (!tl_act_is_listed(a, &step, request->listed) && a->status == TL_OK) {
+        tl_act_doubt_excess(a, amount);
+        doubt_date(a);
+        divide(a, amount);
+        tl_act_check_unlisted(a, &step);
+    }
+    for (step.debt = 0; step.debt < a->debts; step.debt++) {
+        step.amount_minor = a->debt[step.debt].share;
+        if (step.amount_minor > 0)
+            tl_act_add(a, step,
+                       &(struct tl_body_payment){.amount_minor = step.amount_minor,
+                                                 .method = (uint8_t)request->method});
+    }
+}
+
 enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *request,
                       struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_act_step step = {.type = TL_ENTRY_PAYMENT, .what = "payment"};
+    struct tl_act_sighted sighted = {.count = 0};
     struct tl_action_session a;
-    int64_t amount;
 
     tl_act_begin_money(&a, ws, &request->target, why);
-    amount = step.amount_minor = tl_act_amount(&a, &request->amount, true);
-    tl_act_name(&a, "pay", amount);
-    if (!tl_act_is_new(&a, step, request->again))
-        return tl_act_end(&a, sink);
-    if (a.debt[0].former) {
-        pay_late(&a, request, amount);
-    } else if (!tl_act_is_listed(&a, &step, request->listed) && a.status == TL_OK) {
-        tl_act_doubt_excess(&a, amount);
-        doubt_date(&a);
-        divide(&a, amount);
-        tl_act_check_unlisted(&a, &step);
-    }
-    for (step.debt = 0; step.debt < a.debts; step.debt++) {
-        step.amount_minor = a.debt[step.debt].share;
+    step.amount_minor = tl_act_amount(&a, &request->amount, true);
+    tl_act_name(&a, "pay", step.amount_minor);
+    if (a.status == TL_OK)
+        tl_act_sighted_open(&sighted, &a, request, step.amount_minor);
+    if (a.status == TL_OK && (sighted.repeat || tl_act_is_new(&a, step, request->again))) {
+        step.amount_minor = tl_act_sight(&sighted);
         if (step.amount_minor > 0)
-            tl_act_add(&a, step,
-                       &(struct tl_body_payment){.amount_minor = step.amount_minor,
-                                                 .method = (uint8_t)request->method});
+            plan(&a, request, step);
+        tl_act_sighted_keep(&sighted);
     }
+    tl_act_sighted_free(&sighted);
     return tl_act_end(&a, sink);
 }
 

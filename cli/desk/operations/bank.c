@@ -57,6 +57,9 @@ static const struct tl_param assign_params[] = {
     TL_PARAM("rest_aside", "set aside what the targets do not take", FLAG),
     TL_PARAM("in_list", "whether a list of open items has shown it; needed if one may have", FLAG,
              .field = "listed"),
+    TL_PARAM("same_as", "recorded payments that it holds, with commas between them", TEXT,
+             .max = 4000),
+    TL_PARAM("again", "the targets get new money, although a recorded payment fits", FLAG),
     TL_PARAM("once", "do not remember the payer", FLAG),
     TL_PARAM("payer", "words of the entry to remember; default: the payer's name", TEXT),
     TL_PURPOSE_PARAM(true),
@@ -79,6 +82,8 @@ static enum tl_status assign(struct tl_workspace *ws, const struct tl_arguments 
         .currency = tl_in_text(in, "currency"),
         .rest_aside = tl_in_flag(in, "rest_aside"),
         .listed = tl_in(in, "in_list") != NULL ? listed : TL_PAY_LISTED_UNKNOWN,
+        .same_as = tl_in_text(in, "same_as"),
+        .again = tl_in_flag(in, "again"),
         .once = tl_in_flag(in, "once"),
         .payer = tl_in_text(in, "payer")};
 

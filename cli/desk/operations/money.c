@@ -2,6 +2,7 @@
 #include "input.h"
 
 #include "tl/agency.h"
+#include "tl/bank.h"
 #include "tl/entry.h"
 #include "tl/write_off.h"
 
@@ -33,7 +34,8 @@ static const struct tl_param pay_params[] = {
     TL_PARAM("method", "how it was paid; default: other", WORD, .words = &tl_pay_method_names),
     TL_ENTRY_PARAMS,
     LISTED_PARAM,
-    AGAIN_PARAM,
+    TL_PARAM("same_as", "the recorded payment that it is; several have commas between them", TEXT),
+    TL_PARAM("again", "it is another payment than those that are recorded", FLAG),
     TL_PARAM_END};
 
 static enum tl_status pay(struct tl_workspace *ws, const struct tl_arguments *in,
@@ -43,9 +45,14 @@ static enum tl_status pay(struct tl_workspace *ws, const struct tl_arguments *in
                                            .amount = tl_in_amount(in),
                                            .method = tl_in_word(in, "method"),
                                            .listed = listed(in),
-                                           .again = again(in)};
+                                           .again = tl_in_flag(in, "again"),
+                                           .same_as = tl_in_text(in, "same_as"),
+                                           .candidates = in->candidates};
+    const enum tl_status status = tl_pay(ws, &request, sink, why);
 
-    return tl_pay(ws, &request, sink, why);
+    if (status == TL_OK)
+        tl_bank_follow_payment(ws, &request);
+    return status;
 }
 
 const struct tl_operation tl_op_pay = {

@@ -67,6 +67,8 @@ struct tl_arguments {
     bool typed;  /* by a person, so an amount may be text, to be read in the debt's currency */
     bool either; /* "case" may also be a customer's number */
     enum tl_doubts doubts;
+    bool by_program;            /* it came through the API */
+    struct tl_json *candidates; /* optional: an array for the choices that a refusal offers */
 };
 
 struct tl_operation {

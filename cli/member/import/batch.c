@@ -12,6 +12,7 @@
 #include "intake/table.h"
 #include "row_currency.h"
 #include "row_payment.h"
+#include "row_sighted.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -266,6 +267,7 @@ static void add_made(struct tl_batch *batch, const struct tl_map_result *result,
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
     struct reading *r = context;
+    struct tl_row_sighted *sighted = r->source->sighted;
     bool header;
     enum tl_status status = bind(r, row, &header);
 
@@ -281,10 +283,14 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     status = tl_row_currency_check(&r->currency, row, &r->result, r->why);
     if (status == TL_OK)
         status = tl_row_payment_check(&r->payment, row, &r->result, r->why);
+    if (status == TL_OK && sighted != NULL)
+        status = tl_row_sighted_check(sighted, &r->result);
     if (status != TL_OK)
         return status == TL_ERR_REFUSED ? quarantine(r, row, "", r->result.why.text) : status;
     if (r->result.skipped)
-        tl_skips_add(&r->batch->skips, r->map, row, &r->result);
+        tl_skips_add(&r->batch->skips, r->map, row, &r->result,
+                     sighted != NULL && sighted->skipped ? "another route has recorded the payment"
+                                                         : NULL);
     r->batch->skipped += r->result.skipped;
     r->batch->mapped += !r->result.skipped;
     add_made(r->batch, &r->result, row->line);

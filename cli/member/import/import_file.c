@@ -10,6 +10,7 @@
 #include "records/label_index.h"
 #include "records/links.h"
 #include "records/strays.h"
+#include "row_sighted.h"
 #include "workspace/customer_holds.h"
 #include "workspace/inside.h"
 #include "workspace/map.h"
@@ -29,6 +30,7 @@ struct job {
     bool claim_failed;
     struct tl_map map;
     struct tl_batch batch;
+    struct tl_row_sighted sighted;
     struct tl_json *next;
     struct tl_import_run run;
     char *source;
@@ -138,6 +140,9 @@ static enum tl_status read_rows(struct job *job, struct tl_why *why)
         return tl_why_field(why, TL_ERR_USAGE, "file", "the path is too long");
     status = job->mode == SEND || job->connected ? tl_workspace_client(job->ws, &source.client, why)
                                                  : TL_OK;
+    source.sighted = &job->sighted;
+    if (status == TL_OK && source.client != NULL)
+        status = tl_row_sighted_open(&job->sighted, job->ws, &job->map, why);
     if (status != TL_OK)
         return status;
     status = source.client != NULL ? read_known_rows(job, &source, why)
@@ -271,6 +276,8 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
 
     if (status == TL_OK)
         status = run_prepare(job, why);
+    if (status == TL_OK)
+        status = tl_row_sighted_keep(&job->sighted, why);
     if (status != TL_OK)
         return status;
     plan.run = &job->run;
@@ -342,6 +349,7 @@ static enum tl_status run(struct tl_workspace *ws, const struct tl_import_reques
             tl_db_roomy(ws->records.db, false);
         tl_json_free(job->next);
         tl_mem_free(job->source);
+        tl_row_sighted_free(&job->sighted);
         tl_batch_free(&job->batch);
         tl_map_free(&job->map);
     } else {

@@ -2,7 +2,8 @@
 #include "register.h"
 
 #include "labels.h"
-#include "sightings.h"
+
+#define ENTRY_ID 32u
 
 /* Days count from 1970.  `sealed` is encrypted with the records' key.
  *
@@ -119,6 +120,59 @@ bool tl_register_posted_after(struct tl_records *records, int32_t on)
            tl_db_number(records->db,
                         "SELECT 1 FROM bank_entry WHERE state = 'posted' AND booked_on > ? LIMIT 1",
                         &day, 1, 0) != 0;
+}
+
+static bool take_entry(void *host, const struct tl_db_row *row)
+{
+    tl_cell_copy(host, ENTRY_ID, &row->cell[0]);
+    return false;
+}
+
+void tl_register_add_fee(struct tl_records *records, const struct tl_id *case_id,
+                         const char *payment, const struct tl_sighting *fee)
+{
+    char hex[2][2u * TL_ID_BYTES + 1u];
+    char entry[ENTRY_ID] = "";
+    struct tl_sighting row = *fee;
+    struct tl_cell cells[] = {tl_cell_case(hex[0], case_id), tl_cell_text(payment),
+                              tl_cell_int(fee->gross_minor), tl_cell_int(0)};
+
+    if (tl_register_exists(records))
+        tl_db_few(records->db,
+                  "SELECT entry FROM bank_share s JOIN bank_entry e ON e.id = s.entry WHERE case_id"
+                  " = ? AND payment = ? AND choice = 0 AND e.amount_minor > 0",
+                  cells, 2, &(struct tl_db_visitor){take_entry, entry});
+    if (entry[0] == '\0')
+        return;
+    cells[0] = tl_cell_case(hex[1], &fee->case_id);
+    cells[1] = tl_cell_text(fee->payment);
+    cells[3] = tl_cell_text(entry);
+    tl_db_put(
+        records->db,
+        "INSERT INTO bank_share (case_id, payment, amount_minor, entry, choice, place, reason,"
+        " named, other, listed_on) SELECT CAST(? AS TEXT), CAST(? AS TEXT), CAST(? AS BIGINT),"
+        " entry, 0, max(place) + 1, '', 1, '', max(listed_on) FROM bank_share WHERE entry = ?"
+        " AND choice = 0 GROUP BY entry",
+        cells, 4);
+    row.route = TL_ROUTE_BANK;
+    row.id = entry;
+    row.linked = true;
+    tl_sighting_put(records->db, &row);
+}
+
+bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days)
+{
+    const struct tl_cell cells[] = {tl_cell_int(on - days), tl_cell_int(on + days),
+                                    tl_cell_int(on)};
+
+    return tl_register_exists(records) && tl_sightings_exist(records->db) &&
+           tl_db_number(records->db,
+                        "SELECT 1 FROM bank_entry e CROSS JOIN sighting s WHERE e.state = 'waiting'"
+                        " AND e.booked_on BETWEEN ? AND ? AND s.day = ? AND s.route <> 'bank' AND"
+                        " s.linked = 0 AND 4 * e.amount_minor >= 3 * s.gross_minor AND NOT EXISTS"
+                        " (SELECT 1 FROM sighting b WHERE b.case_id = s.case_id AND b.payment ="
+                        " s.payment AND b.route = 'bank') LIMIT 1",
+                        cells, 3, 0) != 0;
 }
 
 struct tl_register_waiting tl_register_waiting(struct tl_records *records)

@@ -4,7 +4,7 @@
 #ifndef TL_RECORDS_REGISTER_H
 #define TL_RECORDS_REGISTER_H
 
-#include "records.h"
+#include "sightings.h"
 
 #include "tl/entry.h"
 
@@ -23,6 +23,12 @@ struct tl_register_waiting {
     int32_t oldest_on;
 };
 struct tl_register_waiting tl_register_waiting(struct tl_records *records);
+/* In a transaction.  The entry that holds a payment also holds `fee`, a payment that makes up for
+ * what the bank kept. */
+void tl_register_add_fee(struct tl_records *records, const struct tl_id *case_id,
+                         const char *payment, const struct tl_sighting *fee);
+/* Within some days of `on`, a credit waits that is large enough for a typed payment of that day. */
+bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days);
 /* It has a posted entry that the bank booked after the day. */
 bool tl_register_posted_after(struct tl_records *records, int32_t on);
 

@@ -31,7 +31,7 @@ static const struct tl_records_part part = {"sightings", steps, sizeof steps / s
 /* A copy runs the parts in the order of their names, so this one follows both that it reads. */
 static const char *const bank_steps[] = {
     "INSERT INTO sighting SELECT 'bank', e.id, CASE WHEN e.amount_minor < 0 THEN 'reversal' ELSE"
-    " 'payment' END, s.case_id, s.payment, e.booked_on, e.currency, s.amount_minor, 0, '', '', 0,"
+    " 'payment' END, s.case_id, s.payment, e.booked_on, e.currency, s.amount_minor, 0, '', '', 1,"
     " CASE WHEN e.state = 'recorded' THEN 1 ELSE 0 END, 0, 0 FROM bank_entry e JOIN bank_share s"
     " ON s.entry = e.id WHERE s.choice = 0 AND e.state IN ('posting', 'posted', 'recorded')"
     " ON CONFLICT DO NOTHING;"};

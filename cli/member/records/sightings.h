@@ -39,7 +39,7 @@ enum tl_sighting_kind {
 /* Texts are borrowed, and NULL is stored as "". */
 struct tl_sighting {
     enum tl_route route;
-    const char *id; /* the route's own: a bank entry's id, a typed reference, a debit's id */
+    const char *id; /* the route's own: a bank entry's id, or the hash of a typed reference */
     enum tl_sighting_kind kind;
     struct tl_id case_id;
     const char *payment;

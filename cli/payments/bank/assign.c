@@ -1,6 +1,8 @@
 /* Posts an entry of the inbox where a person says. */
 #include "decide.h"
 
+#include "seen.h"
+#include "seen_assign.h"
 #include "terms.h"
 #include "tokens.h"
 
@@ -60,9 +62,11 @@ static void request_check(struct assigning *a)
 {
     const struct tl_bank_assign_request *r = a->request;
 
-    if ((r->candidate == 0) == (r->target_count == 0))
+    if ((r->candidate == 0) == (r->target_count == 0 && r->same_as == NULL))
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets",
                          "name either a candidate, or invoices or a customer");
+    if (r->again && r->target_count == 0)
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets", "another payment needs its invoices");
     if (r->candidate != 0 && r->rest_aside)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets", "a candidate leaves no rest");
     if (r->candidate != 0 && r->listed != TL_PAY_LISTED_UNKNOWN)
@@ -171,7 +175,10 @@ static void terms_find(struct assigning *a)
         stated += a->target[i].minor;
     }
     if (a->d.status == TL_OK)
-        a->terms = tl_terms_of(&a->d, a->request, a->target[0].currency, all_stated ? stated : 0);
+        a->terms =
+            tl_terms_of(&a->d, a->request,
+                        a->request->target_count > 0 ? a->target[0].currency : a->d.key.currency,
+                        all_stated ? stated : 0);
 }
 
 /* A currency also keeps a fee of 0 from being taken for the line's. */
@@ -184,11 +191,11 @@ static void terms_apply(const struct assigning *a, struct tl_choice *choice)
         choice->currency = a->terms.currency;
 }
 
-static struct tl_choice divide(struct assigning *a)
+static struct tl_choice divide(struct assigning *a, int64_t known_minor)
 {
     const struct tl_bank_assign_request *r = a->request;
     struct tl_choice choice = tl_choice_new(&a->d.b.all, a->debts, "a person's choice", true);
-    int64_t left = a->terms.gross_minor;
+    int64_t left = a->terms.gross_minor - known_minor;
     size_t last = r->target_count; /* without an amount: it takes the rest */
 
     for (size_t i = 0; i < r->target_count; i++) {
@@ -386,33 +393,58 @@ static void warn_of_lists(const struct assigning *a, const struct tl_choice *cho
 
 /* ---- assigning a credit ---- */
 
+static bool names_invoices(const struct assigning *a)
+{
+    for (size_t i = 0; i < a->request->target_count; i++)
+        if (a->target[i].customer)
+            return false;
+    return true;
+}
+
+/* What the targets take and the ledger lacks.  An entry that was undone has lost its link. */
+static struct tl_choice new_money(struct assigning *a, struct tl_choice *known)
+{
+    struct tl_choice choice = tl_choice_new(&a->d.b.all, 0, "a person's choice", true);
+
+    if (a->request->target_count == 0 && !tl_terms_given(a->request))
+        return choice;
+    terms_find(a);
+    if (known->count > 0 && a->terms.currency != a->d.key.currency)
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "a recorded payment cannot be converted");
+    if (a->d.status == TL_OK)
+        choice = divide(a, tl_choice_sum(known));
+    if (a->d.status == TL_OK && !a->request->again && !a->d.item->manual &&
+        a->terms.currency == a->d.key.currency)
+        tl_seen_sort_out(&a->d, &choice, known, names_invoices(a));
+    return choice;
+}
+
 static void assign_credit(struct assigning *a)
 {
     struct tl_items *all = &a->d.b.all;
     const struct tl_choice *candidate = a->request->candidate != 0 ? candidate_of(a) : NULL;
+    struct tl_choice known;
     struct tl_choice choice;
 
-    if (candidate != NULL && strcmp(candidate->reason, tl_item_is_earlier) == 0) {
-        struct tl_item *foreign = foreign_of(all, candidate);
-
-        if (foreign == NULL)
+    tl_bank_session_load_seen(&a->d.b);
+    a->d.item->names_invoice = names_invoices(a);
+    if (candidate != NULL && tl_seen_is_known(candidate)) {
+        if (!tl_seen_take(all, a->d.item, *candidate))
             tl_deciding_fail(&a->d, TL_ERR_CONFLICT, "inbox", "another entry has that payment");
-        else
-            tl_recorded_claim(a->d.item, foreign);
         return;
     }
-    if (candidate == NULL)
-        terms_find(a);
-    if (a->d.status != TL_OK)
-        return;
-    choice = candidate != NULL ? *candidate : divide(a);
-    if (a->d.status != TL_OK)
-        return;
+    known = tl_seen_named(&a->d, a->request->same_as);
+    choice = candidate != NULL ? *candidate : new_money(a, &known);
     choice.reason = candidate != NULL ? "a person's choice" : choice.reason;
-    heed_lists(a, &choice);
+    if (a->d.status == TL_OK && choice.count > 0)
+        heed_lists(a, &choice);
     if (a->d.status != TL_OK)
         return;
     warn_of_lists(a, &choice);
+    if (known.count > 0) {
+        tl_seen_assign(&a->d, known, choice, a->request);
+        return;
+    }
     tl_item_post(all, a->d.item, choice);
     remember(a);
 }
@@ -548,6 +580,9 @@ enum tl_status tl_bank_assign(struct tl_workspace *ws, const struct tl_bank_assi
     for (size_t i = 0; i < request->target_count && a.d.status == TL_OK; i++)
         target_find(&a, &request->targets[i], &a.target[i]);
     tl_deciding_begin(&a.d, true);
+    if (a.d.status == TL_OK && a.d.item->line.amount_minor < 0 &&
+        (request->same_as != NULL || request->again))
+        tl_deciding_fail(&a.d, TL_ERR_USAGE, "return", "money that went out holds no payments");
     if (a.d.status == TL_OK && a.d.item->line.amount_minor == 0)
         tl_deciding_fail(&a.d, TL_ERR_USAGE, "aside", "the entry has no money");
     if (a.d.status == TL_OK && a.d.item->line.booked_on > a.d.b.all.today)

@@ -115,6 +115,8 @@ void tl_bank_session_warn_of_gaps(struct tl_bank_session *b);
 
 /* Ties the items to the ledger's payments, adds the foreign ones, and indexes all. */
 void tl_bank_session_join(struct tl_bank_session *b);
+/* seen_load.c: after the join, and after the debits have had their lines. */
+void tl_bank_session_load_seen(struct tl_bank_session *b);
 void tl_bank_session_order_ids(struct tl_bank_session *b);
 /* Among the items that were there when the ids were ordered; or NULL. */
 struct tl_item *tl_bank_session_item(const struct tl_bank_session *b, const char *id);

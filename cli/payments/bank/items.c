@@ -62,13 +62,6 @@ static int by_amount(const void *left, const void *right)
     return TL_ORDER(a->booked_on, b->booked_on);
 }
 
-/* A foreign payment has its party as its place. */
-static int by_party(const void *left, const void *right)
-{
-    return ITEM(left)->place != ITEM(right)->place ? TL_ORDER(ITEM(left)->place, ITEM(right)->place)
-                                                   : by_amount(left, right);
-}
-
 static void shares_find(const struct tl_items *all, const struct tl_choice *choice)
 {
     for (size_t i = 0; i < choice->count; i++)
@@ -95,37 +88,22 @@ void tl_items_index(struct tl_items *all)
             all->foreign[all->foreigns++] = item;
     }
     tl_sort((void *)all->credit, all->credits, size, by_amount);
-    tl_sort((void *)all->foreign, all->foreigns, size, by_party);
-}
-
-static struct tl_places between(struct tl_item **array, size_t count, struct tl_item *key,
-                                int32_t to, int (*order)(const void *, const void *))
-{
-    const size_t size = sizeof(struct tl_item *);
-    struct tl_places span;
-
-    span.from = tl_first_from((const void *)&key, (const void *)array, count, size, order);
-    key->line.booked_on = to + 1;
-    span.to = tl_first_from((const void *)&key, (const void *)array, count, size, order);
-    return span;
 }
 
 struct tl_places tl_items_credits(const struct tl_items *all, const struct tl_bank_line *line,
                                   int64_t minor, int32_t from, int32_t to)
 {
-    struct tl_item key = {
+    struct tl_item edge = {
         .line = {.currency = line->currency, .amount_minor = minor, .booked_on = from}};
+    const struct tl_item *key = &edge;
+    const size_t size = sizeof(struct tl_item *);
+    const void *credits = (const void *)all->credit;
+    struct tl_places span;
 
-    return between(all->credit, all->credits, &key, to, by_amount);
-}
-
-struct tl_places tl_items_foreign(const struct tl_items *all, const struct tl_bank_line *line,
-                                  uint32_t party, int32_t days)
-{
-    struct tl_item key = {.line = *line, .place = party};
-
-    key.line.booked_on -= days;
-    return between(all->foreign, all->foreigns, &key, line->booked_on + days, by_party);
+    span.from = tl_first_from((const void *)&key, credits, all->credits, size, by_amount);
+    edge.line.booked_on = to + 1;
+    span.to = tl_first_from((const void *)&key, credits, all->credits, size, by_amount);
+    return span;
 }
 
 /* ---- choices ---- */
@@ -137,6 +115,15 @@ struct tl_choice tl_choice_new(struct tl_items *all, size_t shares, const char *
                               .reason = reason,
                               .other = "",
                               .named = named};
+}
+
+struct tl_choice tl_recorded_choice(const struct tl_item *foreign, const char *reason, bool named)
+{
+    struct tl_choice choice = foreign->chosen;
+
+    choice.reason = reason;
+    choice.named = named;
+    return choice;
 }
 
 void tl_choice_give(struct tl_choice *choice, const struct tl_items *all,

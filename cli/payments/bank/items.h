@@ -69,9 +69,9 @@ struct tl_item {
     bool seen;          /* a file of this run has it */
     bool in_file;       /* the file at hand has it */
     bool echoed;        /* it is a report's, and a statement of this run has it too */
-    bool names_invoice; /* its text or a person did, in this run */
+    bool names_invoice; /* in this run, its debts were not chosen just by their age */
+    bool released;      /* it has lost the payments that it had to another entry */
     bool dirty;         /* to be written */
-    bool own_debit;     /* a foreign payment that one of the member's debits has made */
 };
 
 struct tl_items {
@@ -86,8 +86,9 @@ struct tl_items {
     /* Made by tl_items_index. */
     struct tl_item **credit; /* by currency, gross amount and day */
     size_t credits;
-    struct tl_item **foreign; /* by party, amount and day */
+    struct tl_item **foreign; /* by day */
     size_t foreigns;
+    struct tl_seen *seen; /* seen.h; NULL at first */
 };
 
 /* ---- items.c ---- */
@@ -102,9 +103,6 @@ void tl_items_index(struct tl_items *all);
 /* The credits of a gross amount between two days. */
 struct tl_places tl_items_credits(const struct tl_items *all, const struct tl_bank_line *line,
                                   int64_t minor, int32_t from, int32_t to);
-/* The foreign payments of a party with the line's amount, within some days of it. */
-struct tl_places tl_items_foreign(const struct tl_items *all, const struct tl_bank_line *line,
-                                  uint32_t party, int32_t days);
 /* The name of its payments on the ledger. */
 const char *tl_item_payment(struct tl_items *all, const struct tl_item *item);
 /* The credit has posted this share.  A deposit's other shares are payments that it only confirms.
@@ -177,7 +175,7 @@ const struct tl_choice *tl_listed_offered(const struct tl_item *item);
 /* Intends the undo of each credit that would have waited if this list had come before it. */
 size_t tl_listed_recall(struct tl_items *all, int32_t list_on);
 
-/* ---- ladder.c, recorded.c, returns.c ---- */
+/* ---- ladder.c, seen.c, returns.c ---- */
 
 /* Why an item waits although its lists are complete; it still pauses reminders. */
 extern const char tl_item_not_shown[];
@@ -185,10 +183,6 @@ void tl_ladder_climb(struct tl_items *all, struct tl_item *item, const struct tl
 
 /* The reason of a candidate that is a payment on the ledger. */
 extern const char tl_item_is_earlier[];
-/* True: the ledger has a payment that is this credit, or may be, and the item now says so. */
-bool tl_recorded_check(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues);
-/* tl_recorded_claim makes the credit the bank entry of a foreign payment. */
-void tl_recorded_claim(struct tl_item *item, struct tl_item *foreign);
 struct tl_choice tl_recorded_choice(const struct tl_item *foreign, const char *reason, bool named);
 
 /* The reason of a candidate that only pauses reminders, and cannot be chosen. */

@@ -234,9 +234,7 @@ static void add_foreign(struct joining *j, size_t from, size_t to)
     item = tl_item_add(&j->b->all);
     item->state = item->was = TL_ITEM_FOREIGN;
     item->chosen = choice_of(j, from, to);
-    item->place = paid->party;
     item->reversed = paid->reversed;
-    item->own_debit = tl_bank_session_is_debit(j->b, &paid->share);
     item->line.currency = j->b->all.debts.debt[paid->share.debt].currency;
     item->line.booked_on = paid->on;
     item->line.amount_minor = tl_choice_sum(&item->chosen);

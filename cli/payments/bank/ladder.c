@@ -8,8 +8,6 @@
 /* A customer with more live debts is matched only by number. */
 #define POOL_MAX    1000u
 #define PARTIES_MAX 16u
-/* Two receipts of one amount within these days cannot be told apart by a list. */
-#define RIVAL_DAYS  21
 #define RIVALS_MOST 2000u
 
 const char tl_item_not_shown[] = "your lists do not show this payment on that invoice";
@@ -135,8 +133,8 @@ static const char *objection_to(const struct climb *c, const struct tl_share *sh
 static bool is_displaced(const struct climb *c, const struct tl_share *share)
 {
     const struct tl_bank_debt *debt = &c->d->debt[share->debt];
-    const struct tl_places span =
-        tl_items_credits(c->all, &c->item->line, c->minor, c->on - RIVAL_DAYS, c->on + RIVAL_DAYS);
+    const struct tl_places span = tl_items_credits(c->all, &c->item->line, c->minor,
+                                                   c->on - TL_LAG_DAYS, c->on + TL_LAG_DAYS);
 
     if (!debt->listed || tl_bank_debt_fall(debt, c->on) >= share->minor)
         return false;
@@ -560,37 +558,23 @@ static void by_name(struct climb *c)
 
 static bool has_rival(const struct climb *c)
 {
-    const struct tl_places span =
-        tl_items_credits(c->all, &c->item->line, c->minor, c->on - RIVAL_DAYS, c->on + RIVAL_DAYS);
+    const struct tl_places span = tl_items_credits(c->all, &c->item->line, c->minor,
+                                                   c->on - TL_LAG_DAYS, c->on + TL_LAG_DAYS);
 
     return span.to - span.from > 1;
 }
 
-/* One list has taken the amount off several debts of a customer. */
-static void suggest_sums(struct climb *c)
+/* A list before the booking day has the amount, and the later ones have no other payment of it. */
+static bool take_listed(struct climb *c, struct tl_choice listed, bool silent)
 {
-    const struct tl_places span = tl_bank_debts_of_sum(c->d, c->item->line.currency, c->minor);
-
-    for (size_t i = span.from; i < span.to && span.to - span.from <= TL_CANDIDATES; i++) {
-        const struct tl_bank_debt *first = &c->d->debt[c->d->sum[i].debt];
-        const size_t live = c->d->party[first->party].live;
-        struct tl_choice choice =
-            tl_choice_new(c->all, live, "their sum, and your list has taken it off", false);
-        struct tl_choice listed;
-
-        for (size_t k = 0; k < live; k++) {
-            const struct tl_bank_debt *debt = tl_bank_party_debt(c->d, first->party, k);
-
-            if (tl_bank_debts_fell_together(first, debt))
-                tl_choice_give(&choice, c->all, debt, debt->fall[0].minor);
-        }
-        if (tl_choice_sum(&choice) != c->minor)
-            continue;
-        if (tl_bank_debt_fall_at(first, 0, c->on) > 0)
-            tl_item_suggest(c->item, choice);
-        else if (tl_listed_find(c->all, c->item, &choice, &listed) == TL_LISTED_EXACTLY)
-            tl_item_suggest(c->item, listed);
+    if (!silent || !is_rare(c) || has_rival(c) || !tl_bank_lists_cover(c->d, c->on) ||
+        c->d->debt[listed.share[0].debt].rose || objection_to_entry(c, &listed) != NULL) {
+        tl_item_suggest(c->item, listed);
+        return false;
     }
+    listed.reason = tl_item_by_amount;
+    tl_item_post(c->all, c->item, listed);
+    return true;
 }
 
 /* The accounting system has closed just this amount since, and nothing else has it. */
@@ -607,8 +591,9 @@ static void by_amount(struct climb *c)
         struct tl_choice listed;
 
         choice.named = false;
-        if (!fell && tl_listed_find(c->all, c->item, &choice, &listed) == TL_LISTED_EXACTLY)
-            tl_item_suggest(c->item, listed);
+        if (!fell && tl_listed_find(c->all, c->item, &choice, &listed) == TL_LISTED_EXACTLY &&
+            take_listed(c, listed, silent))
+            return;
         if (debt->opened_on > c->on || (!fell && debt->open_minor != c->minor))
             continue;
         if (fell && is_rare(c) && !has_rival(c) && silent) {
@@ -617,7 +602,6 @@ static void by_amount(struct climb *c)
         }
         tl_item_suggest(c->item, choice);
     }
-    suggest_sums(c);
     if (c->clues->strangers)
         wait_for(c, "it names an invoice that you do not have yet");
     if (c->clues->own_money)
@@ -627,17 +611,20 @@ static void by_amount(struct climb *c)
 
 /* ---- what a list has shown first ---- */
 
-/* The decrease is on invoices that the entry names, and they have none since the booking day. */
+/* The decrease is on invoices that the entry names, or else on its only payer's, and they have none
+ * since the booking day. */
 static bool is_only_decrease(const struct climb *c, const struct tl_choice *listed)
 {
+    const struct tl_clues *clues = c->clues;
+    const bool by_name = !clues->strong && !clues->strangers && clues->payers == 1;
+
     if (objection_to_entry(c, listed) != NULL)
         return false;
     for (size_t i = 0; i < listed->count; i++) {
         const struct tl_bank_debt *debt = &c->d->debt[listed->share[i].debt];
 
-        if (!tl_clues_mention(c->clues, listed->share[i].debt) || debt->rose ||
-            tl_bank_debt_fall(debt, c->on) > 0 ||
-            !(c->clues->strong || tl_clues_name(c->clues, debt)))
+        if (!(by_name || tl_clues_mention(clues, listed->share[i].debt)) || debt->rose ||
+            tl_bank_debt_fall(debt, c->on) > 0 || !(clues->strong || tl_clues_name(clues, debt)))
             return false;
     }
     return true;
@@ -662,16 +649,17 @@ static void by_list(struct climb *c)
         const enum tl_listed found = tl_listed_find(c->all, c->item, choice, &listed);
         const bool only = found == TL_LISTED_EXACTLY && is_only_decrease(c, &listed);
         const bool covered = tl_bank_lists_cover(c->d, c->on);
-        const bool settles = c->waits == tl_item_maybe_listed || c->waits == is_closed;
+        const bool paid = c->waits == is_closed || c->waits == nothing_open ||
+                          c->waits == nothing_fits || c->waits == another_fits;
 
         if (found == TL_LISTED_NOWHERE || found == TL_LISTED_EITHER)
             continue;
-        if (only && covered && (c->waits == tl_item_not_shown || c->waits == is_closed)) {
+        if (only && covered && (paid || c->waits == tl_item_not_shown)) {
             tl_item_post(c->all, c->item, listed);
             return;
         }
         ask_about_list(c, choice, listed);
-        if (only && !covered && settles)
+        if (only && !covered && c->waits == tl_item_maybe_listed)
             c->waits = list_will_tell;
         return;
     }

@@ -8,9 +8,6 @@
 #include <stdio.h>
 #include <string.h>
 
-/* A larger decrease is in doubt only for so long, unless it is that of so many equal payments. */
-#define NEAR_DAYS  7
-#define EQUAL_MOST 3
 #define DEBTS_MOST 1000u
 #define FALLS_MOST 64u
 /* The most decreases of one list that are tried in all combinations. */
@@ -68,7 +65,7 @@ static bool is_in_doubt(const struct search *s, const struct fall *fall)
     const struct tl_bank_debt *debt = fall->debt;
     const bool first = fall->on == debt->known_on && fall->on <= s->all->debts.first_list_on;
 
-    if (fall->minor == 0 || fall->on < s->from_on || fall->on > s->on + TL_FALL_DAYS)
+    if (fall->minor == 0 || fall->on < s->from_on || !tl_list_may_show(fall->on, s->on, s->told))
         return false;
     if (fall->own)
         return fall->on < s->on;
@@ -181,12 +178,9 @@ static bool fits_list(const struct search *s, int32_t list_on, struct tl_choice 
 static bool holds(const struct search *s, const struct fall *fall, size_t share)
 {
     const int64_t minor = s->choice->share[share].minor;
-    const bool several = minor > 0 && fall->minor % minor == 0 && fall->minor / minor <= EQUAL_MOST;
-    const bool likely =
-        (several || fall->on >= s->on - NEAR_DAYS) && fall->on != fall->debt->known_on;
 
     return fall->debt == debt_of(s, share) &&
-           (fall->gone || (fall->minor >= minor && (likely || s->told)));
+           (fall->gone || (fall->minor >= minor && (fall->on != fall->debt->known_on || s->told)));
 }
 
 static bool fits_within(const struct search *s, struct tl_choice *out)
@@ -264,7 +258,7 @@ static enum tl_listed find(struct search *s, struct tl_choice *out)
 enum tl_listed tl_listed_find(struct tl_items *all, const struct tl_item *item,
                               const struct tl_choice *choice, struct tl_choice *out)
 {
-    struct search s = search_of(all, item, choice, TL_LEAD_DAYS);
+    struct search s = search_of(all, item, choice, TL_LAG_DAYS);
 
     return find(&s, out);
 }
@@ -285,7 +279,7 @@ static bool is_taken_off(const struct search *s)
 bool tl_listed_find_told(struct tl_items *all, const struct tl_item *item,
                          const struct tl_choice *choice, struct tl_choice *out)
 {
-    struct search s = search_of(all, item, choice, TL_FALL_DAYS);
+    struct search s = search_of(all, item, choice, TL_FAR_DAYS);
 
     s.told = true;
     if (tl_listed_find(all, item, choice, out) != TL_LISTED_NOWHERE)
@@ -345,7 +339,7 @@ size_t tl_listed_recall(struct tl_items *all, int32_t list_on)
 
     for (size_t i = all->count; i-- > 0 && all->item[i]->line.booked_on > list_on;) {
         struct tl_item *item = all->item[i];
-        struct search s = search_of(all, item, &item->chosen, TL_LEAD_DAYS);
+        struct search s = search_of(all, item, &item->chosen, TL_LAG_DAYS);
         struct tl_choice listed;
 
         s.from_on = s.from_on < list_on ? list_on : s.from_on;

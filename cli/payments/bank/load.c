@@ -121,7 +121,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
     debt->due_on = c.due_on != TL_DATE_NONE ? c.due_on : c.opened_on;
     debt->disputed = c.disputes.count > 0;
     take_amounts(debt, &c, b->book->closed_on);
-    drop_old_falls(debt, b->from_on - (b->told_listed ? TL_FALL_DAYS : TL_LEAD_DAYS));
+    drop_old_falls(debt, b->from_on - (b->told_listed ? TL_FAR_DAYS : TL_LAG_DAYS));
     return true;
 }
 

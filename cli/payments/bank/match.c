@@ -1,6 +1,7 @@
 /* Tries each waiting item, and works out whose reminders must pause. */
 #include "items.h"
 
+#include "seen.h"
 #include "tokens.h"
 
 #include "base/mem.h"
@@ -43,9 +44,10 @@ static void match_credit(struct tl_items *all, struct tl_item *item, const struc
 {
     const bool ruled = has_rule(all, item);
 
+    item->names_invoice = true;
     if (ruled && !clues->strong && !clues->named) {
         tl_item_end(item, TL_ITEM_ASIDE, "a standing rule");
-    } else if (tl_recorded_check(all, item, clues)) {
+    } else if (tl_seen_check(all, item, clues, false)) {
         if (item->state == TL_ITEM_WAITING)
             only_suggest(all, item, clues, "it may be a payment that the ledger has already");
     } else if (ruled) {
@@ -54,11 +56,25 @@ static void match_credit(struct tl_items *all, struct tl_item *item, const struc
         only_suggest(all, item, clues, "money that you paid out has come back");
     } else {
         tl_ladder_climb(all, item, clues);
+        tl_seen_hint(all, item);
     }
 }
 
-/* True: a credit has posted after one that waits for a list's decrease, and may have explained it.
- */
+/* A credit that names its payment has it before a deposit can, which knows only amounts. */
+static void link_named(struct tl_items *all, struct tl_clues *clues)
+{
+    for (size_t i = 0; i < all->count && all->seen->recorded; i++) {
+        struct tl_item *item = all->item[i];
+
+        if (item->state != TL_ITEM_WAITING || item->line.amount_minor <= 0)
+            continue;
+        item->names_invoice = true;
+        tl_clues_find(clues, &all->debts, &item->line);
+        (void)tl_seen_check(all, item, clues, true);
+    }
+}
+
+/* True: an entry has ended after one that waits, and may have taken a candidate of it. */
 static bool match_each(struct tl_items *all, struct tl_clues *clues)
 {
     bool doubted = false;
@@ -75,8 +91,9 @@ static bool match_each(struct tl_items *all, struct tl_clues *clues)
         item->candidates = 0;
         tl_clues_find(clues, &all->debts, &item->line);
         (item->line.amount_minor > 0 ? match_credit : tl_return_match)(all, item, clues);
-        doubted = doubted || tl_listed_offered(item) != NULL;
-        again = again || (doubted && item->state == TL_ITEM_POSTING);
+        doubted = doubted || (item->state == TL_ITEM_WAITING && item->candidates > 0);
+        again = again ||
+                (doubted && (item->state == TL_ITEM_POSTING || item->state == TL_ITEM_RECORDED));
     }
     return again;
 }
@@ -85,6 +102,11 @@ void tl_items_match(struct tl_items *all)
 {
     struct tl_clues *clues = tl_mem_new(1, sizeof *clues);
 
+    if (all->seen == NULL) {
+        tl_seen_fill(all, NULL, 0);
+        tl_seen_index(all);
+    }
+    link_named(all, clues);
     if (match_each(all, clues))
         (void)match_each(all, clues);
     tl_mem_free(clues);

@@ -73,6 +73,8 @@ static void add_undo(struct sending *s, const struct tl_item *item, const struct
 
 static void add_share(struct sending *s, const struct tl_item *item, const struct tl_share *share)
 {
+    if (item->line.amount_minor > 0 && !tl_item_owns(item, share))
+        return;
     if (item->state == TL_ITEM_UNDOING)
         add_undo(s, item, share);
     else if (item->line.amount_minor < 0)

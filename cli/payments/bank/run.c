@@ -4,6 +4,7 @@
 #include "base/currency.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "base/today.h"
 #include "records/register.h"
 #include "result/result_hash.h"
 
@@ -148,7 +149,7 @@ static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
     status = tl_bank_run_own_debits(run, why);
     if (status != TL_OK)
         return status;
-    tl_bank_run_payouts(run);
+    tl_bank_session_load_seen(b);
     tl_items_match(&b->all);
     tl_bank_session_warn_of_gaps(b);
     status = tl_bank_run_prove(run, why);
@@ -276,6 +277,16 @@ void tl_bank_retry(struct tl_workspace *ws)
                   "entries of the bank inbox that are settled now: %zu", settled);
     (void)tl_settled_tell(ws, &run.b.debits, status);
     run_free(&run);
+}
+
+void tl_bank_follow_payment(struct tl_workspace *ws, const struct tl_pay_request *request)
+{
+    const int32_t on = request->target.on.given ? request->target.on.days : tl_today();
+    struct tl_records *records;
+
+    if (tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK &&
+        tl_register_awaits(records, on, TL_FAR_DAYS))
+        tl_bank_retry(ws);
 }
 
 static enum tl_status recall(struct tl_bank_session *b, int32_t list_on, struct tl_why *why)

@@ -78,7 +78,8 @@ void tl_bank_session_write_sightings(struct tl_bank_session *b, const struct tl_
     const bool deposit = credit && is_deposit(&b->all, &item->chosen);
     char check[24] = "";
 
-    if (!stands(item->state) && (item->attempt > 0 || item->manual || stands(item->was)))
+    if (item->released ||
+        (!stands(item->state) && (item->attempt > 0 || item->manual || stands(item->was))))
         tl_sighting_drop(b->records->db, TL_ROUTE_BANK, item->id);
     if (!stands(item->state) || item->chosen.count == 0)
         return;

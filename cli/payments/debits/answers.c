@@ -2,6 +2,7 @@
 #include "answers.h"
 
 #include "base/mem.h"
+#include "records/sightings.h"
 
 #include <string.h>
 
@@ -62,11 +63,22 @@ void tl_answering_end(struct tl_answering *a)
     tl_json_free(a->holders);
 }
 
-static void confirm(struct tl_answering *a, const struct tl_debit *debit, const char *entry)
+static void confirm(struct tl_answering *a, const struct tl_debit *debit, const char *entry,
+                    bool deposit)
 {
     tl_answer_proves(a, debit);
     tl_db_put(a->d.db, "UPDATE debit SET credit = ? WHERE id = ? AND credit = ''",
               (const struct tl_cell[]){tl_cell_text(entry), tl_cell_text(debit->id)}, 2);
+    tl_sighting_put(a->d.db, &(struct tl_sighting){
+                                 .route = TL_ROUTE_BANK,
+                                 .id = entry,
+                                 .case_id = debit->case_id,
+                                 .payment = debit->id,
+                                 .day = (int32_t)debit->settle_on,
+                                 .currency = tl_scheme_currency((enum tl_scheme)debit->scheme),
+                                 .gross_minor = debit->amount_minor,
+                                 .deposit = deposit ? entry : NULL,
+                                 .linked = true});
 }
 
 static const char replaces[] = "it fits a returned debit, but may be the debtor's own payment";
@@ -134,7 +146,7 @@ static void confirm_all(struct tl_answering *a, const struct tl_debits *list, co
 {
     for (size_t i = 0; i < list->count; i++)
         if (list->item[i].state != TL_DEBIT_CANCELED)
-            confirm(a, &list->item[i], entry);
+            confirm(a, &list->item[i], entry, list->count > 1);
 }
 
 static struct tl_debit_answer take_lump_sum(struct tl_answering *a, const struct tl_lump *lump,
@@ -209,7 +221,7 @@ static struct tl_debit_answer by_id(struct tl_answering *a, const struct tl_debi
         return TL_DOUBT("it names a debit that another entry has confirmed or reversed");
     if (follows_return(line, debit))
         return TL_DOUBT(replaces);
-    confirm(a, debit, entry);
+    confirm(a, debit, entry, false);
     return TL_TAKEN("it confirms a debit");
 }
 

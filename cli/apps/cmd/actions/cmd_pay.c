@@ -8,11 +8,11 @@ const struct tl_cmd tl_cmd_pay = {
     .name = "pay",
     .usage = "NUMBER AMOUNT [--date DATE] [--ref REF]",
     .summary = "record a payment on an invoice or from a customer",
-    .more = "NUMBER is an invoice's or a customer's. A customer's payment covers the next "
-            "installment of a plan, then the oldest undisputed invoices; the rest becomes "
-            "credit.\n\nIf a list of open items has an unexplained decrease or a credit row that "
-            "could be this payment, the "
-            "command asks, whatever the date, so that it does not count twice.",
+    .more =
+        "NUMBER is an invoice's or a customer's. A customer's payment covers the next "
+        "installment of a plan, then the oldest undisputed invoices; the rest becomes "
+        "credit.\n\nA payment that the bank, the API or a list has shown counts once. Where that "
+        "is not certain, the command asks. To undo a wrong link, repeat it with --again.",
     .example = "tally pay INV-1001 500.00 --ref CHK-2041",
     .hints = tl_target_hints,
     .operation = &tl_op_pay,

@@ -30,6 +30,8 @@ static const struct tl_hint hints[] = {
     {"return", "name the entry of its payment, from: tally bank list"},
     {"rule", "see: tally bank ignore"},
     {"rules", "see docs/operate/upgrade.md for how a ledger adopts newer rules"},
+    {"same_as", "name the recorded payments in it with --same-as REF,REF and no invoice for them; "
+                "for other money, add --again"},
     {"sheet", "name one with --sheet"},
     {"targets", "for example: tally bank assign ENTRY INV-1001 INV-1002=250.00"},
     {"undo", "to decide it again, run: tally bank undo ENTRY"},
@@ -133,6 +135,8 @@ static const struct tl_opt assign_options[] = {
     {"rest-aside", NULL, "set aside what the invoices do not take"},
     {"fee", "AMOUNT", "a bank kept this much, so the debts fall by it too"},
     {"rate", "RATE", "what one unit of the entry is worth in the debts' currency"},
+    {"same-as", "REF,...", "recorded payments that it holds; the targets take the rest"},
+    {"again", NULL, "the targets get new money, although a recorded payment fits"},
     {"in-list", NULL, "a list of open items has already shown it"},
     {"not-in-list", NULL, "no list has shown it"},
     {"payer", "WORDS", "remember these words of the entry as the customer's payer"},
@@ -191,6 +195,8 @@ static enum tl_status assign(struct tl_call *call, struct tl_why *why)
                                         .rest_aside = tl_opt_given(args, "rest-aside"),
                                         .once = tl_opt_given(args, "once"),
                                         .listed = listed_of(args),
+                                        .same_as = tl_opt_value(args, "same-as"),
+                                        .again = tl_opt_given(args, "again"),
                                         .payer = tl_opt_value(args, "payer")},
         why);
 }

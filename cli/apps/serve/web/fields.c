@@ -67,6 +67,19 @@ static struct tl_json *choices_of(const struct tl_form *form, const struct tl_fo
     return choices;
 }
 
+static struct tl_json *candidates_of(const struct tl_page *page, const char *chosen)
+{
+    const struct tl_json *candidates = tl_json_get(page->data, TL_FORM_CANDIDATES);
+    struct tl_json *choices = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(candidates); i++)
+        add_choice(choices, tl_json_get_str(tl_json_at(candidates, i), "same_as"),
+                   tl_json_get_str(tl_json_at(candidates, i), "description"), chosen);
+    if (tl_json_count(candidates) == 0)
+        add_choice(choices, chosen, chosen, chosen);
+    return choices;
+}
+
 static bool is_shown(struct tl_page *page, const struct tl_form *form,
                      const struct tl_form_field *field)
 {
@@ -102,7 +115,9 @@ static struct tl_json *field_tree(struct tl_page *page, const struct tl_form *fo
                              field->look == TL_INPUT_SELECT));
     tl_json_set(tree, "required", tl_json_bool(field->required));
     tl_json_set(tree, "invalid", tl_json_bool(invalid));
-    tl_json_set(tree, "choices", choices_of(form, field, value));
+    tl_json_set(tree, "choices",
+                strcmp(field->name, "same_as") == 0 ? candidates_of(page, value)
+                                                    : choices_of(form, field, value));
     return tree;
 }
 

@@ -141,6 +141,7 @@ enum tl_status tl_form_run(struct tl_page *page, const struct tl_form_field *fie
         .args = args,
         .ref = tl_page_ref(page),
         .typed = true,
+        .candidates = tl_json_array(),
         .doubts = tl_page_value(page, "sure") != NULL ? TL_DOUBTS_CONFIRMED : TL_DOUBTS_ASK};
     enum tl_status status = tl_form_check(page, fields, why);
 
@@ -151,6 +152,7 @@ enum tl_status tl_form_run(struct tl_page *page, const struct tl_form_field *fie
         status = check(fields, &in, why);
     if (status == TL_OK)
         status = tl_operation_run(page->ws, &in, sink, NULL, why);
+    tl_json_set(page->data, TL_FORM_CANDIDATES, in.candidates);
     if (status == TL_ERR_PARTIAL && why->text[0] == '\0')
         return TL_OK;
     if (status == TL_ERR_REFUSED && why->text[0] == '\0')

@@ -85,6 +85,7 @@ static const struct tl_form_field payment_fields[] = {
                 "Direct debit", "cash", "Cash", "other", "Other")},
     {"date", "Paid on", .note = "Leave it empty for today."},
     REFERENCE,
+    TL_FORM_SAME_AS,
     IN_LIST,
     SCOPE,
     END};

@@ -24,6 +24,7 @@ static const struct tl_form_field payment_fields[] = {
     {"method", .label = "Paid by"},
     {"date", "Date", .note = "Leave it empty for today."},
     {"ref", "Reference", .look = TL_INPUT_SHORT, .note = "Such as the check number."},
+    TL_FORM_SAME_AS,
     {.name = NULL}};
 
 const struct tl_plain_form tl_plain_forms[] = {

@@ -1,0 +1,258 @@
+/* A payment that several routes report counts once, in any order. */
+#include "receivables.h"
+
+#include "records/sightings.h"
+#include "workspace/inside.h"
+
+#define BOOKS "INV-1 C1 1000; INV-2 C2 482.50; INV-3 C3 309.75; INV-4 C4 660"
+
+static void open_books(const char *rows)
+{
+    creditor_start(PLAIN_POLICY);
+    listed(rows, 40, "--yes");
+}
+
+static void pay(int days_ago, const char *words)
+{
+    tally("pay %s --date %s", words, ago(days_ago));
+}
+
+static enum tl_status by_api(const char *json, struct tl_json *candidates)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    const struct tl_arguments in = {
+        .operation = &tl_op_pay, .args = parse(json), .by_program = true, .candidates = candidates};
+    const enum tl_status status =
+        tl_operation_run(member_workspace(), &in, sink, NULL, &(struct tl_why){0});
+
+    tl_sink_free(sink);
+    return status;
+}
+
+static const char *request(const char *invoice, int minor, int days_ago, const char *more)
+{
+    return format("{\"case\": \"%s\", \"amount_minor\": %d, \"date\": \"%s\"%s}", invoice, minor,
+                  ago(days_ago), more);
+}
+
+static struct tl_db *records(void)
+{
+    struct tl_records *found;
+
+    assert_int_equal(tl_workspace_records(member_workspace(), &found, &(struct tl_why){0}), TL_OK);
+    return found->db;
+}
+
+static int64_t stored(const char *sql)
+{
+    return tl_db_number(records(), sql, NULL, 0, 0);
+}
+
+static void report(char route, int n, int dollars_paid)
+{
+    if (route == 'b')
+        bank(format("%d %d SHOP C%d INV-%d", 20 + n % 2, dollars_paid, n, n));
+    else if (route == 's')
+        pay(25, format("C%d %d --ref CHK-%d", n, dollars_paid, n));
+    else
+        assert_int_equal(
+            by_api(request(format("INV-%d", n), 100 * dollars_paid, 23, ", \"ref\": \"erp-7\""),
+                   NULL),
+            TL_OK);
+}
+
+static void three_routes_in_each_order(void **state)
+{
+    static const char *const orders[] = {"bsa", "bas", "sba", "sab", "abs", "asb"};
+
+    (void)state;
+    open_books("INV-11 C11 900; INV-12 C12 900; INV-13 C13 900; INV-14 C14 900; INV-15 C15 900; "
+               "INV-16 C16 900");
+    for (int i = 0; i < 6; i++) {
+        for (int step = 0; step < 3; step++)
+            report(orders[i][step], 11 + i, 400 + i);
+        report('s', 11 + i, 400 + i);
+        report('a', 11 + i, 400 + i);
+        same_number(net(format("INV-%d", 11 + i)), 50000 - 100 * i);
+    }
+    same_number(collected(), 241500);
+    same_number(stored("SELECT count(*) FROM sighting"), 18);
+    none(inbox());
+}
+
+static void a_link_is_said_and_can_be_undone(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    bank("20 400 ALDER CAFE INV-1");
+    has(text(tally("pay INV-1 400 --ref ACH-1 --date %s", ago(22)), "entries.0.same_as"), "bank1-");
+    has(said(), "counts once");
+    tally_exits(6, "pay INV-1 300 --ref ACH-1 --date %s", ago(22));
+    pay(22, "INV-1 400 --ref ACH-1 --again");
+    pay(22, "INV-1 400 --ref ACH-1 --again");
+    same_number(net("INV-1"), 20000);
+    pay(20, "INV-1 400");
+    same_number(net("INV-1"), 20000);
+    has(text(tally_exits(6, "pay INV-1 400 --date %s", ago(20)), ""), "already has a payment");
+}
+
+static void a_doubt_has_candidates_until_it_is_answered(void **state)
+{
+    struct tl_json *candidates = kept(tl_json_array());
+    const char *name;
+
+    (void)state;
+    open_books(BOOKS);
+    bank("20 375 ALDER CAFE INV-1");
+    assert_int_equal(by_api(request("INV-1", 40000, 21, ""), candidates), TL_ERR_CONFLICT);
+    same(list(candidates, "amount_minor routes.0"), "37500 bank");
+    name = text(candidates, "0.same_as");
+    has(text(tally_exits(6, "pay INV-1 400 --date %s", ago(21)), ""), name);
+    for (int twice = 0; twice < 2; twice++)
+        pay(21, format("INV-1 400 --ref W-1 --same-as %s", name));
+    same_number(net("INV-1"), 60000);
+    same_number(stored("SELECT sum(fee_minor) FROM sighting WHERE route = 'bank'"), 2500);
+    bank("20 375 ALDER CAFE INV-1; 19 25 ALDER CAFE INV-1");
+    same_number(net("INV-1"), 57500);
+}
+
+static void weekly_payments_stay_apart(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(30, "INV-1 100 --ref A");
+    pay(23, "INV-1 100 --ref B");
+    bank("22 100 ALDER CAFE INV-1; 15 100 ALDER CAFE INV-1; 8 100 ALDER CAFE INV-1");
+    pay(16, "INV-1 100 --ref C");
+    same_number(collected(), 30000);
+    none(inbox());
+}
+
+static void one_check_for_two_invoices(void **state)
+{
+    (void)state;
+    open_books(
+        "INV-1 C1 500; INV-2 C1 300; INV-3 C2 510; INV-4 C2 310; INV-5 C3 520; INV-6 C3 320");
+    pay(22, "INV-3 510");
+    pay(21, "INV-4 310");
+    pay(21, "INV-5 520 --ref CHK-9");
+    bank("20 800 ALDER CAFE INV-1 INV-2; 20 820 BIRCH TOOLS; 20 840 CHECK 9 INV-5 INV-6");
+    pay(24, "INV-1 500 --ref CHK-5");
+    pay(24, "INV-2 300 --ref CHK-5");
+    same(balances(), "");
+    same_number(collected(), 246000);
+    none(inbox());
+}
+
+static void deposits_match_checks_typed_before_or_after(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(25, "INV-1 1000 --ref CHK-1");
+    pay(23, "INV-3 309.75 --ref CHK-3");
+    pay(23, "INV-2 482.50 --ref CHK-2");
+    bank("22 1309.75 DEPOSIT 1; 22 1142.50 DEPOSIT 2");
+    same_number(count(inbox()), 1);
+    pay(21, "INV-4 660 --ref CHK-4");
+    none(inbox());
+    same_number(collected(), 245225);
+    same_number(stored("SELECT count(DISTINCT deposit) FROM sighting WHERE deposit <> ''"), 2);
+}
+
+static void a_deposit_collects_what_only_lists_showed(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(26, "INV-1 1000 --ref CHK-1");
+    listed("INV-3 C3 309.75; INV-4 C4 660", 25, "--yes --allow-closing");
+    bank("24 1792.25 LOCKBOX TOTAL 7");
+    listed("INV-4 C4 660", 18, "--yes --allow-closing");
+    none(inbox());
+    pay(24, "INV-3 309.75 --ref CHK-3");
+    same(balances(), "INV-4 660");
+    same_number(collected(), 179225);
+    tally("bank undo %s", text(tally("bank list"), "0.entry"));
+    same_number(collected(), 100000);
+    same(balances(), "INV-4 660");
+}
+
+static void a_named_credit_takes_its_payment_from_a_deposit(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 500; INV-2 C2 500");
+    pay(25, "INV-1 500");
+    pay(24, "INV-2 500");
+    bank("23 500 DEPOSIT");
+    bank("23 500 DEPOSIT; 21 500 ALDER CAFE INV-1");
+    none(inbox());
+    same_number(collected(), 100000);
+    same_number(stored("SELECT count(DISTINCT case_id) FROM sighting WHERE route = 'bank'"), 2);
+}
+
+static void a_person_names_what_a_deposit_holds(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(25, "INV-1 1000 --ref CHK-1");
+    pay(25, "INV-2 482.50 --ref CHK-2");
+    pay(23, "INV-4 660 --ref CHK-4");
+    bank("22 1582.50 DEPOSIT 1; 21 650 DEPOSIT 2");
+    tally_exits(2, "bank assign %s --same-as CHK-1", waiting_entry("DEPOSIT 1"));
+    tally("bank assign %s --same-as C1:CHK-1 INV-2=482.50 INV-3", waiting_entry("DEPOSIT 1"));
+    has(text(only(inbox()), "candidates.0.reason"), "less a fee of");
+    tally("bank assign %s --candidate 1", waiting_entry("DEPOSIT 2"));
+    same(balances(), "INV-3 209.75");
+    same_number(collected(), 224250);
+    same_number(stored("SELECT sum(fee_minor) FROM sighting"), 1000);
+    pay(15, "INV-3 60 --ref CHK-5");
+    bank("14 60 ZETA HOLDINGS");
+    tally("bank assign %s INV-3 --again", waiting_entry("ZETA HOLDINGS"));
+    same(balances(), "INV-3 89.75");
+}
+
+static void a_list_that_showed_a_payment_needs_no_question(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    listed("INV-1 C1 600; INV-4 C4 660", 25, "--yes --allow-closing");
+    pay(27, "INV-1 400");
+    pay(20, "C2 482.50");
+    bank("23 309.75 CEDAR DENTAL");
+    listed("INV-1 C1 600; INV-4 C4 660", 11, "--yes");
+    none(inbox());
+    same(balances(), "INV-1 600; INV-4 660");
+    same_number(collected(), 119225);
+}
+
+static void records_without_sightings_migrate(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(22, "INV-2 100 --ref A");
+    pay(22, "INV-3 100 --ref B");
+    bank("20 400 ALDER CAFE INV-1; 20 100 BIRCH TOOLS INV-2");
+    tl_db_script(records(), "DROP TABLE sighting; DELETE FROM step WHERE part LIKE 'sightings%'");
+    pay(21, "INV-1 400 --ref C");
+    same_number(stored("SELECT count(*) FROM sighting WHERE route = 'bank'"), 2);
+    has(text(tally_exits(6, "pay INV-3 100 --ref D --date %s", ago(21)), ""), "'B'");
+    bank("19 100 BIRCH TOOLS INV-2; 19 100 CEDAR DENTAL INV-3");
+    same_number(collected(), 70000);
+    none(inbox());
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {MEMBER_TEST(three_routes_in_each_order),
+                                       MEMBER_TEST(a_link_is_said_and_can_be_undone),
+                                       MEMBER_TEST(a_doubt_has_candidates_until_it_is_answered),
+                                       MEMBER_TEST(weekly_payments_stay_apart),
+                                       MEMBER_TEST(one_check_for_two_invoices),
+                                       MEMBER_TEST(deposits_match_checks_typed_before_or_after),
+                                       MEMBER_TEST(a_deposit_collects_what_only_lists_showed),
+                                       MEMBER_TEST(a_named_credit_takes_its_payment_from_a_deposit),
+                                       MEMBER_TEST(a_person_names_what_a_deposit_holds),
+                                       MEMBER_TEST(a_list_that_showed_a_payment_needs_no_question),
+                                       MEMBER_TEST(records_without_sightings_migrate)};
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
