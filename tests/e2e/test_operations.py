@@ -163,6 +163,8 @@ class Offers:
         refused |= {"list_reviews", "accept_entry", "undo_entry"}
         recorded |= {"overpaid", "overpaid refund"}  # the form is a button on Today: test_paid_twice.py
         refused |= {"list_overpayments", "refund_overpayment"}
+        recorded |= {"month", "month close", "month reopen"}  # they name no debt: test_month_end_page.py
+        refused |= {"get_months", "close_month", "reopen_month"}
         same(self.commands.keys() - recorded, set(), "commands without a step that they record")
         same(set(self.commands.values()) - refused, set(), "operations without a step that they refuse")
 

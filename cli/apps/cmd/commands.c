@@ -285,6 +285,9 @@ const struct tl_subject tl_subjects[] = {
      "reports",
      {
          &tl_cmd_report,
+         &tl_cmd_month,
+         &tl_cmd_month_close,
+         &tl_cmd_month_reopen,
          &tl_cmd_remittance,
          &tl_cmd_book,
          &tl_cmd_book_check,

@@ -149,6 +149,8 @@ extern const struct tl_operation tl_op_invoice, tl_op_export, tl_op_result, tl_o
 extern const struct tl_operation tl_op_bank_inbox, tl_op_bank_entries, tl_op_bank_assign,
     tl_op_bank_set_aside, tl_op_bank_undo;
 extern const struct tl_operation tl_op_overpayments, tl_op_overpayment_refund;
+extern const struct tl_operation tl_op_months, tl_op_month_close, tl_op_month_reopen,
+    tl_op_payments_file;
 extern const struct tl_operation tl_op_engagement, tl_op_engagements;
 extern const struct tl_operation tl_op_replies, tl_op_suggestion_accept, tl_op_reply_undo,
     tl_op_guessed_acts, tl_op_guessed_acts_undo, tl_op_guessed_acts_keep;

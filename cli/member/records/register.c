@@ -1,6 +1,7 @@
 /* Makes the tables of the bank register, erases in them, and copies its pauses. */
 #include "register.h"
 
+#include "closed_months.h"
 #include "labels.h"
 
 #define ENTRY_ID 32u
@@ -73,6 +74,7 @@ void tl_register_erase(struct tl_records *records, const struct tl_id *id)
     const struct tl_cell cell = tl_cell_case(hex, id);
 
     tl_sightings_erase(records->db, id);
+    tl_closed_months_erase(records->db, id);
     if (!tl_register_exists(records))
         return;
     tl_db_put(records->db, "UPDATE bank_entry SET sealed = NULL WHERE id" OF_CASE, &cell, 1);

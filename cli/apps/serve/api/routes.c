@@ -121,6 +121,10 @@ static const struct tl_route routes[] = {
     ROUTE(POST, "/v1/bank/entries/{entry}/undo", bank, tl_op_bank_undo, 0),
 
     ROUTE(GET, "/v1/reports/{report}", reports, tl_op_report, PAGED),
+    ROUTE(GET, "/v1/payments/file", reports, tl_op_payments_file, 0),
+    ROUTE(GET, "/v1/months", reports, tl_op_months, 0),
+    ROUTE(POST, "/v1/months/close", reports, tl_op_month_close, 0),
+    ROUTE(POST, "/v1/months/reopen", reports, tl_op_month_reopen, 0),
     ROUTE(GET, "/v1/totals", reports, tl_op_totals, 0),
 };
 /* clang-format on */

@@ -53,6 +53,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/money/entries/*", "/help/staff/money#match-a-receipt"},
     {"/money/entries", "/help/staff/money#undo-a-match-or-an-upload"},
     {"/money/loads*", "/help/staff/money#undo-a-match-or-an-upload"},
+    {"/money/month-end*", "/help/guides/books"},
     {"/money*", "/help/staff/money"},
 
     {"/portfolio/cases*", "/help/staff/portfolio#see-the-cases-behind-a-figure"},

@@ -48,6 +48,13 @@ void tl_money_overview(struct tl_page *page);
 void tl_money_loads(struct tl_page *page);
 void tl_money_release(struct tl_page *page);
 
+/* ---- month_end.c ---- */
+
+void tl_month_end_page(struct tl_page *page);
+void tl_month_end_file(struct tl_page *page);
+void tl_month_end_close(struct tl_page *page);
+void tl_month_end_reopen(struct tl_page *page);
+
 /* ---- upload_forms.c ---- */
 
 void tl_money_upload_list(struct tl_page *page);
