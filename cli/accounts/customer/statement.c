@@ -50,6 +50,7 @@ const char *tl_posting_words(const char *kind, int64_t amount)
         {"invoice", "Invoice", "Invoice"},
         {"payment", "Payment reversed", "Payment"},
         {"returned_payment", "Returned payment", "Payment"},
+        {"refunded_payment", "Refund", "Refund reversed"},
         {"credit_note", "Credit note", "Credit note"},
         {"write_off", "Write-off reversed", "Written off"},
         {"recovery", "Write-off reversed", "Written off"},

@@ -29,7 +29,7 @@ enum tl_report_kind {
     TL_REPORT_CALL_FIRST,
     TL_REPORT_AGENCIES,
     TL_REPORT_PORTFOLIO, /* see also tl/portfolio.h */
-    TL_REPORT_PAYMENTS, /* for these two, see also tl/months.h */
+    TL_REPORT_PAYMENTS,  /* for these two, see also tl/months.h */
     TL_REPORT_ROLL_FORWARD
 };
 #define TL_REPORT_KINDS 20u

@@ -49,7 +49,8 @@ struct tl_receivables_query {
 typedef bool tl_receivable_visit(void *host, const struct tl_receivable *item);
 void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_query *query,
                          tl_receivable_visit *visit, void *host);
-/* The interest up to the day that no posting up to it has.  `accrued_later` is what later ones have. */
+/* The interest up to the day that no posting up to it has.  `accrued_later` is what later ones
+ * have. */
 int64_t tl_receivable_unbilled(const struct tl_case *c, int32_t day, int64_t accrued_later);
 /* The part of a loan's balance on that day whose installments are not past due by then. */
 int64_t tl_receivable_to_come(struct tl_casebook *book, const struct tl_receivable *item,

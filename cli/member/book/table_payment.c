@@ -6,6 +6,8 @@
 
 #include "base/mem.h"
 
+#include "tl/stored_values.h"
+
 #include <string.h>
 
 #define PARTS 5u
@@ -165,17 +167,24 @@ static void insert(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                 cells);
 }
 
-/* A payment that was a mistake is canceled on its own day; one that came back, on that day. */
+/* A payment that was a mistake is canceled on its own day; one that came back, on that day.  The
+ * refund of a card payment has the reason `error`, but its money did come. */
 static struct tl_posting posting_of(const struct tl_book_leaf *leaf,
                                     const struct tl_book_entry *entry, const struct origin *origin)
 {
     const char *reason = tl_json_chars(tl_json_get(entry->body, "reason"));
-    bool returned = money_of(leaf) < 0 && reason != NULL && strcmp(reason, "error") != 0;
+    const bool by_card = origin->payment != NULL &&
+                         strncmp(origin->payment, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0;
+    struct tl_posting posting = {.kind = "payment",
+                                 .on = origin->paid_on,
+                                 .ref = origin->payment,
+                                 .amount_minor = -money_of(leaf)};
 
-    return (struct tl_posting){.kind = returned ? "returned_payment" : "payment",
-                               .on = returned ? entry->on : origin->paid_on,
-                               .ref = origin->payment,
-                               .amount_minor = -money_of(leaf)};
+    if (money_of(leaf) >= 0 || reason == NULL || (!by_card && strcmp(reason, "error") == 0))
+        return posting;
+    posting.kind = strcmp(reason, "error") == 0 ? "refunded_payment" : "returned_payment";
+    posting.on = entry->on;
+    return posting;
 }
 
 static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)

@@ -39,7 +39,9 @@ static bool take_reversal(void *host, const struct tl_db_row *row)
 {
     struct tl_posting *posting = host;
 
-    if (!tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("payment")))
+    if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("refunded_payment")))
+        posting->kind = "refunded_payment";
+    else if (!tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("payment")))
         posting->kind = "returned_payment";
     posting->on = (int32_t)row->cell[1].number;
     return false;
@@ -51,10 +53,11 @@ void tl_book_post_against(struct tl_casebook *book, const struct tl_book_leaf *l
     const struct tl_cell cells[] = {leaf->case_id, tl_cell_text(posting->ref)};
     struct tl_posting against = *posting;
 
-    tl_db_few(book->db,
-              "SELECT kind, day FROM posting WHERE case_id = ? AND ref = ? AND amount_minor > 0 AND"
-              " kind IN ('payment', 'returned_payment') ORDER BY leaf DESC LIMIT 1",
-              cells, 2, &(struct tl_db_visitor){take_reversal, &against});
+    tl_db_few(
+        book->db,
+        "SELECT kind, day FROM posting WHERE case_id = ? AND ref = ? AND amount_minor > 0 AND"
+        " kind IN ('payment', 'returned_payment', 'refunded_payment') ORDER BY leaf DESC LIMIT 1",
+        cells, 2, &(struct tl_db_visitor){take_reversal, &against});
     tl_book_post(book, leaf, &against);
 }
 

@@ -32,5 +32,6 @@ void tl_closed_months_erase(struct tl_db *db, const struct tl_id *id)
     const struct tl_cell cell = tl_cell_case(hex, id);
 
     if (tl_closed_months_exist(db))
-        tl_db_put(db, "UPDATE closed_line SET reference = '' WHERE case_id = ? AND reference <> ''", &cell, 1);
+        tl_db_put(db, "UPDATE closed_line SET reference = '' WHERE case_id = ? AND reference <> ''",
+                  &cell, 1);
 }

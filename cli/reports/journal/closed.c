@@ -108,23 +108,13 @@ int64_t tl_closed_last_place(struct tl_records *records)
 
 void tl_closed_put(struct tl_records *records, const struct tl_journal_line *line, int64_t place)
 {
-    const struct tl_cell cells[] = {tl_cell_int(place),
-                                    tl_cell_int(line->day),
-                                    tl_cell_int(line->dated),
-                                    tl_cell_int(line->leaf),
-                                    tl_cell_text(line->case_id),
-                                    tl_cell_text(line->posting),
-                                    tl_cell_int(line->offset),
-                                    tl_cell_int(line->kind),
-                                    tl_cell_int(line->change),
-                                    tl_cell_int(line->currency),
-                                    tl_cell_int(line->amount_minor),
-                                    tl_cell_int(line->fee_minor),
-                                    tl_cell_text(line->method),
-                                    tl_cell_text(line->member),
-                                    tl_cell_text(line->reference),
-                                    tl_cell_text(line->deposit),
-                                    tl_cell_text(line->routes)};
+    const struct tl_cell cells[] = {
+        tl_cell_int(place),          tl_cell_int(line->day),          tl_cell_int(line->dated),
+        tl_cell_int(line->leaf),     tl_cell_text(line->case_id),     tl_cell_text(line->posting),
+        tl_cell_int(line->offset),   tl_cell_int(line->kind),         tl_cell_int(line->change),
+        tl_cell_int(line->currency), tl_cell_int(line->amount_minor), tl_cell_int(line->fee_minor),
+        tl_cell_text(line->method),  tl_cell_text(line->member),      tl_cell_text(line->reference),
+        tl_cell_text(line->deposit), tl_cell_text(line->routes)};
 
     tl_db_put(records->db,
               "INSERT INTO closed_line VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
@@ -143,10 +133,9 @@ static bool take_interest(void *host, const struct tl_db_row *row)
 {
     const struct interest_reading *reading = host;
 
-    reading->visit(reading->host,
-                   &(struct tl_journal_interest){reading->index, text_of(&row->cell[0]),
-                                                 (uint16_t)row->cell[1].number,
-                                                 row->cell[2].number});
+    reading->visit(reading->host, &(struct tl_journal_interest){
+                                      reading->index, text_of(&row->cell[0]),
+                                      (uint16_t)row->cell[1].number, row->cell[2].number});
     return true;
 }
 

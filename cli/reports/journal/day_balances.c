@@ -50,7 +50,7 @@ void tl_journal_receivables(const struct tl_journal *journal,
                             void *host)
 {
     const int32_t day = query->day;
-    struct shifting s = {query, NULL, day <= journal->closed_through && day == tl_month_last(day),
+    struct shifting s = {query, NULL,  day <= journal->closed_through && day == tl_month_last(day),
                          false, visit, host};
     struct tl_receivables_query all = *query;
 

@@ -12,15 +12,18 @@
 #define WAS_OURS                                                                                   \
     "c.party = 0 OR y.received_by = g.member OR EXISTS (SELECT 1 FROM placement p WHERE p.case_id" \
     " = c.case_id AND p.agency = g.member AND (p.ended_leaf IS NULL OR p.ended_leaf >= t.leaf))"
-#define KIND_OF "CASE WHEN t.ref = '" TL_POSTING_FORGIVEN "' AND t.kind NOT IN " TL_POSTINGS_OF_MONEY " THEN 'forgiven' ELSE t.kind END"
+#define KIND_OF                                                                                    \
+    "CASE WHEN t.ref = '" TL_POSTING_FORGIVEN "' AND t.kind NOT IN " TL_POSTINGS_OF_MONEY          \
+    " THEN 'forgiven' ELSE t.kind END"
 #define OF_MONEY KIND_OF " IN " TL_POSTINGS_OF_MONEY
 #define POSTINGS(WHICH)                                                                            \
-    "SELECT t.leaf, " KIND_OF ", t.day, t.case_id, c.currency, t.amount_minor, CASE WHEN " OURS         \
+    "SELECT t.leaf, " KIND_OF ", t.day, t.case_id, c.currency, t.amount_minor, CASE WHEN " OURS    \
     " THEN 1 ELSE 0 END, CASE WHEN y.earlier_minor <> 0 OR l.height IS NULL THEN 1 ELSE 0 END,"    \
-    " coalesce(nullif(t.ref, '" TL_POSTING_FORGIVEN "'), l.ref), y.method, coalesce(y.received_by, l.author)"                         \
+    " coalesce(nullif(t.ref, '" TL_POSTING_FORGIVEN                                                \
+    "'), l.ref), y.method, coalesce(y.received_by, l.author)"                                      \
     " FROM posting t CROSS JOIN progress g JOIN case_now c ON c.case_id = t.case_id"               \
     " LEFT JOIN payment y ON y.leaf = t.leaf"                                                      \
-    " LEFT JOIN leaf l ON l.leaf = CASE WHEN " OF_MONEY " THEN t.leaf END"   \
+    " LEFT JOIN leaf l ON l.leaf = CASE WHEN " OF_MONEY " THEN t.leaf END"                         \
     " WHERE (t.day <= ? OR t.day BETWEEN ? AND ?) AND t.amount_minor <> 0" WHICH                   \
     " AND coalesce(c.undone, 0) = 0 AND ((" OURS ") OR " WAS_OURS ")"
 
@@ -36,6 +39,7 @@ static const struct meaning {
                 {"invoice", TL_JOURNAL_INVOICE, TL_JOURNAL_INVOICE, 0},
                 {"unexplained", TL_JOURNAL_UNEXPLAINED, TL_JOURNAL_UNEXPLAINED, 0},
                 {"returned_payment", TL_JOURNAL_RETURN, TL_JOURNAL_RETURN, 1},
+                {"refunded_payment", TL_JOURNAL_REFUND, TL_JOURNAL_REFUND, 1},
                 {"refund", TL_JOURNAL_REFUND, TL_JOURNAL_REFUND, 1},
                 {"tax", TL_JOURNAL_INVOICE, TL_JOURNAL_CREDIT, 0},
                 {"correction", TL_JOURNAL_CREDIT, TL_JOURNAL_INVOICE, 0},
@@ -132,9 +136,8 @@ void tl_postings_each(const struct tl_journal *journal, const struct tl_journal_
                                     tl_cell_int(query->until)};
     struct reading reading = {tl_seen_load(journal->records), visit, host};
 
-    tl_db_each(journal->book->db,
-               query->money ? POSTINGS(" AND " OF_MONEY) : POSTINGS(""),
-               cells, 3, &(struct tl_db_visitor){take, &reading});
+    tl_db_each(journal->book->db, query->money ? POSTINGS(" AND " OF_MONEY) : POSTINGS(""), cells,
+               3, &(struct tl_db_visitor){take, &reading});
     tl_seen_free(reading.seen);
 }
 

@@ -6,7 +6,8 @@
 
 /* The kinds of postings that a query for `money` means, as an SQL list. */
 #define TL_POSTINGS_OF_MONEY                                                                       \
-    "('payment', 'returned_payment', 'refund', 'write_off', 'forgiven', 'recovery', 'settlement'," \
+    "('payment', 'returned_payment', 'refunded_payment', 'refund', 'write_off', 'forgiven', "      \
+    "'recovery', 'settlement',"                                                                    \
     " 'cancellation', 'discharge')"
 
 /* `seen_on` is the last day on which a route saw the line's money, or TL_DATE_NONE. */

@@ -1,7 +1,7 @@
 /* Writes the report `payments` as a bank statement that QuickBooks Online or Xero imports.
  *
- * Both take one currency, signed decimal amounts and no line of zero, so a fee is a line of its own,
- * and a write-off is none. */
+ * Both take one currency, signed decimal amounts and no line of zero, so a fee is a line of its
+ * own, and a write-off is none. */
 #include "report.h"
 
 #include "base/latin.h"
@@ -24,20 +24,22 @@ const struct tl_names tl_accounting_words = {accounting_words, 2};
 #define CELL(KEY) TL_COLUMN(KEY, KEY, TEXT)
 static const struct tl_column quickbooks[] = {CELL("Date"), CELL("Description"), CELL("Amount"),
                                               TL_COLUMN_END};
-static const struct tl_column xero[] = {CELL("*Date"),       CELL("*Amount"),   CELL("Payee"),
-                                        CELL("Description"), CELL("Reference"), CELL("Check Number"),
-                                        TL_COLUMN_END};
+static const struct tl_column xero[] = {
+    CELL("*Date"),     CELL("*Amount"),      CELL("Payee"), CELL("Description"),
+    CELL("Reference"), CELL("Check Number"), TL_COLUMN_END};
 static const struct layout {
     struct tl_shape shape;
     size_t lines; /* one less than the limit, in case that counts the heading */
-} layouts[] = {[TL_ACCOUNTING_QUICKBOOKS] = {TL_REPORT_SHAPE("quickbooks", "QuickBooks", quickbooks), 999},
-               [TL_ACCOUNTING_XERO] = {TL_REPORT_SHAPE("xero", "Xero", xero), 99999}};
+} layouts[] = {
+    [TL_ACCOUNTING_QUICKBOOKS] = {TL_REPORT_SHAPE("quickbooks", "QuickBooks", quickbooks), 999},
+    [TL_ACCOUNTING_XERO] = {TL_REPORT_SHAPE("xero", "Xero", xero), 99999}};
 
 /* ---- which files a period needs ---- */
 
 static size_t currency_of(const struct tl_json *row)
 {
-    const struct tl_currency *found = tl_currency_find(tl_bytes_str(tl_json_get_str(row, "currency")));
+    const struct tl_currency *found =
+        tl_currency_find(tl_bytes_str(tl_json_get_str(row, "currency")));
 
     return found != NULL ? found->number % CURRENCIES : 0;
 }
@@ -45,7 +47,7 @@ static size_t currency_of(const struct tl_json *row)
 void tl_payments_lines_add(struct tl_payments_lines *lines, const struct tl_json *row)
 {
     lines->of[currency_of(row)] += (tl_json_get_int(row, "gross_minor") != 0 ? 1u : 0u) +
-                               (tl_json_get_int(row, "fee_minor") != 0 ? 1u : 0u);
+                                   (tl_json_get_int(row, "fee_minor") != 0 ? 1u : 0u);
 }
 
 static size_t parts_of(size_t lines, enum tl_accounting accounting)
@@ -53,7 +55,8 @@ static size_t parts_of(size_t lines, enum tl_accounting accounting)
     return (lines + layouts[accounting].lines - 1u) / layouts[accounting].lines;
 }
 
-struct tl_json *tl_payments_files(const struct tl_payments_lines *lines, enum tl_accounting accounting)
+struct tl_json *tl_payments_files(const struct tl_payments_lines *lines,
+                                  enum tl_accounting accounting)
 {
     struct tl_json *files = tl_json_array();
 
@@ -165,7 +168,8 @@ struct filing {
 
 static void add_line(struct filing *f, const struct tl_json *row, bool fee)
 {
-    const int64_t minor = fee ? -tl_json_get_int(row, "fee_minor") : tl_json_get_int(row, "gross_minor");
+    const int64_t minor =
+        fee ? -tl_json_get_int(row, "fee_minor") : tl_json_get_int(row, "gross_minor");
     const size_t currency = currency_of(row);
 
     if (minor == 0)
@@ -204,10 +208,10 @@ static enum tl_status check_whole(const struct filing *f, struct tl_why *why)
                                 tl_currency_numbered((int64_t)f->currency)->code,
                                 tl_currency_numbered((int64_t)other)->code);
     if (f->request->part == 0 ? parts > 1 : f->request->part > (parts != 0 ? parts : 1u))
-        return tl_why_field(why, TL_ERR_USAGE, "part",
-                            "a file takes %zu lines and the period has %zu, so its parts are 1 to %zu",
-                            layouts[f->request->accounting].lines, f->lines[f->currency],
-                            parts != 0 ? parts : 1u);
+        return tl_why_field(
+            why, TL_ERR_USAGE, "part",
+            "a file takes %zu lines and the period has %zu, so its parts are 1 to %zu",
+            layouts[f->request->accounting].lines, f->lines[f->currency], parts != 0 ? parts : 1u);
     return TL_OK;
 }
 

@@ -147,7 +147,8 @@ enum tl_status tl_report_run_aged(const struct tl_report_job *job)
     else
         tl_receivables_each(book, &query, age, &a);
     if (a.status == TL_OK)
-        a.status = request->has_until ? tl_journal_status(&journal, job->why) : tl_casebook_status(book, job->why);
+        a.status = request->has_until ? tl_journal_status(&journal, job->why)
+                                      : tl_casebook_status(book, job->why);
     end_customer(&a, true);
     status = a.status == TL_OK ? tl_emit_end(job->sink, job->why) : a.status;
     if (status == TL_OK && request->has_until)

@@ -36,9 +36,9 @@ static const struct tl_question question = {NULL, &shape};
 
 /* NULL: the report leaves it out. */
 static const char *const kind_words[TL_JOURNAL_KINDS] = {
-    [TL_JOURNAL_PAYMENT] = "payment",     [TL_JOURNAL_RETURN] = "return",
-    [TL_JOURNAL_REFUND] = "refund",       [TL_JOURNAL_WRITE_OFF] = "write-off",
-    [TL_JOURNAL_FORGIVEN] = "forgiven",   [TL_JOURNAL_RECOVERY] = "recovery"};
+    [TL_JOURNAL_PAYMENT] = "payment",   [TL_JOURNAL_RETURN] = "return",
+    [TL_JOURNAL_REFUND] = "refund",     [TL_JOURNAL_WRITE_OFF] = "write-off",
+    [TL_JOURNAL_FORGIVEN] = "forgiven", [TL_JOURNAL_RECOVERY] = "recovery"};
 static const char *const change_words[] = {
     [TL_JOURNAL_AMOUNT] = "correction", [TL_JOURNAL_FEE] = "fee", [TL_JOURNAL_MATCH] = "match"};
 
@@ -80,8 +80,8 @@ static void keep(void *host, const struct tl_journal_line *line)
 {
     struct period *p = host;
     struct item item = {.line = *line};
-    const char **texts[] = {&item.line.case_id,   &item.line.posting, &item.line.method,
-                            &item.line.member,    &item.line.deposit, &item.line.routes,
+    const char **texts[] = {&item.line.case_id,  &item.line.posting, &item.line.method,
+                            &item.line.member,   &item.line.deposit, &item.line.routes,
                             &item.line.reference};
     const size_t count = sizeof texts / sizeof texts[0];
     size_t size = 0;
@@ -130,7 +130,8 @@ static int likeness(const struct tl_journal_line *a, const struct tl_journal_lin
 
 static int by_likeness(const void *one, const void *other)
 {
-    const int order = likeness(&((const struct item *)one)->line, &((const struct item *)other)->line);
+    const int order =
+        likeness(&((const struct item *)one)->line, &((const struct item *)other)->line);
 
     return order != 0 ? order : by_day(one, other);
 }
@@ -151,7 +152,8 @@ static void cancel_mistakes(struct period *p)
         struct item *correction = &p->item[i];
 
         for (size_t j = i; j-- > 0 && correction->line.change == TL_JOURNAL_AMOUNT &&
-                           !correction->canceled && likeness(&p->item[j].line, &correction->line) == 0;)
+                           !correction->canceled &&
+                           likeness(&p->item[j].line, &correction->line) == 0;)
             if (!p->item[j].canceled && cancels(&correction->line, &p->item[j].line))
                 p->item[j].canceled = correction->canceled = true;
     }

@@ -157,8 +157,8 @@ static enum tl_status roll(const struct tl_report_job *job, const struct tl_jour
     tl_journal_interest_each(journal, r->days, r->count, add_interest, r);
     status = tl_journal_status(journal, job->why);
     if (status == TL_OK)
-        status = tl_emit(job->sink, &shape, (struct tl_json *[]){rows_of(r, journal->closed_through)},
-                         job->why);
+        status = tl_emit(job->sink, &shape,
+                         (struct tl_json *[]){rows_of(r, journal->closed_through)}, job->why);
     for (size_t i = 0; i < CURRENCIES; i++)
         tl_mem_free(r->currency[i]);
     tl_mem_free(r->days);

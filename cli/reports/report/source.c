@@ -130,7 +130,8 @@ void tl_report_warn_of_gone(const struct tl_report_job *job, struct tl_casebook 
     const enum tl_report_kind report = job->request->report;
 
     if (report != TL_REPORT_AGENCIES && report != TL_REPORT_COLLECTED &&
-        report != TL_REPORT_VINTAGE && report != TL_REPORT_PORTFOLIO && report != TL_REPORT_PAYMENTS)
+        report != TL_REPORT_VINTAGE && report != TL_REPORT_PORTFOLIO &&
+        report != TL_REPORT_PAYMENTS)
         return;
     if (tl_db_number(book->db,
                      "SELECT 1 FROM placement p JOIN case_now c ON c.case_id = p.case_id"

@@ -52,7 +52,8 @@ static enum tl_status days_read(const struct tl_args *args, struct tl_report_req
                            : status;
 }
 
-static enum tl_status write_file(struct tl_call *call, enum tl_report_kind report, struct tl_why *why)
+static enum tl_status write_file(struct tl_call *call, enum tl_report_kind report,
+                                 struct tl_why *why)
 {
     struct tl_payments_file_request request = {.currency = tl_opt_value(&call->args, "currency"),
                                                .day_first = tl_opt_given(&call->args, "day-first")};
@@ -61,11 +62,14 @@ static enum tl_status write_file(struct tl_call *call, enum tl_report_kind repor
     enum tl_status status;
 
     if (report != TL_REPORT_PAYMENTS || call->out.format == TL_OUT_JSON)
-        return tl_why_set(why, TL_ERR_USAGE, "--for writes a CSV file, and only of the payments report");
-    if (!tl_name_find(&tl_accounting_words, tl_bytes_str(tl_opt_value(&call->args, "for")), &accounting))
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "--for writes a CSV file, and only of the payments report");
+    if (!tl_name_find(&tl_accounting_words, tl_bytes_str(tl_opt_value(&call->args, "for")),
+                      &accounting))
         return tl_why_set(why, TL_ERR_USAGE, "--for takes quickbooks or xero");
     (void)tl_opt_given(&call->args, "book");
-    status = tl_opt_between(&call->args, "part", (struct tl_bounds){1, TL_PAYMENTS_PARTS_MAX}, 0, &part);
+    status =
+        tl_opt_between(&call->args, "part", (struct tl_bounds){1, TL_PAYMENTS_PARTS_MAX}, 0, &part);
     if (status == TL_OK)
         status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
     if (status == TL_OK)

@@ -98,6 +98,7 @@ static const char *posting_words(struct tl_page *page, const char *kind, bool lo
     static const char *const words[][5] = {
         {"invoice", "Original amount", "Credit", "Monto original", "Crédito"},
         {"payment", "Payment reversed", "Payment", "Pago anulado", "Pago"},
+        {"refunded_payment", "Payment reversed", "Payment", "Pago anulado", "Pago"},
         {"returned_payment", "Returned payment", "Payment", "Pago devuelto", "Pago"},
         {"credit_note", "Credit reversed", "Credit", "Crédito anulado", "Crédito"},
         {"credit_applied", "Credit moved", "Credit applied", "Crédito trasladado",

@@ -39,9 +39,9 @@ struct listing {
 static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
                                struct tl_why *why)
 {
-    static const char *const keys[] = {"day",       "dated",    "invoice",     "case",
-                                       "kind",      "method",   "gross_minor", "fee_minor",
-                                       "currency",  "routes",   "written_off_minor"};
+    static const char *const keys[] = {"day",      "dated",  "invoice",          "case",
+                                       "kind",     "method", "gross_minor",      "fee_minor",
+                                       "currency", "routes", "written_off_minor"};
     struct listing *l = (struct listing *)sink;
     struct tl_json *kept;
 
