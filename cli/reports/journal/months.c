@@ -58,15 +58,19 @@ static enum tl_status month_read(const char *month, int32_t *first, struct tl_wh
 }
 
 /* Others may close a month at the same time, so the last one is read again in the transaction. */
-static enum tl_status begin(struct tl_journal *journal, struct tl_workspace *ws, struct tl_why *why)
+static enum tl_status begin(struct tl_journal *journal, struct tl_why *why)
 {
-    enum tl_status status = tl_closed_months_need(journal->records, why);
+    enum tl_status status;
 
+    if (journal->records->apart) /* two copies of a closed month could not be merged */
+        return tl_why_set(why, TL_ERR_DENIED,
+                          "closed months are kept in the member's records, which are out of reach; "
+                          "do this on the node's machine");
+    status = tl_closed_months_need(journal->records, why);
     if (status == TL_OK) /* or what it takes from earlier releases would look new afterward */
         status = tl_sightings_need(journal->records, why);
     if (status != TL_OK)
         return status;
-    tl_workspace_warn_apart(ws, "your colleagues' reports will not show which months are closed");
     tl_db_begin(journal->records->db);
     journal->closed_through = tl_closed_through(journal->records);
     return TL_OK;
@@ -137,7 +141,7 @@ enum tl_status tl_month_close(struct tl_workspace *ws, const char *month, struct
         status = tl_why_field(why, TL_ERR_USAGE, "not_over",
                               "%s is not over, because its last business day is not closed", month);
     if (status == TL_OK)
-        status = begin(&journal, ws, why);
+        status = begin(&journal, why);
     if (status != TL_OK)
         return status;
     if (tl_month_last(first) > journal.closed_through)
@@ -155,7 +159,7 @@ enum tl_status tl_month_reopen(struct tl_workspace *ws, const char *month, struc
     if (status == TL_OK)
         status = tl_journal_open(&journal, ws, why);
     if (status == TL_OK)
-        status = begin(&journal, ws, why);
+        status = begin(&journal, why);
     if (status != TL_OK)
         return status;
     if (first <= journal.closed_through)
