@@ -28,7 +28,7 @@ LAYERS = {
     "cli/formats": ("mapping", "lists", "bank_files", "policy"),
     "cli/member": ("drop_folder", "client", "replay", "records", "show", "book", "workspace", "import", "post", "receipt",
                    "vault", "tokens", "staff"),
-    "cli/reports": ("journal", "report", "remittance", "metro2", "compliance"),
+    "cli/reports": ("daybook", "report", "remittance", "metro2", "compliance"),
     "cli/accounts": ("cases", "people", "autopay", "search", "customer", "actions", "offers"),
     "cli/outreach": ("intents", "wording", "settings", "work", "debtor", "messages", "requests", "dry_run"),
     "cli/payments": ("debits", "cards", "bank", "reconcile", "uploads"),

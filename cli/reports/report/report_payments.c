@@ -1,10 +1,10 @@
-/* The report `payments`: the journal's lines of money and of losses, by day and invoice. */
+/* The report `payments`: the daybook's lines of money and of losses, by day and invoice. */
 #include "report.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/tell.h"
-#include "journal/journal.h"
+#include "daybook/daybook.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -35,12 +35,12 @@ static const struct tl_shape shape = TL_REPORT_SHAPE("payments", "Payments", col
 static const struct tl_question question = {NULL, &shape};
 
 /* NULL: the report leaves it out. */
-static const char *const kind_words[TL_JOURNAL_KINDS] = {
-    [TL_JOURNAL_PAYMENT] = "payment",   [TL_JOURNAL_RETURN] = "return",
-    [TL_JOURNAL_REFUND] = "refund",     [TL_JOURNAL_WRITE_OFF] = "write-off",
-    [TL_JOURNAL_FORGIVEN] = "forgiven", [TL_JOURNAL_RECOVERY] = "recovery"};
+static const char *const kind_words[TL_DAYBOOK_KINDS] = {
+    [TL_DAYBOOK_PAYMENT] = "payment",   [TL_DAYBOOK_RETURN] = "return",
+    [TL_DAYBOOK_REFUND] = "refund",     [TL_DAYBOOK_WRITE_OFF] = "write-off",
+    [TL_DAYBOOK_FORGIVEN] = "forgiven", [TL_DAYBOOK_RECOVERY] = "recovery"};
 static const char *const change_words[] = {
-    [TL_JOURNAL_AMOUNT] = "correction", [TL_JOURNAL_FEE] = "fee", [TL_JOURNAL_MATCH] = "match"};
+    [TL_DAYBOOK_AMOUNT] = "correction", [TL_DAYBOOK_FEE] = "fee", [TL_DAYBOOK_MATCH] = "match"};
 
 void tl_report_set_amount(struct tl_json *row, const char *key, int64_t minor, uint16_t currency)
 {
@@ -65,7 +65,7 @@ void tl_report_set_code(struct tl_json *row, uint16_t currency)
 /* ---- the period's lines ---- */
 
 struct item {
-    struct tl_journal_line line;
+    struct tl_daybook_line line;
     char *texts; /* that it points to */
     bool canceled;
 };
@@ -76,7 +76,7 @@ struct period {
     size_t cap;
 };
 
-static void keep(void *host, const struct tl_journal_line *line)
+static void keep(void *host, const struct tl_daybook_line *line)
 {
     struct period *p = host;
     struct item item = {.line = *line};
@@ -108,8 +108,8 @@ static int compare(int64_t a, int64_t b)
 
 static int by_day(const void *one, const void *other)
 {
-    const struct tl_journal_line *a = &((const struct item *)one)->line;
-    const struct tl_journal_line *b = &((const struct item *)other)->line;
+    const struct tl_daybook_line *a = &((const struct item *)one)->line;
+    const struct tl_daybook_line *b = &((const struct item *)other)->line;
     int order = compare(a->day, b->day);
 
     order = order != 0 ? order : compare(a->leaf, b->leaf);
@@ -118,7 +118,7 @@ static int by_day(const void *one, const void *other)
 }
 
 /* 0: the two are of one day, invoice, kind and size. */
-static int likeness(const struct tl_journal_line *a, const struct tl_journal_line *b)
+static int likeness(const struct tl_daybook_line *a, const struct tl_daybook_line *b)
 {
     int order = compare(a->day, b->day);
 
@@ -137,9 +137,9 @@ static int by_likeness(const void *one, const void *other)
 }
 
 /* An undo has a reference of its own, unless it names a payment. */
-static bool cancels(const struct tl_journal_line *correction, const struct tl_journal_line *line)
+static bool cancels(const struct tl_daybook_line *correction, const struct tl_daybook_line *line)
 {
-    return line->change == TL_JOURNAL_NEW && correction->amount_minor == -line->amount_minor &&
+    return line->change == TL_DAYBOOK_NEW && correction->amount_minor == -line->amount_minor &&
            correction->fee_minor == -line->fee_minor &&
            (line->method[0] == '\0' || strcmp(correction->reference, line->reference) == 0);
 }
@@ -151,7 +151,7 @@ static void cancel_mistakes(struct period *p)
     for (size_t i = 0; i < p->count; i++) {
         struct item *correction = &p->item[i];
 
-        for (size_t j = i; j-- > 0 && correction->line.change == TL_JOURNAL_AMOUNT &&
+        for (size_t j = i; j-- > 0 && correction->line.change == TL_DAYBOOK_AMOUNT &&
                            !correction->canceled &&
                            likeness(&p->item[j].line, &correction->line) == 0;)
             if (!p->item[j].canceled && cancels(&correction->line, &p->item[j].line))
@@ -175,13 +175,13 @@ static bool take_names(void *row, const struct tl_db_row *found)
     return false;
 }
 
-static struct tl_json *row_of(struct tl_casebook *book, const struct tl_journal_line *line)
+static struct tl_json *row_of(struct tl_casebook *book, const struct tl_daybook_line *line)
 {
-    const bool money = line->kind == TL_JOURNAL_PAYMENT || line->kind == TL_JOURNAL_RETURN ||
-                       line->kind == TL_JOURNAL_REFUND;
+    const bool money = line->kind == TL_DAYBOOK_PAYMENT || line->kind == TL_DAYBOOK_RETURN ||
+                       line->kind == TL_DAYBOOK_REFUND;
     const int64_t gross = money ? -line->amount_minor : 0;
     const struct tl_cell id = tl_cell_text(line->case_id);
-    const bool is_new = line->change == TL_JOURNAL_NEW;
+    const bool is_new = line->change == TL_DAYBOOK_NEW;
     struct tl_json *row = tl_json_object();
 
     tl_report_set_date(row, "day", line->day);
@@ -206,7 +206,7 @@ static struct tl_json *row_of(struct tl_casebook *book, const struct tl_journal_
     return row;
 }
 
-static enum tl_status send(const struct tl_report_job *job, const struct tl_journal *journal,
+static enum tl_status send(const struct tl_report_job *job, const struct tl_daybook *daybook,
                            struct period *p)
 {
     enum tl_status status = tl_emit_begin(job->sink, &shape, job->why);
@@ -217,20 +217,20 @@ static enum tl_status send(const struct tl_report_job *job, const struct tl_jour
     }
     for (size_t i = 0; i < p->count && status == TL_OK; i++)
         if (!p->item[i].canceled)
-            status = tl_emit_row(job->sink, 0, row_of(journal->book, &p->item[i].line), job->why);
+            status = tl_emit_row(job->sink, 0, row_of(daybook->book, &p->item[i].line), job->why);
     if (status == TL_OK)
-        status = tl_journal_status(journal, job->why);
+        status = tl_daybook_status(daybook, job->why);
     return status == TL_OK ? tl_emit_end(job->sink, job->why) : status;
 }
 
 /* Whoever takes a month that is over probably books it, and would miss what is entered later. */
-static void warn_if_open(const struct tl_report_job *job, const struct tl_journal *journal)
+static void warn_if_open(const struct tl_report_job *job, const struct tl_daybook *daybook)
 {
     const int32_t until = job->request->until;
     char date[11];
 
     if (!job->request->has_until || until != tl_month_last(until) ||
-        until <= journal->closed_through || until > journal->book->closed_on)
+        until <= daybook->closed_through || until > daybook->book->closed_on)
         return;
     tl_date_text(date, until);
     tl_warn(tl_workspace_listener(job->ws), "not_closed",
@@ -240,24 +240,25 @@ static void warn_if_open(const struct tl_report_job *job, const struct tl_journa
 static enum tl_status run(const struct tl_report_job *job)
 {
     const struct tl_report_request *request = job->request;
-    const struct tl_journal_query query = {request->has_since ? request->since : TL_DATE_MIN,
+    const struct tl_daybook_query query = {request->has_since ? request->since : TL_DATE_MIN,
                                            request->has_until ? request->until : TL_DATE_MAX, true};
     struct period period = {0};
     struct tl_casebook *book;
-    struct tl_journal journal;
+    struct tl_daybook daybook;
     enum tl_status status = tl_report_receivables(job, &book);
 
     if (status == TL_OK)
-        status = tl_journal_open_on(&journal, job->ws, book, job->why);
+        status = tl_daybook_open_on(&daybook, job->ws, book, job->why);
     if (status != TL_OK)
         return status;
+    tl_daybook_warn_apart(job->ws);
     tl_report_warn_of_gone(job, book);
-    tl_journal_each(&journal, &query, keep, &period);
-    status = tl_journal_status(&journal, job->why);
+    tl_daybook_each(&daybook, &query, keep, &period);
+    status = tl_daybook_status(&daybook, job->why);
     if (status == TL_OK)
-        status = send(job, &journal, &period);
+        status = send(job, &daybook, &period);
     if (status == TL_OK)
-        warn_if_open(job, &journal);
+        warn_if_open(job, &daybook);
     for (size_t i = 0; i < period.count; i++)
         tl_mem_free(period.item[i].texts);
     tl_mem_free(period.item);

@@ -2,7 +2,7 @@
 #include "report.h"
 
 #include "base/mem.h"
-#include "journal/journal.h"
+#include "daybook/daybook.h"
 #include "result/emit.h"
 
 #define CURRENCIES     1000u
@@ -28,7 +28,7 @@ static const struct tl_column columns[] = {TL_COLUMN("since", "from", DATE),
 static const struct tl_shape shape = TL_REPORT_SHAPE("roll-forward", "Roll-forward", columns);
 static const struct tl_question question = {NULL, &shape};
 
-#define KIND(NAME) (1u << TL_JOURNAL_##NAME)
+#define KIND(NAME) (1u << TL_DAYBOOK_##NAME)
 static const struct movement {
     const char *key;
     unsigned kinds;
@@ -45,7 +45,7 @@ static const struct movement {
 
 /* One currency, up to one of the days and since the one before. */
 struct sums {
-    int64_t of[TL_JOURNAL_KINDS];
+    int64_t of[TL_DAYBOOK_KINDS];
     int64_t interest_minor; /* that is not posted on that day */
 };
 
@@ -64,7 +64,7 @@ static struct sums *sums_of(struct rolling *r, uint16_t currency, size_t index)
     return *all + index;
 }
 
-static void add_line(void *host, const struct tl_journal_line *line)
+static void add_line(void *host, const struct tl_daybook_line *line)
 {
     struct rolling *r = host;
     /* No month has more than 31 days, so the search need not start at the first. */
@@ -75,7 +75,7 @@ static void add_line(void *host, const struct tl_journal_line *line)
     sums_of(r, line->currency, index)->of[line->kind] += line->amount_minor;
 }
 
-static void add_interest(void *host, const struct tl_journal_interest *interest)
+static void add_interest(void *host, const struct tl_daybook_interest *interest)
 {
     sums_of(host, interest->currency, interest->index)->interest_minor += interest->amount_minor;
 }
@@ -84,7 +84,7 @@ static int64_t sum_of(const struct sums *sums, unsigned kinds)
 {
     int64_t sum = 0;
 
-    for (unsigned kind = 0; kind < TL_JOURNAL_KINDS; kind++)
+    for (unsigned kind = 0; kind < TL_DAYBOOK_KINDS; kind++)
         sum += (kinds & 1u << kind) != 0 ? sums->of[kind] : 0;
     return sum;
 }
@@ -97,7 +97,7 @@ static struct tl_json *row_of(const struct rolling *r, uint16_t currency, size_t
     struct tl_json *row = tl_json_object();
     bool any = *balance != 0;
 
-    month.of[TL_JOURNAL_CHARGE] +=
+    month.of[TL_DAYBOOK_CHARGE] +=
         month.interest_minor - r->currency[currency][index - 1u].interest_minor;
     tl_report_set_date(row, "since", r->days[index - 1u] + 1);
     tl_report_set_date(row, "until", r->days[index]);
@@ -146,19 +146,19 @@ static int32_t default_since(int32_t until)
     return since;
 }
 
-static enum tl_status roll(const struct tl_report_job *job, const struct tl_journal *journal,
+static enum tl_status roll(const struct tl_report_job *job, const struct tl_daybook *daybook,
                            int32_t since, int32_t until)
 {
     struct rolling *r = tl_mem_new(1, sizeof *r);
     enum tl_status status;
 
     r->days = tl_month_ends(since, until, &r->count);
-    tl_journal_each(journal, &(struct tl_journal_query){TL_DATE_MIN, until, false}, add_line, r);
-    tl_journal_interest_each(journal, r->days, r->count, add_interest, r);
-    status = tl_journal_status(journal, job->why);
+    tl_daybook_each(daybook, &(struct tl_daybook_query){TL_DATE_MIN, until, false}, add_line, r);
+    tl_daybook_interest_each(daybook, r->days, r->count, add_interest, r);
+    status = tl_daybook_status(daybook, job->why);
     if (status == TL_OK)
         status = tl_emit(job->sink, &shape,
-                         (struct tl_json *[]){rows_of(r, journal->closed_through)}, job->why);
+                         (struct tl_json *[]){rows_of(r, daybook->closed_through)}, job->why);
     for (size_t i = 0; i < CURRENCIES; i++)
         tl_mem_free(r->currency[i]);
     tl_mem_free(r->days);
@@ -170,19 +170,20 @@ static enum tl_status run(const struct tl_report_job *job)
 {
     const struct tl_report_request *request = job->request;
     struct tl_casebook *book;
-    struct tl_journal journal;
+    struct tl_daybook daybook;
     int32_t until;
     enum tl_status status = tl_report_receivables(job, &book);
 
     if (status == TL_OK)
-        status = tl_journal_open_on(&journal, job->ws, book, job->why);
+        status = tl_daybook_open_on(&daybook, job->ws, book, job->why);
     if (status != TL_OK)
         return status;
+    tl_daybook_warn_apart(job->ws);
     until = request->has_until ? request->until : book->closed_on;
     if (until < (request->has_since ? request->since : TL_DATE_MIN))
         return tl_why_field(job->why, TL_ERR_USAGE, "until",
                             "no day of the period is closed yet; give an end date");
-    return roll(job, &journal, request->has_since ? request->since : default_since(until), until);
+    return roll(job, &daybook, request->has_since ? request->since : default_since(until), until);
 }
 
 const struct tl_report tl_report_roll_forward = {

@@ -1,7 +1,7 @@
 /* Reads the member's postings, and says what each is to an accountant. */
 #include "postings.h"
 
-#include "seen.h"
+#include "routes.h"
 
 #include "book/posting.h"
 
@@ -32,45 +32,45 @@ enum { LEAF, KIND, DAY, CASE_ID, CURRENCY, AMOUNT, IS_OURS, BEFORE, REF, METHOD,
 /* A posting that is not here is of the kind OTHER. */
 static const struct meaning {
     const char *posting;
-    enum tl_journal_kind rise;
-    enum tl_journal_kind fall;
+    enum tl_daybook_kind rise;
+    enum tl_daybook_kind fall;
     int usual; /* the sign of an entry that corrects none; 0: either */
-} meanings[] = {{"payment", TL_JOURNAL_PAYMENT, TL_JOURNAL_PAYMENT, -1},
-                {"invoice", TL_JOURNAL_INVOICE, TL_JOURNAL_INVOICE, 0},
-                {"unexplained", TL_JOURNAL_UNEXPLAINED, TL_JOURNAL_UNEXPLAINED, 0},
-                {"returned_payment", TL_JOURNAL_RETURN, TL_JOURNAL_RETURN, 1},
-                {"refunded_payment", TL_JOURNAL_REFUND, TL_JOURNAL_REFUND, 1},
-                {"refund", TL_JOURNAL_REFUND, TL_JOURNAL_REFUND, 1},
-                {"tax", TL_JOURNAL_INVOICE, TL_JOURNAL_CREDIT, 0},
-                {"correction", TL_JOURNAL_CREDIT, TL_JOURNAL_INVOICE, 0},
-                {"fee", TL_JOURNAL_CHARGE, TL_JOURNAL_CHARGE, 0},
-                {"interest", TL_JOURNAL_CHARGE, TL_JOURNAL_CHARGE, 0},
-                {"accrual", TL_JOURNAL_CHARGE, TL_JOURNAL_CHARGE, 0},
-                {"cost", TL_JOURNAL_CHARGE, TL_JOURNAL_CHARGE, 0},
-                {"recalculation", TL_JOURNAL_CHARGE, TL_JOURNAL_CHARGE, 0},
-                {"installment", TL_JOURNAL_CHARGE, TL_JOURNAL_CHARGE, 0},
-                {"judgment", TL_JOURNAL_CHARGE, TL_JOURNAL_CREDIT, 0},
-                {"adjustment", TL_JOURNAL_CHARGE, TL_JOURNAL_CREDIT, 0},
-                {"credit_note", TL_JOURNAL_CREDIT, TL_JOURNAL_CREDIT, 0},
-                {"credit_applied", TL_JOURNAL_CREDIT, TL_JOURNAL_CREDIT, 0},
-                {"void", TL_JOURNAL_CREDIT, TL_JOURNAL_CREDIT, 0},
-                {"dispute", TL_JOURNAL_CREDIT, TL_JOURNAL_CREDIT, 0},
-                {"write_off", TL_JOURNAL_WRITE_OFF, TL_JOURNAL_WRITE_OFF, -1},
-                {"cancellation", TL_JOURNAL_WRITE_OFF, TL_JOURNAL_WRITE_OFF, -1},
-                {"discharge", TL_JOURNAL_WRITE_OFF, TL_JOURNAL_WRITE_OFF, -1},
-                {"forgiven", TL_JOURNAL_FORGIVEN, TL_JOURNAL_FORGIVEN, -1},
-                {"settlement", TL_JOURNAL_FORGIVEN, TL_JOURNAL_FORGIVEN, -1},
-                {"recovery", TL_JOURNAL_RECOVERY, TL_JOURNAL_RECOVERY, 0},
-                {"sale", TL_JOURNAL_TRANSFER, TL_JOURNAL_TRANSFER, 0}};
+} meanings[] = {{"payment", TL_DAYBOOK_PAYMENT, TL_DAYBOOK_PAYMENT, -1},
+                {"invoice", TL_DAYBOOK_INVOICE, TL_DAYBOOK_INVOICE, 0},
+                {"unexplained", TL_DAYBOOK_UNEXPLAINED, TL_DAYBOOK_UNEXPLAINED, 0},
+                {"returned_payment", TL_DAYBOOK_RETURN, TL_DAYBOOK_RETURN, 1},
+                {"refunded_payment", TL_DAYBOOK_REFUND, TL_DAYBOOK_REFUND, 1},
+                {"refund", TL_DAYBOOK_REFUND, TL_DAYBOOK_REFUND, 1},
+                {"tax", TL_DAYBOOK_INVOICE, TL_DAYBOOK_CREDIT, 0},
+                {"correction", TL_DAYBOOK_CREDIT, TL_DAYBOOK_INVOICE, 0},
+                {"fee", TL_DAYBOOK_CHARGE, TL_DAYBOOK_CHARGE, 0},
+                {"interest", TL_DAYBOOK_CHARGE, TL_DAYBOOK_CHARGE, 0},
+                {"accrual", TL_DAYBOOK_CHARGE, TL_DAYBOOK_CHARGE, 0},
+                {"cost", TL_DAYBOOK_CHARGE, TL_DAYBOOK_CHARGE, 0},
+                {"recalculation", TL_DAYBOOK_CHARGE, TL_DAYBOOK_CHARGE, 0},
+                {"installment", TL_DAYBOOK_CHARGE, TL_DAYBOOK_CHARGE, 0},
+                {"judgment", TL_DAYBOOK_CHARGE, TL_DAYBOOK_CREDIT, 0},
+                {"adjustment", TL_DAYBOOK_CHARGE, TL_DAYBOOK_CREDIT, 0},
+                {"credit_note", TL_DAYBOOK_CREDIT, TL_DAYBOOK_CREDIT, 0},
+                {"credit_applied", TL_DAYBOOK_CREDIT, TL_DAYBOOK_CREDIT, 0},
+                {"void", TL_DAYBOOK_CREDIT, TL_DAYBOOK_CREDIT, 0},
+                {"dispute", TL_DAYBOOK_CREDIT, TL_DAYBOOK_CREDIT, 0},
+                {"write_off", TL_DAYBOOK_WRITE_OFF, TL_DAYBOOK_WRITE_OFF, -1},
+                {"cancellation", TL_DAYBOOK_WRITE_OFF, TL_DAYBOOK_WRITE_OFF, -1},
+                {"discharge", TL_DAYBOOK_WRITE_OFF, TL_DAYBOOK_WRITE_OFF, -1},
+                {"forgiven", TL_DAYBOOK_FORGIVEN, TL_DAYBOOK_FORGIVEN, -1},
+                {"settlement", TL_DAYBOOK_FORGIVEN, TL_DAYBOOK_FORGIVEN, -1},
+                {"recovery", TL_DAYBOOK_RECOVERY, TL_DAYBOOK_RECOVERY, 0},
+                {"sale", TL_DAYBOOK_TRANSFER, TL_DAYBOOK_TRANSFER, 0}};
 
-static void classify(struct tl_journal_line *line)
+static void classify(struct tl_daybook_line *line)
 {
     for (size_t i = 0; i < sizeof meanings / sizeof meanings[0]; i++) {
         if (strcmp(meanings[i].posting, line->posting) != 0)
             continue;
         line->kind = line->amount_minor > 0 ? meanings[i].rise : meanings[i].fall;
         if (meanings[i].usual == (line->amount_minor > 0 ? -1 : 1))
-            line->change = TL_JOURNAL_AMOUNT;
+            line->change = TL_DAYBOOK_AMOUNT;
         return;
     }
 }
@@ -81,16 +81,16 @@ static const char *text_of(const struct tl_cell *cell)
 }
 
 struct reading {
-    struct tl_seen *seen;
+    struct tl_daybook_routes *seen;
     tl_postings_visit *visit;
     void *host;
 };
 
-static void show_offset(const struct reading *r, struct tl_journal_line line)
+static void show_offset(const struct reading *r, struct tl_daybook_line line)
 {
     line.offset = true;
-    line.kind = TL_JOURNAL_TRANSFER;
-    line.change = TL_JOURNAL_NEW;
+    line.kind = TL_DAYBOOK_TRANSFER;
+    line.change = TL_DAYBOOK_NEW;
     line.amount_minor = -line.amount_minor;
     line.fee_minor = 0;
     line.method = line.member = line.reference = line.deposit = line.routes = "";
@@ -101,7 +101,7 @@ static bool take(void *host, const struct tl_db_row *row)
 {
     const struct reading *r = host;
     const struct tl_cell *cell = row->cell;
-    struct tl_journal_line line = {.day = (int32_t)cell[DAY].number,
+    struct tl_daybook_line line = {.day = (int32_t)cell[DAY].number,
                                    .dated = (int32_t)cell[DAY].number,
                                    .leaf = cell[LEAF].number,
                                    .case_id = text_of(&cell[CASE_ID]),
@@ -116,12 +116,12 @@ static bool take(void *host, const struct tl_db_row *row)
     int32_t seen_on = TL_DATE_NONE;
 
     classify(&line);
-    if (line.kind == TL_JOURNAL_PAYMENT || line.kind == TL_JOURNAL_RETURN ||
-        line.kind == TL_JOURNAL_REFUND) {
+    if (line.kind == TL_DAYBOOK_PAYMENT || line.kind == TL_DAYBOOK_RETURN ||
+        line.kind == TL_DAYBOOK_REFUND) {
         if (cell[BEFORE].number != 0)
-            line.kind = TL_JOURNAL_INVOICE;
+            line.kind = TL_DAYBOOK_INVOICE;
         else
-            seen_on = tl_seen_describe(r->seen, &line);
+            seen_on = tl_daybook_routes_describe(r->seen, &line);
     }
     r->visit(r->host, &line, seen_on);
     if (cell[IS_OURS].number == 0)
@@ -129,16 +129,16 @@ static bool take(void *host, const struct tl_db_row *row)
     return true;
 }
 
-void tl_postings_each(const struct tl_journal *journal, const struct tl_journal_query *query,
+void tl_postings_each(const struct tl_daybook *daybook, const struct tl_daybook_query *query,
                       tl_postings_visit *visit, void *host)
 {
-    const struct tl_cell cells[] = {tl_cell_int(journal->closed_through), tl_cell_int(query->since),
+    const struct tl_cell cells[] = {tl_cell_int(daybook->closed_through), tl_cell_int(query->since),
                                     tl_cell_int(query->until)};
-    struct reading reading = {tl_seen_load(journal->records), visit, host};
+    struct reading reading = {tl_daybook_routes_load(daybook->records), visit, host};
 
-    tl_db_each(journal->book->db, query->money ? POSTINGS(" AND " OF_MONEY) : POSTINGS(""), cells,
+    tl_db_each(daybook->book->db, query->money ? POSTINGS(" AND " OF_MONEY) : POSTINGS(""), cells,
                3, &(struct tl_db_visitor){take, &reading});
-    tl_seen_free(reading.seen);
+    tl_daybook_routes_free(reading.seen);
 }
 
 int32_t tl_postings_recorded_on(struct tl_casebook *book, const char *case_id, int64_t leaf)

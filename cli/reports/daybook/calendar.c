@@ -1,5 +1,5 @@
 /* The first and last days of months. */
-#include "journal.h"
+#include "daybook.h"
 
 #include "base/mem.h"
 

@@ -2,10 +2,10 @@
  *
  * Failures stay in records->db.  Only tl_closed_through works without the tables
  * (records/closed_months.h).  The functions that write run in the caller's transaction. */
-#ifndef TL_JOURNAL_CLOSED_H
-#define TL_JOURNAL_CLOSED_H
+#ifndef TL_DAYBOOK_CLOSED_H
+#define TL_DAYBOOK_CLOSED_H
 
-#include "journal.h"
+#include "daybook.h"
 
 /* TL_DATE_MIN - 1: no month is closed. */
 int32_t tl_closed_through(struct tl_records *records);
@@ -14,17 +14,17 @@ void tl_closed_set_through(struct tl_records *records, int32_t day);
 void tl_closed_forget(struct tl_records *records, int32_t after);
 
 /* Lines have rising places. */
-typedef void tl_closed_visit(void *host, const struct tl_journal_line *line, int64_t place);
-void tl_closed_each(struct tl_records *records, const struct tl_journal_query *query,
+typedef void tl_closed_visit(void *host, const struct tl_daybook_line *line, int64_t place);
+void tl_closed_each(struct tl_records *records, const struct tl_daybook_query *query,
                     tl_closed_visit *visit, void *host);
 void tl_closed_at(struct tl_records *records, int64_t place, tl_closed_visit *visit, void *host);
 int64_t tl_closed_last_place(struct tl_records *records);
-void tl_closed_put(struct tl_records *records, const struct tl_journal_line *line, int64_t place);
+void tl_closed_put(struct tl_records *records, const struct tl_daybook_line *line, int64_t place);
 
 /* The interest of a month's last day.  The visitor gets `index` back. */
 void tl_closed_interest_each(struct tl_records *records, int32_t day, size_t index,
-                             tl_journal_interest_visit *visit, void *host);
+                             tl_daybook_interest_visit *visit, void *host);
 void tl_closed_interest_put(struct tl_records *records, int32_t day,
-                            const struct tl_journal_interest *interest);
+                            const struct tl_daybook_interest *interest);
 
 #endif

@@ -51,14 +51,14 @@ static bool take_line(void *host, const struct tl_db_row *row)
 {
     const struct reading *reading = host;
     const struct tl_cell *cell = row->cell;
-    const struct tl_journal_line line = {.day = (int32_t)cell[1].number,
+    const struct tl_daybook_line line = {.day = (int32_t)cell[1].number,
                                          .dated = (int32_t)cell[2].number,
                                          .leaf = cell[3].number,
                                          .case_id = text_of(&cell[4]),
                                          .posting = text_of(&cell[5]),
                                          .offset = cell[6].number != 0,
-                                         .kind = (enum tl_journal_kind)cell[7].number,
-                                         .change = (enum tl_journal_change)cell[8].number,
+                                         .kind = (enum tl_daybook_kind)cell[7].number,
+                                         .change = (enum tl_daybook_change)cell[8].number,
                                          .currency = (uint16_t)cell[9].number,
                                          .amount_minor = cell[10].number,
                                          .fee_minor = cell[11].number,
@@ -68,8 +68,8 @@ static bool take_line(void *host, const struct tl_db_row *row)
                                          .deposit = text_of(&cell[15]),
                                          .routes = text_of(&cell[16])};
 
-    if ((uint64_t)cell[7].number >= TL_JOURNAL_KINDS ||
-        (uint64_t)cell[8].number > TL_JOURNAL_MATCH) {
+    if ((uint64_t)cell[7].number >= TL_DAYBOOK_KINDS ||
+        (uint64_t)cell[8].number > TL_DAYBOOK_MATCH) {
         tl_db_fail(reading->db, TL_ERR_ENCODING,
                    "a closed month has a line of an unknown kind; upgrade this program");
         return false;
@@ -78,7 +78,7 @@ static bool take_line(void *host, const struct tl_db_row *row)
     return true;
 }
 
-void tl_closed_each(struct tl_records *records, const struct tl_journal_query *query,
+void tl_closed_each(struct tl_records *records, const struct tl_daybook_query *query,
                     tl_closed_visit *visit, void *host)
 {
     const struct tl_cell cells[] = {tl_cell_int(query->since), tl_cell_int(query->until)};
@@ -106,7 +106,7 @@ int64_t tl_closed_last_place(struct tl_records *records)
                         NULL, 0, 0);
 }
 
-void tl_closed_put(struct tl_records *records, const struct tl_journal_line *line, int64_t place)
+void tl_closed_put(struct tl_records *records, const struct tl_daybook_line *line, int64_t place)
 {
     const struct tl_cell cells[] = {
         tl_cell_int(place),          tl_cell_int(line->day),          tl_cell_int(line->dated),
@@ -125,7 +125,7 @@ void tl_closed_put(struct tl_records *records, const struct tl_journal_line *lin
 
 struct interest_reading {
     size_t index;
-    tl_journal_interest_visit *visit;
+    tl_daybook_interest_visit *visit;
     void *host;
 };
 
@@ -133,14 +133,14 @@ static bool take_interest(void *host, const struct tl_db_row *row)
 {
     const struct interest_reading *reading = host;
 
-    reading->visit(reading->host, &(struct tl_journal_interest){
+    reading->visit(reading->host, &(struct tl_daybook_interest){
                                       reading->index, text_of(&row->cell[0]),
                                       (uint16_t)row->cell[1].number, row->cell[2].number});
     return true;
 }
 
 void tl_closed_interest_each(struct tl_records *records, int32_t day, size_t index,
-                             tl_journal_interest_visit *visit, void *host)
+                             tl_daybook_interest_visit *visit, void *host)
 {
     const struct tl_cell cell = tl_cell_int(day);
 
@@ -151,7 +151,7 @@ void tl_closed_interest_each(struct tl_records *records, int32_t day, size_t ind
 }
 
 void tl_closed_interest_put(struct tl_records *records, int32_t day,
-                            const struct tl_journal_interest *interest)
+                            const struct tl_daybook_interest *interest)
 {
     const struct tl_cell cells[] = {tl_cell_int(day), tl_cell_text(interest->case_id),
                                     tl_cell_int(interest->currency),

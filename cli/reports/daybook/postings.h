@@ -1,8 +1,8 @@
-/* postings.h -- the journal's lines as the ledger has them now, each on its own date. */
-#ifndef TL_JOURNAL_POSTINGS_H
-#define TL_JOURNAL_POSTINGS_H
+/* postings.h -- the daybook's lines as the ledger has them now, each on its own date. */
+#ifndef TL_DAYBOOK_POSTINGS_H
+#define TL_DAYBOOK_POSTINGS_H
 
-#include "journal.h"
+#include "daybook.h"
 
 /* The kinds of postings that a query for `money` means, as an SQL list. */
 #define TL_POSTINGS_OF_MONEY                                                                       \
@@ -11,9 +11,9 @@
     " 'cancellation', 'discharge')"
 
 /* `seen_on` is the last day on which a route saw the line's money, or TL_DATE_NONE. */
-typedef void tl_postings_visit(void *host, const struct tl_journal_line *line, int32_t seen_on);
+typedef void tl_postings_visit(void *host, const struct tl_daybook_line *line, int32_t seen_on);
 /* tl_postings_each shows those of the query's days, and all that are dated in closed months. */
-void tl_postings_each(const struct tl_journal *journal, const struct tl_journal_query *query,
+void tl_postings_each(const struct tl_daybook *daybook, const struct tl_daybook_query *query,
                       tl_postings_visit *visit, void *host);
 
 /* The business day on which the leaf was recorded; with a leaf below zero, the last one on which

@@ -13,19 +13,19 @@ static const char cases[] =
     " p.case_id = c.case_id AND p.day > ?))";
 
 struct earning {
-    const struct tl_journal *journal;
+    const struct tl_daybook *daybook;
     const int32_t *days;
     size_t count;
-    tl_journal_interest_visit *visit;
+    tl_daybook_interest_visit *visit;
     void *host;
     /* Of the case at hand. */
     int64_t *posted_later;
     int32_t changed_on;
 };
 
-static bool is_stored(const struct tl_journal *journal, int32_t day)
+static bool is_stored(const struct tl_daybook *daybook, int32_t day)
 {
-    return day >= TL_DATE_MIN && day <= journal->closed_through && day == tl_month_last(day);
+    return day >= TL_DATE_MIN && day <= daybook->closed_through && day == tl_month_last(day);
 }
 
 static bool take_posting(void *host, const struct tl_db_row *row)
@@ -43,18 +43,18 @@ static bool take_case(void *host, const struct tl_db_row *row)
 {
     struct earning *e = host;
     const struct tl_cell cells[] = {row->cell[0], tl_cell_int(e->days[0])};
-    struct tl_journal_interest interest = {.case_id = (const char *)row->cell[0].bytes.ptr};
+    struct tl_daybook_interest interest = {.case_id = (const char *)row->cell[0].bytes.ptr};
     struct tl_case c;
 
     if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
-        tl_book_damaged(e->journal->book, "case", row->cell[0].bytes);
+        tl_book_damaged(e->daybook->book, "case", row->cell[0].bytes);
         return false;
     }
     if (c.segments.count == 0)
         return true;
     memset(e->posted_later, 0, e->count * sizeof *e->posted_later);
     e->changed_on = row->cell[2].number != 0 ? INT32_MAX : INT32_MIN;
-    tl_db_few(e->journal->book->db,
+    tl_db_few(e->daybook->book->db,
               "SELECT day, CASE WHEN kind = 'accrual' THEN amount_minor ELSE 0 END FROM posting"
               " WHERE case_id = ? AND day > ?",
               cells, 2, &(struct tl_db_visitor){take_posting, e});
@@ -62,28 +62,28 @@ static bool take_case(void *host, const struct tl_db_row *row)
     for (size_t i = 0; i < e->count && e->days[i] < e->changed_on; i++) {
         interest.index = i;
         interest.amount_minor = tl_receivable_unbilled(&c, e->days[i], e->posted_later[i]);
-        if (interest.amount_minor != 0 && !is_stored(e->journal, e->days[i]))
+        if (interest.amount_minor != 0 && !is_stored(e->daybook, e->days[i]))
             e->visit(e->host, &interest);
     }
     return true;
 }
 
-void tl_journal_interest_each(const struct tl_journal *journal, const int32_t *days, size_t count,
-                              tl_journal_interest_visit *visit, void *host)
+void tl_daybook_interest_each(const struct tl_daybook *daybook, const int32_t *days, size_t count,
+                              tl_daybook_interest_visit *visit, void *host)
 {
-    struct earning e = {journal, days, count, visit, host, NULL, 0};
+    struct earning e = {daybook, days, count, visit, host, NULL, 0};
     const struct tl_cell first = tl_cell_int(days[0]);
     bool all_stored = true;
 
     for (size_t i = 0; i < count; i++) {
-        if (is_stored(journal, days[i]))
-            tl_closed_interest_each(journal->records, days[i], i, visit, host);
+        if (is_stored(daybook, days[i]))
+            tl_closed_interest_each(daybook->records, days[i], i, visit, host);
         else
             all_stored = false;
     }
     if (all_stored)
         return;
     e.posted_later = tl_mem_new(count, sizeof *e.posted_later);
-    tl_db_each(journal->book->db, cases, &first, 1, &(struct tl_db_visitor){take_case, &e});
+    tl_db_each(daybook->book->db, cases, &first, 1, &(struct tl_db_visitor){take_case, &e});
     tl_mem_free(e.posted_later);
 }

@@ -26,25 +26,25 @@ static void set_date(struct tl_json *row, const char *key, int32_t day)
     tl_json_set_str(row, key, text);
 }
 
-static enum tl_status send(const struct tl_journal *journal, struct tl_sink *sink,
+static enum tl_status send(const struct tl_daybook *daybook, struct tl_sink *sink,
                            struct tl_why *why)
 {
-    const int32_t closed_on = journal->book->closed_on;
+    const int32_t closed_on = daybook->book->closed_on;
     struct tl_json *row = tl_json_object();
 
-    set_date(row, "closed_through", journal->closed_through);
+    set_date(row, "closed_through", daybook->closed_through);
     if (closed_on >= TL_DATE_MIN && closed_on < TL_DATE_MAX &&
-        tl_month_first(closed_on + 1) - 1 > journal->closed_through)
+        tl_month_first(closed_on + 1) - 1 > daybook->closed_through)
         set_date(row, "may_close", tl_month_first(closed_on + 1) - 1);
     return tl_emit(sink, &tl_months_shape, &row, why);
 }
 
 enum tl_status tl_months_show(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_journal journal;
-    const enum tl_status status = tl_journal_open(&journal, ws, why);
+    struct tl_daybook daybook;
+    const enum tl_status status = tl_daybook_open(&daybook, ws, why);
 
-    return status == TL_OK ? send(&journal, sink, why) : status;
+    return status == TL_OK ? send(&daybook, sink, why) : status;
 }
 
 static enum tl_status month_read(const char *month, int32_t *first, struct tl_why *why)
@@ -58,35 +58,35 @@ static enum tl_status month_read(const char *month, int32_t *first, struct tl_wh
 }
 
 /* Others may close a month at the same time, so the last one is read again in the transaction. */
-static enum tl_status begin(struct tl_journal *journal, struct tl_why *why)
+static enum tl_status begin(struct tl_daybook *daybook, struct tl_why *why)
 {
     enum tl_status status;
 
-    if (journal->records->apart) /* two copies of a closed month could not be merged */
+    if (daybook->records->apart) /* two copies of a closed month could not be merged */
         return tl_why_set(why, TL_ERR_DENIED,
                           "closed months are kept in the member's records, which are out of reach; "
                           "do this on the node's machine");
-    status = tl_closed_months_need(journal->records, why);
+    status = tl_closed_months_need(daybook->records, why);
     if (status == TL_OK) /* or what it takes from earlier releases would look new afterward */
-        status = tl_sightings_need(journal->records, why);
+        status = tl_sightings_need(daybook->records, why);
     if (status != TL_OK)
         return status;
-    tl_db_begin(journal->records->db);
-    journal->closed_through = tl_closed_through(journal->records);
+    tl_db_begin(daybook->records->db);
+    daybook->closed_through = tl_closed_through(daybook->records);
     return TL_OK;
 }
 
-static enum tl_status end(const struct tl_journal *journal, struct tl_sink *sink,
+static enum tl_status end(const struct tl_daybook *daybook, struct tl_sink *sink,
                           struct tl_why *why)
 {
-    enum tl_status status = tl_casebook_status(journal->book, why);
+    enum tl_status status = tl_casebook_status(daybook->book, why);
 
     if (status != TL_OK) {
-        tl_db_rollback(journal->records->db);
+        tl_db_rollback(daybook->records->db);
         return status;
     }
-    status = tl_records_commit(journal->records->db, why);
-    return status == TL_OK ? send(journal, sink, why) : status;
+    status = tl_records_commit(daybook->records->db, why);
+    return status == TL_OK ? send(daybook, sink, why) : status;
 }
 
 struct closing {
@@ -96,7 +96,7 @@ struct closing {
     const int32_t *days;
 };
 
-static void keep_line(void *host, const struct tl_journal_line *line)
+static void keep_line(void *host, const struct tl_daybook_line *line)
 {
     struct closing *c = host;
 
@@ -104,70 +104,70 @@ static void keep_line(void *host, const struct tl_journal_line *line)
     c->first = line->day < c->first ? line->day : c->first;
 }
 
-static void keep_interest(void *host, const struct tl_journal_interest *interest)
+static void keep_interest(void *host, const struct tl_daybook_interest *interest)
 {
     const struct closing *c = host;
 
     tl_closed_interest_put(c->records, c->days[interest->index], interest);
 }
 
-static void close_through(struct tl_journal *journal, int32_t last)
+static void close_through(struct tl_daybook *daybook, int32_t last)
 {
-    const int32_t since = journal->closed_through + 1;
-    struct closing c = {journal->records, tl_closed_last_place(journal->records), last, NULL};
+    const int32_t since = daybook->closed_through + 1;
+    struct closing c = {daybook->records, tl_closed_last_place(daybook->records), last, NULL};
     size_t count;
     int32_t *days;
 
-    tl_journal_each(journal, &(struct tl_journal_query){since, last, false}, keep_line, &c);
-    days = tl_month_ends(tl_journal_has_closed(journal) ? since : c.first, last, &count);
+    tl_daybook_each(daybook, &(struct tl_daybook_query){since, last, false}, keep_line, &c);
+    days = tl_month_ends(tl_daybook_has_closed(daybook) ? since : c.first, last, &count);
     c.days = days + 1;
-    tl_journal_interest_each(journal, c.days, count - 1u, keep_interest, &c);
+    tl_daybook_interest_each(daybook, c.days, count - 1u, keep_interest, &c);
     for (size_t i = 1; i < count; i++)
-        tl_closed_set_through(journal->records, days[i]);
+        tl_closed_set_through(daybook->records, days[i]);
     tl_mem_free(days);
-    journal->closed_through = last;
+    daybook->closed_through = last;
 }
 
 enum tl_status tl_month_close(struct tl_workspace *ws, const char *month, struct tl_sink *sink,
                               struct tl_why *why)
 {
-    struct tl_journal journal;
+    struct tl_daybook daybook;
     int32_t first;
     enum tl_status status = month_read(month, &first, why);
 
     if (status == TL_OK)
-        status = tl_journal_open(&journal, ws, why);
-    if (status == TL_OK && tl_month_last(first) > journal.book->closed_on)
+        status = tl_daybook_open(&daybook, ws, why);
+    if (status == TL_OK && tl_month_last(first) > daybook.book->closed_on)
         status = tl_why_field(why, TL_ERR_USAGE, "not_over",
                               "%s is not over, because its last business day is not closed", month);
     if (status == TL_OK)
-        status = begin(&journal, why);
+        status = begin(&daybook, why);
     if (status != TL_OK)
         return status;
-    if (tl_month_last(first) > journal.closed_through)
-        close_through(&journal, tl_month_last(first));
-    return end(&journal, sink, why);
+    if (tl_month_last(first) > daybook.closed_through)
+        close_through(&daybook, tl_month_last(first));
+    return end(&daybook, sink, why);
 }
 
 enum tl_status tl_month_reopen(struct tl_workspace *ws, const char *month, struct tl_sink *sink,
                                struct tl_why *why)
 {
-    struct tl_journal journal;
+    struct tl_daybook daybook;
     int32_t first;
     enum tl_status status = month_read(month, &first, why);
 
     if (status == TL_OK)
-        status = tl_journal_open(&journal, ws, why);
+        status = tl_daybook_open(&daybook, ws, why);
     if (status == TL_OK)
-        status = begin(&journal, why);
+        status = begin(&daybook, why);
     if (status != TL_OK)
         return status;
-    if (first <= journal.closed_through)
+    if (first <= daybook.closed_through)
         tl_warn(tl_workspace_listener(ws), NULL,
                 "late entries now count in their own months, so files that you took for %s or a "
                 "later month may no longer agree",
                 month);
-    tl_closed_forget(journal.records, first - 1);
-    journal.closed_through = tl_closed_through(journal.records);
-    return end(&journal, sink, why);
+    tl_closed_forget(daybook.records, first - 1);
+    daybook.closed_through = tl_closed_through(daybook.records);
+    return end(&daybook, sink, why);
 }

@@ -1,5 +1,5 @@
 /* Joins the closed months with the ledger: what differs about them becomes a later line. */
-#include "journal.h"
+#include "daybook.h"
 
 #include "closed.h"
 #include "postings.h"
@@ -13,37 +13,42 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum tl_status tl_journal_open_on(struct tl_journal *journal, struct tl_workspace *ws,
+enum tl_status tl_daybook_open_on(struct tl_daybook *daybook, struct tl_workspace *ws,
                                   struct tl_casebook *book, struct tl_why *why)
 {
-    const enum tl_status status = tl_workspace_records(ws, &journal->records, why);
+    const enum tl_status status = tl_workspace_records(ws, &daybook->records, why);
 
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot read which months are closed");
-    journal->book = book;
-    journal->closed_through = tl_closed_through(journal->records);
-    return tl_journal_status(journal, why);
+    daybook->book = book;
+    daybook->closed_through = tl_closed_through(daybook->records);
+    return tl_daybook_status(daybook, why);
 }
 
-enum tl_status tl_journal_open(struct tl_journal *journal, struct tl_workspace *ws,
+enum tl_status tl_daybook_open(struct tl_daybook *daybook, struct tl_workspace *ws,
                                struct tl_why *why)
 {
     struct tl_casebook *book;
     const enum tl_status status = tl_workspace_book(ws, &book, why);
 
-    return status == TL_OK ? tl_journal_open_on(journal, ws, book, why) : status;
+    return status == TL_OK ? tl_daybook_open_on(daybook, ws, book, why) : status;
 }
 
-enum tl_status tl_journal_status(const struct tl_journal *journal, struct tl_why *why)
+void tl_daybook_warn_apart(const struct tl_workspace *ws)
 {
-    const enum tl_status status = tl_casebook_status(journal->book, why);
-
-    return status == TL_OK ? tl_db_status(journal->records->db, why) : status;
+    tl_workspace_warn_apart(ws, "this report lacks fees, deposits and the closing of months");
 }
 
-bool tl_journal_has_closed(const struct tl_journal *journal)
+enum tl_status tl_daybook_status(const struct tl_daybook *daybook, struct tl_why *why)
 {
-    return journal->closed_through >= TL_DATE_MIN;
+    const enum tl_status status = tl_casebook_status(daybook->book, why);
+
+    return status == TL_OK ? tl_db_status(daybook->records->db, why) : status;
+}
+
+bool tl_daybook_has_closed(const struct tl_daybook *daybook)
+{
+    return daybook->closed_through >= TL_DATE_MIN;
 }
 
 /* What the closed months say about one posting, in all. */
@@ -58,9 +63,9 @@ struct stored {
 };
 
 struct walk {
-    const struct tl_journal *journal;
-    const struct tl_journal_query *query;
-    tl_journal_visit *visit;
+    const struct tl_daybook *daybook;
+    const struct tl_daybook_query *query;
+    tl_daybook_visit *visit;
     void *host;
     bool compares;
     struct stored *stored;
@@ -74,7 +79,7 @@ static uint64_t and_text(uint64_t hash, const char *text)
     return tl_fnv(hash, tl_bytes(text, strlen(text) + 1u));
 }
 
-static struct stored stored_of(const struct tl_journal_line *line, int64_t place)
+static struct stored stored_of(const struct tl_daybook_line *line, int64_t place)
 {
     const int32_t numbers[] = {line->dated, line->offset};
     const uint64_t names = and_text(and_text(TL_FNV_START, line->case_id), line->posting);
@@ -97,13 +102,13 @@ static int by_posting(const void *one, const void *other)
     return (a->posting > b->posting) - (a->posting < b->posting);
 }
 
-static void show(const struct walk *w, const struct tl_journal_line *line)
+static void show(const struct walk *w, const struct tl_daybook_line *line)
 {
     if (line->day >= w->query->since && line->day <= w->query->until)
         w->visit(w->host, line);
 }
 
-static void take_closed(void *host, const struct tl_journal_line *line, int64_t place)
+static void take_closed(void *host, const struct tl_daybook_line *line, int64_t place)
 {
     struct walk *w = host;
 
@@ -140,20 +145,20 @@ static void sum_stored(struct walk *w)
     w->count = last + 1u;
 }
 
-static void show_late(const struct walk *w, struct tl_journal_line *line, int32_t learned_on)
+static void show_late(const struct walk *w, struct tl_daybook_line *line, int32_t learned_on)
 {
-    const int32_t first_open = w->journal->closed_through + 1;
+    const int32_t first_open = w->daybook->closed_through + 1;
 
     line->day = learned_on != TL_DATE_NONE && learned_on > first_open ? learned_on : first_open;
     show(w, line);
 }
 
-static int32_t last_change(const struct walk *w, const struct tl_journal_line *line)
+static int32_t last_change(const struct walk *w, const struct tl_daybook_line *line)
 {
-    return tl_postings_recorded_on(w->journal->book, line->case_id, -1);
+    return tl_postings_recorded_on(w->daybook->book, line->case_id, -1);
 }
 
-static void show_difference(const struct walk *w, struct tl_journal_line line,
+static void show_difference(const struct walk *w, struct tl_daybook_line line,
                             const struct stored *was, int32_t seen_on)
 {
     const bool same_match = stored_of(&line, 0).match == was->match;
@@ -161,22 +166,22 @@ static void show_difference(const struct walk *w, struct tl_journal_line line,
     line.amount_minor -= was->amount_minor;
     line.fee_minor -= was->fee_minor;
     if (line.amount_minor != 0) {
-        line.change = TL_JOURNAL_AMOUNT;
+        line.change = TL_DAYBOOK_AMOUNT;
         show_late(w, &line, last_change(w, &line));
     } else if (line.fee_minor != 0 || !same_match) {
-        line.change = line.fee_minor != 0 ? TL_JOURNAL_FEE : TL_JOURNAL_MATCH;
+        line.change = line.fee_minor != 0 ? TL_DAYBOOK_FEE : TL_DAYBOOK_MATCH;
         show_late(w, &line, seen_on);
     }
 }
 
-static void take_posting(void *host, const struct tl_journal_line *line, int32_t seen_on)
+static void take_posting(void *host, const struct tl_daybook_line *line, int32_t seen_on)
 {
     struct walk *w = host;
-    struct tl_journal_line late = *line;
+    struct tl_daybook_line late = *line;
     struct stored now;
     struct stored *was;
 
-    if (line->dated > w->journal->closed_through) {
+    if (line->dated > w->daybook->closed_through) {
         show(w, line);
         return;
     }
@@ -189,43 +194,43 @@ static void take_posting(void *host, const struct tl_journal_line *line, int32_t
     }
     show_late(
         w, &late,
-        tl_postings_recorded_on(w->journal->book, line->case_id, line->offset ? -1 : line->leaf));
+        tl_postings_recorded_on(w->daybook->book, line->case_id, line->offset ? -1 : line->leaf));
 }
 
 /* The ledger forgets the postings of an invoice that is undone. */
-static void take_gone(void *host, const struct tl_journal_line *line, int64_t place)
+static void take_gone(void *host, const struct tl_daybook_line *line, int64_t place)
 {
     const struct walk *w = host;
-    struct tl_journal_line late = *line;
+    struct tl_daybook_line late = *line;
 
     (void)place;
-    late.change = TL_JOURNAL_AMOUNT;
+    late.change = TL_DAYBOOK_AMOUNT;
     late.amount_minor = -w->gone->amount_minor;
     late.fee_minor = -w->gone->fee_minor;
-    if (tl_postings_left(w->journal->book, line->case_id))
-        late.kind = TL_JOURNAL_TRANSFER;
+    if (tl_postings_left(w->daybook->book, line->case_id))
+        late.kind = TL_DAYBOOK_TRANSFER;
     show_late(w, &late, last_change(w, line));
 }
 
-void tl_journal_each(const struct tl_journal *journal, const struct tl_journal_query *query,
-                     tl_journal_visit *visit, void *host)
+void tl_daybook_each(const struct tl_daybook *daybook, const struct tl_daybook_query *query,
+                     tl_daybook_visit *visit, void *host)
 {
-    struct walk w = {.journal = journal,
+    struct walk w = {.daybook = daybook,
                      .query = query,
                      .visit = visit,
                      .host = host,
-                     .compares = query->until > journal->closed_through};
-    const struct tl_journal_query all_closed = {TL_DATE_MIN, journal->closed_through, query->money};
+                     .compares = query->until > daybook->closed_through};
+    const struct tl_daybook_query all_closed = {TL_DATE_MIN, daybook->closed_through, query->money};
 
-    tl_closed_each(journal->records, w.compares ? &all_closed : query, take_closed, &w);
+    tl_closed_each(daybook->records, w.compares ? &all_closed : query, take_closed, &w);
     if (!w.compares)
         return;
     sum_stored(&w);
-    tl_postings_each(journal, query, take_posting, &w);
+    tl_postings_each(daybook, query, take_posting, &w);
     for (size_t i = 0; i < w.count; i++) {
         w.gone = &w.stored[i];
         if (!w.gone->found && (w.gone->amount_minor != 0 || w.gone->fee_minor != 0))
-            tl_closed_at(journal->records, w.gone->place, take_gone, &w);
+            tl_closed_at(daybook->records, w.gone->place, take_gone, &w);
     }
     tl_mem_free(w.stored);
 }

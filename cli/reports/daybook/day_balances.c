@@ -18,7 +18,7 @@ static void add(struct shifting *s, const char *case_id, int64_t amount_minor)
     s->any = true;
 }
 
-static void take_line(void *host, const struct tl_journal_line *line)
+static void take_line(void *host, const struct tl_daybook_line *line)
 {
     struct shifting *s = host;
 
@@ -26,7 +26,7 @@ static void take_line(void *host, const struct tl_journal_line *line)
         add(s, line->case_id, -line->amount_minor);
 }
 
-static void take_interest(void *host, const struct tl_journal_interest *interest)
+static void take_interest(void *host, const struct tl_daybook_interest *interest)
 {
     add(host, interest->case_id, interest->amount_minor);
 }
@@ -45,25 +45,25 @@ static bool shift(void *host, const struct tl_receivable *found)
     return (s->query->nonzero && item.net_minor == 0) || s->visit(s->host, &item);
 }
 
-void tl_journal_receivables(const struct tl_journal *journal,
+void tl_daybook_receivables(const struct tl_daybook *daybook,
                             const struct tl_receivables_query *query, tl_receivable_visit *visit,
                             void *host)
 {
     const int32_t day = query->day;
-    struct shifting s = {query, NULL,  day <= journal->closed_through && day == tl_month_last(day),
+    struct shifting s = {query, NULL,  day <= daybook->closed_through && day == tl_month_last(day),
                          false, visit, host};
     struct tl_receivables_query all = *query;
 
-    if (!tl_journal_has_closed(journal)) {
-        tl_receivables_each(journal->book, query, visit, host);
+    if (!tl_daybook_has_closed(daybook)) {
+        tl_receivables_each(daybook->book, query, visit, host);
         return;
     }
     s.by_case = tl_json_object();
-    tl_journal_each(journal, &(struct tl_journal_query){day + 1, TL_DATE_MAX, false}, take_line,
+    tl_daybook_each(daybook, &(struct tl_daybook_query){day + 1, TL_DATE_MAX, false}, take_line,
                     &s);
     if (s.interest_is_stored)
-        tl_closed_interest_each(journal->records, day, 0, take_interest, &s);
+        tl_closed_interest_each(daybook->records, day, 0, take_interest, &s);
     all.also = s.any ? s.by_case : NULL;
-    tl_receivables_each(journal->book, &all, shift, &s);
+    tl_receivables_each(daybook->book, &all, shift, &s);
     tl_json_free(s.by_case);
 }

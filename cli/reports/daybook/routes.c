@@ -1,5 +1,5 @@
 /* Sums up the sightings of each payment. */
-#include "seen.h"
+#include "routes.h"
 
 #include "base/fnv.h"
 #include "base/mem.h"
@@ -19,7 +19,7 @@ struct row {
     char *deposit;
 };
 
-struct tl_seen {
+struct tl_daybook_routes {
     struct row *row; /* by key */
     size_t count;
     size_t cap;
@@ -41,7 +41,7 @@ static char *copy_of(const char *text)
 
 static void take(void *host, const struct tl_sighting *s)
 {
-    struct tl_seen *seen = host;
+    struct tl_daybook_routes *seen = host;
     char id[2 * TL_ID_BYTES + 1];
 
     tl_hex(id, tl_bytes(s->case_id.b, TL_ID_BYTES));
@@ -69,9 +69,9 @@ static int in_order(const void *one, const void *other)
     return strcmp(a->deposit != NULL ? a->deposit : "", b->deposit != NULL ? b->deposit : "");
 }
 
-struct tl_seen *tl_seen_load(struct tl_records *records)
+struct tl_daybook_routes *tl_daybook_routes_load(struct tl_records *records)
 {
-    struct tl_seen *seen = tl_mem_new(1, sizeof *seen);
+    struct tl_daybook_routes *seen = tl_mem_new(1, sizeof *seen);
 
     tl_sightings_where(records->db, "1 = 1", NULL, 0, &(struct tl_sighting_visitor){take, seen});
     if (seen->count != 0)
@@ -79,7 +79,7 @@ struct tl_seen *tl_seen_load(struct tl_records *records)
     return seen;
 }
 
-void tl_seen_free(struct tl_seen *seen)
+void tl_daybook_routes_free(struct tl_daybook_routes *seen)
 {
     for (size_t i = 0; i < seen->count; i++) {
         tl_mem_free(seen->row[i].reference);
@@ -89,7 +89,7 @@ void tl_seen_free(struct tl_seen *seen)
     tl_mem_free(seen);
 }
 
-static size_t first_with(const struct tl_seen *seen, uint64_t key)
+static size_t first_with(const struct tl_daybook_routes *seen, uint64_t key)
 {
     size_t low = 0;
 
@@ -104,7 +104,7 @@ static size_t first_with(const struct tl_seen *seen, uint64_t key)
     return low;
 }
 
-static const char *routes_text(struct tl_seen *seen, unsigned routes)
+static const char *routes_text(struct tl_daybook_routes *seen, unsigned routes)
 {
     size_t len = 0;
 
@@ -116,14 +116,14 @@ static const char *routes_text(struct tl_seen *seen, unsigned routes)
     return seen->routes;
 }
 
-static enum tl_sighting_kind sighted_as(const struct tl_journal_line *line)
+static enum tl_sighting_kind sighted_as(const struct tl_daybook_line *line)
 {
     if (strcmp(line->posting, "payment") == 0)
         return TL_SIGHTED_PAYMENT;
     return strcmp(line->posting, "refund") == 0 ? TL_SIGHTED_REFUND : TL_SIGHTED_REVERSAL;
 }
 
-int32_t tl_seen_describe(struct tl_seen *seen, struct tl_journal_line *line)
+int32_t tl_daybook_routes_describe(struct tl_daybook_routes *seen, struct tl_daybook_line *line)
 {
     const enum tl_sighting_kind kind = sighted_as(line);
     const uint64_t key = key_of(kind, line->case_id, line->reference);
@@ -140,7 +140,7 @@ int32_t tl_seen_describe(struct tl_seen *seen, struct tl_journal_line *line)
         line->reference = row->reference != NULL ? row->reference : line->reference;
         line->deposit = row->deposit != NULL ? row->deposit : line->deposit;
     }
-    line->fee_minor = line->change == TL_JOURNAL_AMOUNT ? -fee : fee;
+    line->fee_minor = line->change == TL_DAYBOOK_AMOUNT ? -fee : fee;
     line->routes = routes_text(seen, routes);
     return last;
 }
