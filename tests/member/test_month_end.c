@@ -78,11 +78,9 @@ static void an_open_month_takes_late_entries(void **state)
     start();
     morning("2070-07-03");
     bank("10 411.17 ORIG CO NAME:SHOP DESCR:A1");
-    if (count(inbox()) != 0)
-        tally("bank assign %s A1", text(inbox(), "0.entry"));
     tally("pay B1 222.92 --date 2070-06-25 --method check --ref CHK-1");
     tally("pay reverse B1 --ref CHK-1 --reason error");
-    tally("pay B1 222.29 --date 2070-06-25 --method check --ref CHK-1b --again");
+    tally("pay B1 222.29 --date 2070-06-25 --method check --ref CHK-1b");
     same(list(csv_rows(tally_prints(0, "report payments " JUNE " --csv")),
               "day invoice customer kind gross fee net currency"),
          "2070-06-23 A1 Ash payment 411.17 0.00 411.17 USD; "
@@ -246,7 +244,7 @@ static void step(struct history *h)
     else if (what == 8)
         tally_exits(ANY_EXIT, "reconcile undo %d --yes", 1 + n % 3);
     else
-        tally_exits(ANY_EXIT, "pay N%d %s --date %s --ref p%d --again", n, amount, day, h->steps);
+        tally_exits(ANY_EXIT, "pay N%d %s --date %s --ref p%d", n, amount, day, h->steps);
 }
 
 static void check(const struct history *h)
@@ -293,6 +291,8 @@ static void closed_months_stay_and_every_month_ties(void **state)
             check(&h);
         forget();
     }
+    print_message("%d months closed; %zu rows\n", h.closed, count(tally("report payments")));
+    expect(count(tally("report payments")) > 0, "nothing was paid");
     for (int month = 1; month <= h.closed; month++)
         free(h.figures[month]);
 }

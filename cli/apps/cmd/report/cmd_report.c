@@ -59,7 +59,7 @@ static enum tl_status write_file(struct tl_call *call, enum tl_report_kind repor
                                                .day_first = tl_opt_given(&call->args, "day-first")};
     uint8_t accounting;
     int64_t part = 0;
-    enum tl_status status;
+    enum tl_status status = TL_OK;
 
     if (report != TL_REPORT_PAYMENTS || call->out.format == TL_OUT_JSON)
         return tl_why_set(why, TL_ERR_USAGE,
@@ -68,8 +68,9 @@ static enum tl_status write_file(struct tl_call *call, enum tl_report_kind repor
                       &accounting))
         return tl_why_set(why, TL_ERR_USAGE, "--for takes quickbooks or xero");
     (void)tl_opt_given(&call->args, "book");
-    status =
-        tl_opt_between(&call->args, "part", (struct tl_bounds){1, TL_PAYMENTS_PARTS_MAX}, 0, &part);
+    if (tl_opt_given(&call->args, "part"))
+        status = tl_opt_between(&call->args, "part", (struct tl_bounds){1, TL_PAYMENTS_PARTS_MAX},
+                                0, &part);
     if (status == TL_OK)
         status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
     if (status == TL_OK)
