@@ -1128,6 +1128,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	```
 	aging (ageing)   balances by days past due, also --by customer
 	collected        money collected by month and by who received it
+	payments         each payment, return, refund, fee and write-off
+	roll-forward     from each month's opening balance to its closing aging
 	dso              days sales outstanding
 	roll-rates       how cases moved between aging buckets
 	cure             past-due cases that became current or were paid
@@ -1152,7 +1154,22 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	key with the audit right. Without that right, trial-balance and remittances show only your own accounts and
 	months.
 	docs/reference/reports.md defines each figure. --csv and --json give amounts in minor units and rates in basis
-	points.
+	points; payments and roll-forward have decimal amounts.
+
+*tally month*
+	Show which months are closed for your books.
+
+*tally month close* YYYY-MM
+	Fix a month's payments and balances for your books.
+
+	This closes all earlier months too. A later entry or correction for them then counts on the day it is
+	recorded, in the reports payments, roll-forward and aging --by. Load the month's last bank file and list
+	first.
+
+*tally month reopen* YYYY-MM
+	Let late entries count in their own month again.
+
+	This reopens all later months too. Files that you took for them may no longer agree.
 
 *tally remittance* [--month YYYY-MM] [--with MEMBER] [--record]
 	Show or record a month between agency and creditor.

@@ -18,7 +18,7 @@ def month_end_page(build, _):
         node, client = acme.node, server.client()
         node.run("invoice", "INV-1", "500.00", date=str(first), due=str(last), customer="K1", name="Alder", email="ap@example.com")
         node.run("pay", "INV-1", "120.50", date=str(last), method="check", ref="CHK-1")
-        client.post("/v1/months/close", 400, month=month)
+        client.post("/v1/months/close", 422, month=month)
         node.run("day", "close", until=str(last))
 
         rows = node.ask("report", "payments", **days)
@@ -44,6 +44,6 @@ def month_end_page(build, _):
         page.visitor.get("/money/month-end?since=soon", 422)
         paging.sign_in(server, "manager").get("/money/month-end").submit("Reopen").has("Open", "$370.50")
         expect(str(last) in json.dumps(client.post("/v1/months/close", month=month)), "the API closes it")
-        client.post("/v1/months/reopen", 400, month="March")
+        client.post("/v1/months/reopen", 422, month="March")
         client.post("/v1/months/reopen", month=month)
         same(node.ask("month"), {"may_close": str(last)}, "after reopening")
