@@ -10,7 +10,9 @@ static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json 
 {
     const struct tl_json *currency = tl_json_get(row, "currency");
 
-    (void)page;
+    /* A case that only holds credit has no name, and a customer's number may be one. */
+    if ((page->can & TL_CAN_PERSONAL) != 0 && tl_json_get(tl_json_get(to, "who"), "number") == NULL)
+        tl_desk_copy(to, row, "customer");
     tl_desk_copy(to, row, "case");
     tl_desk_date(to, row, "paid_on");
     tl_json_set(to, "minor", tl_say("%lld", (long long)tl_json_get_int(row, "amount_minor")));
