@@ -153,10 +153,11 @@ struct tl_json *tl_overpayments_find(struct tl_card_session *k, const char *debt
     const struct tl_cell cell = debt != NULL   ? tl_cell_text(debt)
                                 : request->all ? tl_cell_int(INT32_MIN)
                                                : tl_cell_int(tl_today() - TL_OVERPAYMENT_DAYS);
-    struct tl_casebook *book = NULL;
+    struct tl_casebook *book;
 
-    if (tl_card_session_ok(k))
-        k->status = tl_workspace_book(k->ws, &book, k->why);
+    if (!tl_card_session_ok(k))
+        return f.rows;
+    k->status = tl_workspace_book(k->ws, &book, k->why);
     if (k->status != TL_OK)
         return f.rows;
     tl_db_each(book->db, debt != NULL ? OVERPAID("c.case_id = ?") : SINCE, &cell, 1,
