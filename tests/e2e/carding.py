@@ -48,7 +48,7 @@ class Shop:
     def go(self, day, hour=15):
         """To that hour in UTC.  A node doubts a clock that jumps by two weeks."""
         self.day = day
-        self.ahead = datetime.datetime.combine(self.date(day), datetime.time(hour), datetime.UTC).timestamp() - time.time()
+        self.ahead = datetime.datetime.combine(self.date(day), datetime.time(), datetime.UTC).timestamp() + hour * 3600 - time.time()
         with self.clock.open("r+b") as page:
             page.write(HEAD.pack(int(self.ahead * 1000), 0))
 

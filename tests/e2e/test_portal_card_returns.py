@@ -16,7 +16,7 @@ def note_of(s, number):
 def refills_the_debt_that_was_charged_back(s):
     url = page_for(s, A1="400", A2="400")
     s.node.run("pay", "A1", "400")
-    payment = s.processor.pay(url)
+    payment = s.processor.pay(url, faster=True)
     s.processor.refund(payment, 40000)
     dispute = s.processor.charge_back(payment, 40000)
     s.owes("A2", 40000)
@@ -28,7 +28,7 @@ def refills_the_debt_that_was_charged_back(s):
 def refunds_credit_once(s):
     urls = [page_for(s, B1="400") for _ in range(2)]
     for url in urls:
-        s.processor.pay(url)
+        s.processor.pay(url, faster=True)
     s.portal.stop()
     s.node.run("card", "refund", name_of(s, urls[0]))
     said = s.node.run("card", "refund", name_of(s, urls[1]), check=False).stderr
@@ -54,10 +54,10 @@ def keeps_disputed_shares(s):
     s.node.run("pay", "H1", "400")
     for number in ("G2", "H2"):
         s.node.run("dispute", number)
-    s.processor.charge_back(s.processor.pay(g), 2000)
+    s.processor.charge_back(s.processor.pay(g, faster=True), 2000)
     said = s.node.run("card", "close", name_of(s, g)).stderr
     expect("50.00 USD still waits" in said, said)
-    s.processor.refund(s.processor.pay(h), 40000)
+    s.processor.refund(s.processor.pay(h, faster=True), 40000)
     s.owes("H1", 0)
     for number in ("G2", "H2"):
         s.node.run("dispute", "resolve", number, "withdrawn")

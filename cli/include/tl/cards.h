@@ -58,8 +58,10 @@ struct tl_card_shares {
     struct tl_card_share item[TL_CARD_DEBTS_MAX];
     size_t count;
 };
-/* TL_ERR_REFUSED: a debt is not the member's to collect, is disputed and one of several, or has
- * less undisputed than its share.  TL_ERR_RANGE: the sum is too small or too large. */
+/* It expires the debts' other pages.  TL_ERR_CONFLICT: one of those may have been paid.
+ * TL_ERR_REFUSED: a debt is
+ * not the member's to collect, is disputed and one of several, or has less undisputed than its
+ * share.  TL_ERR_RANGE: the sum is too small or too large. */
 TL_MUST_USE enum tl_status tl_card_checkout(struct tl_workspace *ws,
                                             const struct tl_processor *processor,
                                             const struct tl_card_visit *visit,
@@ -77,14 +79,14 @@ TL_MUST_USE enum tl_status tl_card_checkout_id(struct tl_workspace *ws, const ch
  * the page can still be completed. It needs no node.  TL_ERR_NOT_FOUND. */
 TL_MUST_USE enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id,
                                            struct tl_json **out, struct tl_why *why);
-/* tl_card_or_debit_coming gives a debt's part of the portal's payments that are on their way to the
- * ledger, and its bank debits that are in a file and not posted. */
-TL_MUST_USE enum tl_status tl_card_or_debit_coming(struct tl_workspace *ws,
-                                                   const struct tl_id *case_id, int64_t *minor,
-                                                   struct tl_why *why);
-/* tl_card_held gives its part of the money that was received and is not posted. */
-TL_MUST_USE enum tl_status tl_card_held(struct tl_workspace *ws, const struct tl_id *case_id,
-                                        int64_t *minor, struct tl_why *why);
+/* What a debtor is told of the money that a debt's balance lacks. */
+struct tl_money_on_way {
+    int64_t coming_minor; /* by card, bank payment or debit */
+    int64_t held_minor;   /* received, and not posted */
+    bool in_inbox;        /* a bank receipt may be the debtor's; its amount may be another's */
+};
+TL_MUST_USE enum tl_status tl_money_on_way(struct tl_workspace *ws, const struct tl_id *case_id,
+                                           struct tl_money_on_way *out, struct tl_why *why);
 
 /* ---- events ---- */
 

@@ -74,7 +74,9 @@ static bool take_standing(void *host, const struct tl_db_row *row)
 }
 
 #define FLAG(condition) ", CASE WHEN " condition " THEN 1 ELSE 0 END"
-#define MONEY_WAITS     TL_BOOK_MONEY_WAITS("c.case_id", "n.customer")
+#define MONEY_WAITS                                                                                \
+    TL_BOOK_MONEY_WAITS("c.case_id", "n.customer")                                                 \
+    " OR x.waits_for = 'payment_on_way' OR " TL_BOOK_MONEY_ON_WAY("c.case_id")
 #define STANDING                                                                                   \
     "SELECT c.record, c.case_id" FLAG("c.ended <> 0 OR c.holder <> p.member")                      \
         FLAG("c.disputes > 0") FLAG("x.waits_for IN ('promise', 'plan', 'settlement')")            \

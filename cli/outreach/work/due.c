@@ -9,6 +9,7 @@
 
 #include "base/filed_number.h"
 #include "base/mem.h"
+#include "book/money_waits.h"
 #include "book/table.h"
 #include "records/labels.h"
 
@@ -438,8 +439,9 @@ void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const cha
                      " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
                      " (c.days_past_due > 0 OR c.due_on = p.closed_on)"
                      " AND NOT EXISTS (SELECT 1 FROM next_step x WHERE x.case_id ="
-                     " c.case_id AND (x.says_paid_until > p.closed_on OR (x.waiting <> 0 AND"
-                     " x.waits_for = 'promise'))) ORDER BY n.number || ''",
+                     " c.case_id AND (x.says_paid_until > p.closed_on OR x.waits_for ="
+                     " 'payment_on_way' OR (x.waiting <> 0 AND x.waits_for = 'promise'))) AND "
+                     "NOT " TL_BOOK_MONEY_ON_WAY("c.case_id") " ORDER BY n.number || ''",
          customer, hex);
 }
 

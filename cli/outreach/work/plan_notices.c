@@ -10,6 +10,7 @@
 #include "book/rows.h"
 #include "book/table.h"
 #include "records/labels.h"
+#include "records/on_way.h"
 
 #include "tl/facets.h"
 #include "tl/menu.h"
@@ -40,23 +41,6 @@ struct notice {
 static int64_t within(int64_t amount, int64_t most)
 {
     return amount < 0 ? 0 : amount < most ? amount : most;
-}
-
-/* Counts the debt's card payments since a day that meet a condition (cards/store.c). */
-#define CARDS                                                                                      \
-    "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout WHERE s.case_id"  \
-    " = ? AND c.made_s >= ? AND "
-#define ON_ITS_WAY CARDS "(c.state = 1 OR c.due <> c.done)"
-
-static bool has_card(const struct finding *f, const struct tl_case *c, const char *sql,
-                     int32_t since_on)
-{
-    struct tl_db *db = f->o->records->db;
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &c->id),
-                                    tl_cell_int((int64_t)since_on * 86400)};
-
-    return tl_db_has(db, "card_share") && tl_db_number(db, sql, cells, 2, 0) > 0;
 }
 
 /* The debtor must not be told to send nothing, unless the payment will be taken. */
@@ -103,7 +87,7 @@ static bool is_declined_again(const struct finding *f, const struct tl_case *c, 
 /* Of a payment whose day has come. */
 static enum tl_plan_news news_of(const struct finding *f, const struct tl_case *c, int32_t due_on)
 {
-    if (due_on + NEWS_DAYS < f->today || has_card(f, c, ON_ITS_WAY, due_on - NEWS_DAYS))
+    if (due_on + NEWS_DAYS < f->today)
         return TL_PLAN_NO_NEWS;
     if (was_declined(f, due_on))
         return TL_PLAN_DECLINED;
@@ -174,6 +158,7 @@ static void add_running(const struct finding *f, const struct tl_case *c)
 {
     const struct tl_installments list = tl_installments_of(f->o->book, c);
     int64_t left = tl_case_owed(c, f->today - 1);
+    int64_t on_way = tl_on_way_minor(f->o->records, &c->id, TL_ON_WAY_ANY);
     struct notice missed = {.news = TL_PLAN_NO_NEWS};
     struct notice coming = {.news = TL_PLAN_NO_NEWS};
     const struct notice failed = failed_notice(f, c);
@@ -189,6 +174,9 @@ static void add_running(const struct finding *f, const struct tl_case *c)
         left -= open;
         if (open == 0 || tl_plan_deferred(c, i))
             continue;
+        on_way -= open;
+        if (on_way >= 0)
+            continue;
         if (part->due_on > f->today)
             coming = (struct notice){TL_PLAN_COMING, part->due_on, open};
         else
@@ -199,7 +187,7 @@ static void add_running(const struct finding *f, const struct tl_case *c)
     if (failed.news != TL_PLAN_NO_NEWS &&
         ((automatic_most(f, c) > 0 && add(f, c, coming)) || add(f, c, failed)))
         return;
-    if (!add(f, c, missed) && !has_card(f, c, ON_ITS_WAY, f->today - NEWS_DAYS))
+    if (!add(f, c, missed))
         (void)add(f, c, coming);
 }
 
@@ -244,7 +232,8 @@ static bool take_case(void *host, const struct tl_db_row *row)
         return true;
     if (c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT)
         add_running(f, &c);
-    else if (!add(f, &c, failed_notice(f, &c)) && ended_on != TL_DATE_NONE)
+    else if (!add(f, &c, failed_notice(f, &c)) && ended_on != TL_DATE_NONE &&
+             tl_on_way_minor(f->o->records, &c.id, TL_ON_WAY_ANY) == 0)
         (void)add(f, &c, (struct notice){TL_PLAN_ENDED, ended_on, tl_case_owed(&c, f->today - 1)});
     return true;
 }

@@ -1,6 +1,7 @@
 /* The steps that every operation on the register takes. */
 #include "bank_session.h"
 
+#include "autopay/started_payments.h"
 #include "base/today.h"
 #include "client/names.h"
 #include "records/register.h"
@@ -102,6 +103,8 @@ enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *
     if (status == TL_OK)
         status = tl_why_wrap(why, tl_bank_session_post(b, why),
                              "the register has the entries, and the next run posts the rest");
+    if (status == TL_OK)
+        tl_started_payments_try(b->ws, TL_ON_WAY_RECEIPT);
     if (status == TL_OK && reopens)
         tl_customer_holds_extend(b->ws);
     return status;

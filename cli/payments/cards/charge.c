@@ -12,12 +12,14 @@
 #include "base/moment.h"
 #include "base/today.h"
 #include "records/labels.h"
+#include "records/on_way.h"
 #include "records/restores.h"
 
 #include <string.h>
 
 #define LOOK_S        3600
 #define DOUBLINGS_MAX 5u
+#define SOON_S        60 /* after a page that may have been paid */
 /* A day has begun for every debtor once it has begun in American Samoa. */
 #define LAST_ZONE_MIN (-11 * 60)
 
@@ -28,12 +30,16 @@
 #define USD                  840
 #define CAD                  124
 
-/* `charges` and `unposted` are read before the debt.  So a payment that is posted meanwhile counts
- * twice rather than not at all, and a charge that another program makes meanwhile is noticed. */
+/* `charges` and what is on its way are read before the debt.  So a payment that is posted meanwhile
+ * counts twice rather than not at all, and a charge that another program makes meanwhile is
+ * noticed. */
 struct charging {
     const struct tl_mandate *m;
     int64_t charges;
     int64_t unposted;
+    int64_t in_inbox;
+    bool had_page;
+    bool waits; /* for a page */
     struct tl_autopay_debt *debt;
 };
 
@@ -118,9 +124,8 @@ static void find_try(struct tl_card_session *k, const struct charging *ch, int32
     }
 }
 
-/* A stop that was stored before this transaction wins. */
-static void intend(struct tl_card_session *k, const struct charging *ch, const char *id,
-                   int64_t amount)
+/* A stop or a page that was stored before this transaction wins. */
+static void intend(struct tl_card_session *k, struct charging *ch, const char *id, int64_t amount)
 {
     const struct tl_mandate *m = ch->m;
     struct tl_checkout checkout = {.debtor = m->debtor, .automatic = true, .live = m->live};
@@ -131,7 +136,9 @@ static void intend(struct tl_card_session *k, const struct charging *ch, const c
     checkout.course.share[checkout.course.shares++] =
         (struct tl_course_share){.case_id = m->case_id, .amount_minor = amount};
     tl_db_begin(k->db);
-    if (charges_of(k, m) == ch->charges &&
+    ch->waits = ch->had_page || tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY(PAGE)) > 0;
+    if (!ch->waits && charges_of(k, m) == ch->charges &&
+        tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY_SURE) <= ch->unposted &&
         tl_db_number(k->db, "SELECT state FROM card_mandate WHERE id = ?",
                      TL_CELLS(tl_cell_text(m->id)), -1) == TL_MANDATE_ACTIVE) {
         tl_checkout_insert(k, &checkout);
@@ -253,7 +260,14 @@ static void tell_not_tried(struct tl_card_session *k, const struct tl_mandate *m
     tell_uncharged(k, m, id, due_on, not_tried);
 }
 
-static void charge(struct tl_card_session *k, const struct charging *ch)
+/* A receipt may be another debt's, so it never makes a charge smaller. */
+static bool may_be_received(const struct charging *ch, int64_t amount)
+{
+    return ch->in_inbox > 0 && (ch->in_inbox >= amount ||
+                                amount > ch->debt->plan.owed_minor - ch->unposted - ch->in_inbox);
+}
+
+static void charge(struct tl_card_session *k, struct charging *ch)
 {
     const struct tl_mandate *m = ch->m;
     const int64_t today = day_begun(k->now_s, m->currency);
@@ -272,7 +286,8 @@ static void charge(struct tl_card_session *k, const struct charging *ch)
     in_time = part->due_on + TL_MANDATE_LATE_DAYS >= today;
     find_try(k, ch, part->due_on, id);
     first = !tl_checkout_load(k, id, &checkout);
-    if (first && tl_card_session_ok(k) && amount >= TL_CARD_LEAST_MINOR) {
+    if (first && tl_card_session_ok(k) && amount >= TL_CARD_LEAST_MINOR &&
+        !may_be_received(ch, amount)) {
         if (may_be_lost(k, m, id, part->due_on))
             tell_uncharged(k, m, id, part->due_on, in_doubt);
         else if (may_be_listed(&ch->debt->plan, part))
@@ -329,26 +344,43 @@ static void end(struct tl_card_session *k, const struct tl_mandate *m,
     tl_card_session_commit(k);
 }
 
+/* True: a charge is due, and waits for an open page. */
+static bool look(struct tl_card_session *k, const struct tl_mandate *m)
+{
+    struct charging ch = {.m = m};
+    bool live = false;
+
+    k->status = k->processor->kind->is_live(k->processor, &live, k->why);
+    ch.charges = charges_of(k, m);
+    ch.had_page = tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY(PAGE)) > 0;
+    ch.unposted = tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY_SURE);
+    ch.in_inbox = tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY(RECEIPT));
+    ch.debt = tl_autopay_debt_new(k, &m->case_id);
+    if (!ch.debt->authorized || strcmp(ch.debt->mandate, m->id) != 0) { /* revoked or replaced */
+        (void)tl_card_session_write(k, "UPDATE card_mandate SET state = 2 WHERE id = ?",
+                                    TL_CELLS(tl_cell_text(m->id)));
+    } else if (!ch.debt->ours || tl_mandate_is_outlived(m, ch.debt)) {
+        /* Under older rules, a payment that was started in time brings a broken plan back. */
+        if (!ch.debt->ours || ch.debt->plan.count > 0 || ch.unposted == 0)
+            end(k, m, ch.debt);
+    } else if (!ch.debt->held && live == m->live && tl_card_session_ok(k)) {
+        charge(k, &ch);
+    }
+    tl_mem_free(ch.debt);
+    return ch.waits;
+}
+
 void tl_mandate_charge(struct tl_card_session *k, const char *id)
 {
     struct tl_mandate m;
-    struct charging ch = {.m = &m};
-    bool live = false;
+    bool waits;
 
     if (!tl_mandate_load(k, id, &m) || m.state != TL_MANDATE_ACTIVE)
         return;
-    k->status = k->processor->kind->is_live(k->processor, &live, k->why);
-    ch.charges = charges_of(k, &m);
-    ch.unposted = tl_card_unposted(k, &m.case_id);
-    ch.debt = tl_autopay_debt_new(k, &m.case_id);
-    if (!ch.debt->authorized || strcmp(ch.debt->mandate, id) != 0) /* revoked or replaced */
-        (void)tl_card_session_write(k, "UPDATE card_mandate SET state = 2 WHERE id = ?",
-                                    TL_CELLS(tl_cell_text(id)));
-    else if (!ch.debt->ours || tl_mandate_is_outlived(&m, ch.debt))
-        end(k, &m, ch.debt);
-    else if (!ch.debt->held && live == m.live && tl_card_session_ok(k))
-        charge(k, &ch);
-    tl_mem_free(ch.debt);
-    (void)tl_card_session_write(k, "UPDATE card_mandate SET again_s = ? WHERE id = ?",
-                                TL_CELLS(tl_cell_int(k->now_s + LOOK_S), tl_cell_text(id)));
+    waits = look(k, &m);
+    if (waits && tl_pages_expire(k, &m.case_id))
+        waits = look(k, &m);
+    (void)tl_card_session_write(
+        k, "UPDATE card_mandate SET again_s = ? WHERE id = ?",
+        TL_CELLS(tl_cell_int(k->now_s + (waits ? SOON_S : LOOK_S)), tl_cell_text(id)));
 }

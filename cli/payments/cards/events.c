@@ -2,6 +2,7 @@
 #include "failure.h"
 #include "mandate.h"
 
+#include "autopay/started_payments.h"
 #include "base/moment.h"
 #include "base/tell.h"
 #include "base/today.h"
@@ -90,6 +91,8 @@ static void take_up_now(const struct tl_card_session *stored, const struct tl_ca
     for (size_t i = 0; i < tl_json_count(ids); i++)
         take_up(&k, tl_json_chars(tl_json_at(ids, i)));
     tl_json_free(ids);
+    if (tl_card_session_ok(&k) && (fact->kind == TL_FACT_PENDING || fact->kind == TL_FACT_FAILED))
+        k.status = tl_started_payments_tell(k.ws, TL_ON_WAY_PENDING, &why);
     if (!tl_card_session_ok(&k))
         tl_warn(tl_workspace_listener(k.ws), NULL, "a card event is stored, but not posted yet: %s",
                 why.text);

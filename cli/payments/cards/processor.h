@@ -65,7 +65,9 @@ struct tl_processor_kind {
     enum tl_status (*is_live)(const struct tl_processor *p, bool *live, struct tl_why *why);
     /* A hosted page that takes a payment; or, without an amount, saves a card. */
     enum tl_status (*page)(const struct tl_processor *p, const struct tl_card_order *order,
-                           char url[TL_CARD_URL], struct tl_why *why);
+                           char url[TL_CARD_URL], char session[TL_CARD_NAME], struct tl_why *why);
+    /* TL_OK: nobody has paid on that page, and nobody can.  TL_ERR_REFUSED: it is not open. */
+    enum tl_status (*expire)(const struct tl_processor *p, const char *session, struct tl_why *why);
     /* Only an event says that it is paid.  It sets *failure if this request charged nothing. Unless
      * it also returns TL_ERR_REFUSED, an earlier request with that id may have. */
     enum tl_status (*charge)(const struct tl_processor *p, const struct tl_card_order *order,

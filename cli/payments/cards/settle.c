@@ -115,9 +115,10 @@ static void intend(struct tl_card_session *k, const struct tl_checkout *checkout
     tl_card_session_commit(k);
 }
 
-static void add_step(struct tl_action_session *a, const struct tl_course *c,
+static void add_step(struct tl_action_session *a, const struct tl_checkout *checkout,
                      const struct tl_course_entry *entry, struct tl_act_step step)
 {
+    const struct tl_course *c = &checkout->course;
     union tl_body body = {.refund = {entry->amount_minor}};
 
     if (entry->type == TL_ENTRY_PAYMENT)
@@ -129,6 +130,8 @@ static void add_step(struct tl_action_session *a, const struct tl_course *c,
             .payment = tl_bytes_str(step.ref),
             .reason = entry->cause == TL_CAUSE_REFUND ? TL_REVERSAL_ERROR : TL_REVERSAL_CHARGEBACK};
     a->on = tl_card_day(entry->at_s);
+    if (entry->type == TL_ENTRY_PAYMENT && entry->at_s == c->at_s[TL_CAUSE_PAYMENT])
+        a->on = tl_card_payment_day(a, &step, tl_card_day(checkout->made_s), a->on);
     tl_act_add(a, step, &body);
 }
 
@@ -151,7 +154,7 @@ static size_t look_up(struct tl_action_session *a, struct tl_checkout *checkout,
             e->outcome = TL_OUTCOME_DENIED;
         lacking += e->outcome == TL_OUTCOME_INTENDED;
         if (e->outcome == TL_OUTCOME_INTENDED && add)
-            add_step(a, c, e, step);
+            add_step(a, checkout, e, step);
     }
     return lacking;
 }

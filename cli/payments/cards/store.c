@@ -10,7 +10,8 @@
 
 /* In card_checkout, the columns from `state` to `closed_minor` repeat what facts and entries add up
  * to, for lists.  card_mandate, card_stop, card_basis: mandate.h.  card_failure repeats why a
- * payment failed, for autopay/failures.h; `back_minor` is 0 unless it was paid first. */
+ * payment failed, for autopay/failures.h; `back_minor` is 0 unless it was paid first.
+ * card_page: open_pages.c. */
 static const char *const steps[] = {
     "CREATE TABLE card_checkout (id TEXT PRIMARY KEY, message TEXT NOT NULL, debtor INTEGER NOT"
     " NULL, automatic INTEGER NOT NULL, live INTEGER NOT NULL, currency INTEGER NOT NULL, made_s"
@@ -56,7 +57,10 @@ static const char *const steps[] = {
     "INSERT INTO card_failure SELECT c.id, CASE WHEN c.automatic = 1 THEN 1 ELSE 4 END, "
     "max(f.at_s),"
     " 0 FROM card_checkout c JOIN card_fact f ON f.ours = c.id AND f.kind = 4 WHERE c.state = 3"
-    " GROUP BY c.id, c.automatic;"};
+    " GROUP BY c.id, c.automatic;",
+    ("CREATE TABLE card_page (checkout TEXT PRIMARY KEY, session TEXT NOT NULL, left_minor INTEGER"
+     " NOT NULL, ending INTEGER NOT NULL);"
+     "CREATE INDEX card_checkout_unpaid ON card_checkout (state, made_s) WHERE state < 2;")};
 static const struct tl_records_part part = {"cards", steps, sizeof steps / sizeof steps[0]};
 
 /* ---- an operation ---- */

@@ -213,7 +213,7 @@ static void ask_to_pay(const struct tl_card_order *order, struct call *c)
 }
 
 static enum tl_status page(const struct tl_processor *p, const struct tl_card_order *order,
-                           char url[TL_CARD_URL], struct tl_why *why)
+                           char url[TL_CARD_URL], char session[TL_CARD_NAME], struct tl_why *why)
 {
     struct call c = {.path = "/v1/checkout/sessions", .once = order->id};
     enum tl_status status = TL_OK;
@@ -228,7 +228,25 @@ static enum tl_status page(const struct tl_processor *p, const struct tl_card_or
     field(&c, "cancel_url", order->visit->quit_url);
     field(&c, "success_url", order->visit->back_url);
     escape(&c, order->id);
-    return status == TL_OK ? ask(p, &c, "url", url, why) : status;
+    if (status == TL_OK)
+        status = send_call(p, &c, why);
+    if (status == TL_OK && !tl_stripe_read_page(c.answer, url, session))
+        status = tl_why_set(why, TL_ERR_ENCODING, "the card processor's answer is not a page");
+    tl_json_free(c.answer);
+    return status;
+}
+
+/* After an answer was lost, the key brings the same one again, and not a refusal. */
+static enum tl_status expire(const struct tl_processor *p, const char *session, struct tl_why *why)
+{
+    char path[TL_CARD_NAME + 32u];
+    char once[80];
+    char id[TL_CARD_URL];
+    struct call c = {.path = path, .once = once};
+
+    (void)snprintf(path, sizeof path, "/v1/checkout/sessions/%s/expire", session);
+    (void)snprintf(once, sizeof once, "%.64s-expire", session);
+    return ask(p, &c, "id", id, why);
 }
 
 static enum tl_status charge(const struct tl_processor *p, const struct tl_card_order *order,
@@ -345,6 +363,7 @@ const struct tl_processor_kind tl_stripe = {.name = "stripe",
                                             .version = TL_STRIPE_VERSION,
                                             .is_live = is_live,
                                             .page = page,
+                                            .expire = expire,
                                             .charge = charge,
                                             .refund = refund,
                                             .forget = forget,

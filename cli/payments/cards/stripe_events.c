@@ -138,6 +138,17 @@ static bool read_session(const struct tl_json *session, struct tl_card_fact *fac
            money_read(fact, session, "amount_total");
 }
 
+bool tl_stripe_read_page(const struct tl_json *page, char url[TL_CARD_URL],
+                         char session[TL_CARD_NAME])
+{
+    const char *text = tl_json_get_str(page, "url");
+
+    if (text[0] == '\0' || strlen(text) >= TL_CARD_URL)
+        return false;
+    (void)memcpy(url, text, strlen(text) + 1u);
+    return name_read(session, page, "id");
+}
+
 /* Only automatic charges have the mark: on the hosted page a declined card is not the end. */
 static bool read_intent(const struct tl_json *intent, struct tl_card_fact *fact)
 {

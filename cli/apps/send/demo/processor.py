@@ -70,6 +70,7 @@ class Processor:
         self.declines: Callable[[Thing], bool | str] = lambda payment: False  # or the decline code
         self.faults: list[str] = []  # for the next POSTs: "down" does nothing; "lost" does it, and answers 500
         self.refusal: Rejected | None = None  # of every new POST, as when the merchant's account is at fault
+        self.before_expiry: Callable[[Thing], object] = lambda session: None  # may pay, and so win the race
         self.things: dict[str, Thing] = {}
         self.events: list[Thing] = []
         self.requests: list[tuple[str, dict[str, str]]] = []
@@ -136,11 +137,13 @@ class Processor:
     def session(self, url: str) -> Thing:
         return self.things[url.rsplit("/", 1)[-1]]
 
-    def pay(self, url: str, by_bank: bool = False) -> Thing:
-        """Completes the page.  Gives the payment, or the saved card.  A bank payment is pending until `clear`."""
+    def pay(self, url: str, by_bank: bool = False, faster: bool = False) -> Thing:
+        """Completes the page.  Gives the payment, or the saved card.  A bank payment is pending until `clear`.
+
+        With `faster`, the payer counts as having come before a request that expired the page."""
         session = self.session(url)
         with self.lock:
-            need(session["status"] == "open" and self.now() < session["expires_at"], "session_expired")
+            need(session["status"] in (("open", "expired") if faster else ("open",)) and self.now() < session["expires_at"], "session_expired")
             session["status"] = "complete"
         if session["mode"] == "setup":
             card = self.make("pm", "payment_method", customer=session["customer"])
@@ -224,6 +227,15 @@ class Processor:
         session["url"] = f"{self.url}/pay/{session['id']}"
         return session
 
+    def expire(self, session: Thing) -> Thing:
+        self.before_expiry(session)
+        with self.lock:
+            need(session["status"] == "open", "checkout_session_not_open")
+            session["status"] = "expired"
+        # The portal waits for this answer, and may not take an event meanwhile.
+        threading.Thread(target=self.tell, args=("checkout.session.expired", session), daemon=True).start()
+        return session
+
     def charge(self, form: dict[str, str]) -> Thing:
         need(self.things[form["payment_method"]]["customer"] == form["customer"], "resource_missing")
         payment = self.make("pi", "payment_intent", amount=int(form["amount"]), currency=form["currency"], amount_received=0,
@@ -239,6 +251,8 @@ class Processor:
     def act(self, path: str, form: dict[str, str]) -> Thing:
         if path == "/v1/checkout/sessions":
             return self.open_session(form)
+        if path.startswith("/v1/checkout/sessions/") and path.endswith("/expire"):
+            return self.expire(self.things[path.split("/")[4]])
         if path == "/v1/customers":
             return self.make("cus", "customer")
         if path == "/v1/payment_intents":

@@ -37,8 +37,8 @@ static struct tl_json *total_of(const struct tl_json *debts)
 static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt)
 {
     struct tl_json *words = tl_portal_debt_words(page, debt);
+    struct tl_money_on_way money;
     int64_t currency;
-    int64_t minor;
     struct tl_id id;
 
     tl_json_set(words, "failed", tl_portal_failure_words(page, debt));
@@ -46,10 +46,14 @@ static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt
         !tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_get(debt, "case"))) ||
         !tl_json_number(tl_json_get(debt, "currency"), &currency))
         return words;
-    if (tl_card_or_debit_coming(page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK && minor > 0)
-        tl_json_set(words, "coming", tl_say_money(minor, currency));
-    if (tl_card_held(page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK && minor > 0)
-        tl_json_set(words, "held", tl_say_money(minor, currency));
+    if (tl_money_on_way(page->ws, &id, &money, &(struct tl_why){0}) != TL_OK)
+        return words;
+    if (money.coming_minor > 0)
+        tl_json_set(words, "coming", tl_say_money(money.coming_minor, currency));
+    if (money.held_minor > 0)
+        tl_json_set(words, "held", tl_say_money(money.held_minor, currency));
+    if (money.in_inbox)
+        tl_json_set(words, "in_inbox", tl_json_bool(true));
     return words;
 }
 

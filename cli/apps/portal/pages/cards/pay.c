@@ -144,12 +144,14 @@ static void warn_of_coming(struct choice *c)
 
     for (size_t i = 0; i < c->debts; i++) {
         const struct tl_id id = id_of(c->debt[i]);
-        int64_t minor = 0;
+        struct tl_money_on_way money;
 
-        if (tl_card_or_debit_coming(c->page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK)
-            sum += minor;
-        if (tl_card_held(c->page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK)
-            held += minor;
+        if (tl_money_on_way(c->page->ws, &id, &money, &(struct tl_why){0}) != TL_OK)
+            continue;
+        sum += money.coming_minor;
+        held += money.held_minor;
+        if (money.in_inbox)
+            tl_json_set(c->page->data, "in_inbox", tl_json_bool(true));
     }
     tl_portal_credit_show(c->page);
     if (held > 0)
@@ -521,6 +523,13 @@ static void confirm(struct tl_page *page)
         tl_paying_go(page, &hosted);
     } else if (status == TL_ERR_REFUSED || status == TL_ERR_RANGE) {
         fail(&c, NULL, changed_words(page));
+        show_form(&c);
+    } else if (status == TL_ERR_CONFLICT) {
+        fail(
+            &c, NULL,
+            TL_IN(
+                page, "Your last payment may have gone through. Check your balance in 15 minutes.",
+                "Es posible que su último pago se haya realizado. Revise su saldo en 15 minutos."));
         show_form(&c);
     } else {
         (void)tl_page_fail(page, status, &why);
