@@ -6,6 +6,11 @@
 
 #define BOOKS "INV-1 C1 1000; INV-2 C2 482.50; INV-3 C3 309.75; INV-4 C4 660"
 
+#define MAPPING(ref)                                                                               \
+    "format: 1\nname: test\ncase: {column: Invoice}\ndate: {column: Day, format: '%Y-%m-%d'}\n"    \
+    "ref: {column: " ref "}\nevent: row\nmoney: {unit: major, decimals: 2}\ncalendar: none\n"      \
+    "events:\n  row:\n"
+
 static void open_books(const char *rows)
 {
     creditor_start(PLAIN_POLICY);
@@ -224,6 +229,40 @@ static void a_list_that_showed_a_payment_needs_no_question(void **state)
     same_number(collected(), 119225);
 }
 
+static void import_payments(int code, const char *rows)
+{
+    const char *csv = "Invoice,Day,Id,Paid\n";
+
+    EACH (row, table(rows, "ago id invoice amount"))
+        append(csv, "%s,%s,%s,%s\n", text(row, "invoice"), ago((int)number(row, "ago")),
+               text(row, "id"), text(row, "amount"));
+    write_file("paid.yaml", MAPPING("Id") "    - entry: PAYMENT\n"
+                                          "      body: {amount_minor: {column: Paid}}\n");
+    tally_exits(code, "import %s --map paid.yaml", write_file("paid.csv", csv));
+}
+
+static void an_import_is_a_route(void **state)
+{
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    write_file("debts.yaml",
+               MAPPING("Invoice") "    - entry: AGREEMENT\n"
+                                  "      body: {debt_class: commercial, jurisdiction: US-TX, "
+                                  "currency: 840, policy: us-commercial-plain, principal_minor: "
+                                  "{column: Open Balance}}\n");
+    tally("import %s --map debts.yaml",
+          write_file("debts.csv", format("Invoice,Day,Amount,Open Balance\nINV-1,%s,1000,1000\n"
+                                         "INV-2,%s,1000,600\n",
+                                         ago(30), ago(30))));
+    pay(12, "INV-1 100 --ref A");
+    for (int twice = 0; twice < 2; twice++)
+        import_payments(0, "10 x1 INV-1 100; 3 x2 INV-1 100");
+    import_payments(8, "5 x3 INV-2 400");
+    has(text(tally_exits(6, "pay INV-2 400 --date %s", ago(5)), ""), "partly paid");
+    import_payments(0, "0 x4 INV-2 400");
+    same(balances(), "INV-1 800; INV-2 200");
+}
+
 static void records_without_sightings_migrate(void **state)
 {
     (void)state;
@@ -252,6 +291,7 @@ int main(void)
                                        MEMBER_TEST(a_named_credit_takes_its_payment_from_a_deposit),
                                        MEMBER_TEST(a_person_names_what_a_deposit_holds),
                                        MEMBER_TEST(a_list_that_showed_a_payment_needs_no_question),
+                                       MEMBER_TEST(an_import_is_a_route),
                                        MEMBER_TEST(records_without_sightings_migrate)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

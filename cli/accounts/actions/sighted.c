@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "records/paid_before.h"
 #include "records/register.h"
 #include "workspace/payment_sums.h"
 
@@ -220,6 +221,19 @@ static void refuse(const struct tl_act_sighted *s, const struct asking *q)
                 "nothing was recorded, because this may be the payment %s", text);
 }
 
+static void check_first_amounts(const struct tl_act_sighted *s)
+{
+    struct tl_action_session *a = s->a;
+    const bool any = tl_paid_before_exists(a->records->db);
+
+    for (size_t i = 0; i < a->debts && any; i++)
+        if (tl_paid_before_holds(a->records->db, &a->debt[i].c.id, a->on, s->report.minor))
+            tl_act_fail(a, TL_ERR_CONFLICT, "paid_before",
+                        "nothing was recorded, because '%s' was imported later and partly paid; "
+                        "its open amount should already allow for this payment",
+                        a->debt[i].number);
+}
+
 static void link_or_refuse(struct tl_act_sighted *s)
 {
     struct asking *q = tl_mem_new(1, sizeof *q);
@@ -232,6 +246,8 @@ static void link_or_refuse(struct tl_act_sighted *s)
                     tl_act_target_name(s->a), tl_act_money(money, s->a, s->report.minor));
     if (q->verdict.kind == TL_PAYMENT_ASK)
         refuse(s, q);
+    if (q->verdict.kind == TL_PAYMENT_NEW)
+        check_first_amounts(s);
     for (size_t i = 0; i < q->count && q->verdict.kind == TL_PAYMENT_SAME; i++)
         if (tl_payment_fit_has(&q->verdict.fit[0], i))
             link_span(s, q->span[i]);

@@ -35,7 +35,8 @@ static const struct tl_param pay_params[] = {
     TL_ENTRY_PARAMS,
     LISTED_PARAM,
     TL_PARAM("same_as", "the recorded payment that it is; several have commas between them", TEXT),
-    TL_PARAM("again", "it is another payment than those that are recorded", FLAG),
+    TL_PARAM("again", "it is another payment than those that are recorded", FLAG,
+             .field = "paid_before"),
     TL_PARAM_END};
 
 static enum tl_status pay(struct tl_workspace *ws, const struct tl_arguments *in,

@@ -83,6 +83,7 @@ struct tl_batch_source {
     const struct tl_listener *listener;
     struct tl_client *client;       /* to look up the currency of a case; may be NULL */
     struct tl_row_sighted *sighted; /* optional */
+    struct tl_row_paid *paid;       /* optional */
 };
 
 /* tl_batch_read maps a file.  A row's troubles go to the quarantine; an error

@@ -10,6 +10,7 @@
 #include "records/label_index.h"
 #include "records/links.h"
 #include "records/strays.h"
+#include "row_paid.h"
 #include "row_sighted.h"
 #include "workspace/customer_holds.h"
 #include "workspace/inside.h"
@@ -31,6 +32,7 @@ struct job {
     struct tl_map map;
     struct tl_batch batch;
     struct tl_row_sighted sighted;
+    struct tl_row_paid paid;
     struct tl_json *next;
     struct tl_import_run run;
     char *source;
@@ -141,6 +143,7 @@ static enum tl_status read_rows(struct job *job, struct tl_why *why)
     status = job->mode == SEND || job->connected ? tl_workspace_client(job->ws, &source.client, why)
                                                  : TL_OK;
     source.sighted = &job->sighted;
+    source.paid = &job->paid;
     if (status == TL_OK && source.client != NULL)
         status = tl_row_sighted_open(&job->sighted, job->ws, &job->map, why);
     if (status != TL_OK)
@@ -294,6 +297,8 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     excuse_erased(job);
     release_names(job, status == TL_OK && result.people > 0);
     if (status == TL_OK)
+        status = tl_row_paid_keep(&job->paid, &job->batch, &job->ws->records, why);
+    if (status == TL_OK)
         status = tl_run_end(&job->run, why);
     if (status == TL_OK) {
         if (plan.before_people == NULL) /* the first hold may have come meanwhile */
@@ -349,6 +354,7 @@ static enum tl_status run(struct tl_workspace *ws, const struct tl_import_reques
             tl_db_roomy(ws->records.db, false);
         tl_json_free(job->next);
         tl_mem_free(job->source);
+        tl_row_paid_free(&job->paid);
         tl_row_sighted_free(&job->sighted);
         tl_batch_free(&job->batch);
         tl_map_free(&job->map);

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "records/labels.h"
+#include "records/paid_before.h"
 
 #include "tl/replay.h"
 
@@ -43,7 +44,8 @@ enum tl_status tl_row_sighted_open(struct tl_row_sighted *s, struct tl_workspace
     struct tl_why absent = {0};
     enum tl_status status;
 
-    if (!makes_payments(map) || !has_other_routes(ws->records.db))
+    s->paid_before = tl_paid_before_exists(ws->records.db);
+    if (!makes_payments(map) || !(s->paid_before || has_other_routes(ws->records.db)))
         return TL_OK;
     status = tl_workspace_book_if_any(ws, &book, &absent, why);
     if (status != TL_OK || book == NULL)
@@ -192,29 +194,47 @@ static enum tl_status refuse(const struct tl_row_sighted *s, const struct row *r
                       s->order[r->from + at]->name, day);
 }
 
+static enum tl_status judge(struct tl_row_sighted *s, const struct row *r,
+                            struct tl_map_result *result)
+{
+    struct tl_payment_verdict verdict;
+
+    tl_same_payment(&verdict, &r->report, s->known, r->count);
+    if (verdict.kind == TL_PAYMENT_NEW && s->paid_before &&
+        tl_paid_before_holds(s->ws->records.db, &r->case_id, r->report.on, r->report.minor))
+        return tl_why_set(&result->why, TL_ERR_REFUSED,
+                          "the debt was imported later and partly paid, so its open amount should "
+                          "already allow for this payment; if it does not, record it by hand");
+    if (verdict.kind == TL_PAYMENT_NEW)
+        return TL_OK;
+    if (verdict.kind != TL_PAYMENT_SAME || verdict.fit[0].minor != r->report.minor ||
+        result->count > 1)
+        return refuse(s, r, &verdict.fit[0], &result->why);
+    take(s, r, &verdict.fit[0]);
+    s->skipped = true;
+    return TL_OK;
+}
+
 enum tl_status tl_row_sighted_check(struct tl_row_sighted *s, struct tl_map_result *result)
 {
+    const bool needed = s->ws != NULL && (s->count > 0 || s->paid_before);
+    enum tl_status status = TL_OK;
+
     s->skipped = false;
-    for (uint32_t i = 0; i < result->count && s->count > 0; i++) {
-        struct tl_payment_verdict verdict;
+    for (uint32_t i = 0; i < result->count && status == TL_OK && needed; i++) {
         struct row r;
 
         if (!read_row(s, &result->made[i], &r))
             continue;
-        if (!gather(s, &r)) {
-            tl_same_payment(&verdict, &r.report, s->known, r.count);
-            if (verdict.kind == TL_PAYMENT_NEW)
-                continue;
-            if (verdict.kind != TL_PAYMENT_SAME || verdict.fit[0].minor != r.report.minor ||
-                result->count > 1)
-                return refuse(s, &r, &verdict.fit[0], &result->why);
-            take(s, &r, &verdict.fit[0]);
+        s->skipped = gather(s, &r);
+        if (!s->skipped)
+            status = judge(s, &r, result);
+        if (s->skipped) {
+            result->count = result->texts = 0;
+            result->skipped = true;
         }
-        result->count = result->texts = 0;
-        result->skipped = true;
-        s->skipped = true;
     }
-    return TL_OK;
+    return status;
 }
 
 enum tl_status tl_row_sighted_keep(const struct tl_row_sighted *s, struct tl_why *why)

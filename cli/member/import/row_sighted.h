@@ -17,7 +17,8 @@ struct tl_row_sighted {
     struct tl_known_payment *known; /* for one row */
     bool *taken;                    /* of each in `order`, by a row of this file */
     size_t links;
-    bool skipped; /* the last row, as such a payment */
+    bool paid_before; /* some debts came partly paid */
+    bool skipped;     /* the last row, as such a payment */
 };
 
 /* It reads nothing unless the mapping makes payments and another route has been used. */

@@ -5,6 +5,7 @@
 #include "book/table.h"
 #include "import/runs.h"
 #include "records/labels.h"
+#include "records/paid_before.h"
 
 #include "tl/listing.h"
 
@@ -144,6 +145,19 @@ static bool take_leaf(void *host, const struct tl_db_row *row)
     return true;
 }
 
+/* Its first balance is that of the day before the import. */
+static bool take_paid_before(void *host, const struct tl_db_row *row)
+{
+    struct tl_bank_debts *d = host;
+    struct tl_id id;
+    const uint32_t place =
+        tl_cell_to_case(&id, &row->cell[0]) ? tl_bank_debt_find(d, &id) : TL_NO_DEBT;
+
+    if (place != TL_NO_DEBT && d->debt[place].known_on == TL_DATE_NONE)
+        d->debt[place].known_on = (int32_t)row->cell[1].number - 1;
+    return true;
+}
+
 /* With several sources, the one that lags most counts. */
 static bool take_source(void *host, const struct tl_db_row *row)
 {
@@ -175,6 +189,7 @@ void tl_bank_session_load_debts(struct tl_bank_session *b)
                " ('VAULT_PUT', 'TAKEN_OVER') OR (type = 'AGREEMENT' AND ref LIKE 'list/%'))"
                " ORDER BY leaf",
                NULL, 0, &(struct tl_db_visitor){take_leaf, d});
+    tl_paid_before_since(b->records->db, b->from_on, &(struct tl_db_visitor){take_paid_before, d});
     d->first_list_on = d->last_list_on = d->complete_on = TL_DATE_NONE;
     if (tl_db_has(b->records->db, "list_source"))
         tl_db_each(b->records->db,

@@ -14,7 +14,6 @@
 
 const char tl_item_is_earlier[] = "this payment on the ledger; posts nothing";
 static const char is_payout[] = "the card processor's payout";
-const char tl_item_known_by_amount[] = "the ledger has a payment of this amount already";
 
 struct asking {
     struct tl_items *all;

@@ -43,6 +43,8 @@ struct tl_seen {
 
 /* ---- seen_index.c ---- */
 
+/* The reason of a credit that has its payments loosely. */
+extern const char tl_item_known_by_amount[];
 /* After tl_items_index.  It takes the lists' decreases from the debts, and has room for `payouts`.
  * `parts` may be NULL, and may be freed afterward. */
 void tl_seen_fill(struct tl_items *all, struct tl_paid_parts *parts, size_t payouts);
@@ -58,9 +60,6 @@ struct tl_seen_payment *tl_seen_find(const struct tl_items *all, const struct tl
                                      const struct tl_share *share);
 
 /* ---- seen.c ---- */
-
-/* The reason of a credit that has its payments loosely. */
-extern const char tl_item_known_by_amount[];
 
 /* Ends the credit if it is certainly known, or else gives it those candidates.  True: it has ended,
  * or must wait.  With `named_only`, it ends only a credit that names its customer or a payout. */

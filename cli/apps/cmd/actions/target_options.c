@@ -19,6 +19,7 @@ const struct tl_hint tl_target_hints[] = {
              "list, or tally query"},
     {"not_personal", "if it is not personal data, add --not-personal"},
     {"on", "check --date"},
+    {"paid_before", "if it does not, add --again"},
     {"payment", "choose one with --ref REF, an amount, or --paid-on DATE"},
     {"ref", "give each entry a reference of its own with --ref"},
     {"same_as", "add --same-as PAYMENT if it is, or --again if it is another one"},
