@@ -411,7 +411,7 @@ static void an_old_payment_stays_while_a_newer_one_waits(void **state)
         customers();
         all.first_on = TODAY - 40;
         (void)world_line(&all, "WIRE ALDER CAFE INV-1001", 30000, 20);
-        (void)world_line(&all, "MOBILE DEPOSIT", waits ? 30000 : 30001, 4);
+        (void)world_line(&all, "MOBILE DEPOSIT", waits ? 30000 : 29999, 4);
         item = world_line(&all, "RETURNED CHECK ALDER CAFE", -30000, 1);
         world_match(&all);
         check(item, waits ? "a newer receipt" : "INV-1001=30000");
@@ -533,9 +533,9 @@ static void a_return_takes_back_the_whole_payment_once(void **state)
     check(item[2], "INV-1002=90000");
     check(item[3], "it was returned");
     check(item[4], "never posted");
-    check(item[5], "no payment fits");
+    check(item[5], "not its customer");
     check(item[6], "return or a refund");
-    assert_int_equal(item[7]->state, TL_ITEM_OUT);
+    check(item[7], "equals a recent receipt");
     tl_items_free(&all);
 }
 

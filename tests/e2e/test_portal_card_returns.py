@@ -2,7 +2,7 @@
 from carding import hosted, page_for, shop
 from consortium import expect
 
-DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "A2", "B1", "C1", "D1", "E1", "F1", "F2", "G1", "G2", "H1", "H2")]
+DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "A2", "B1", "C1", "D1", "E1", "F1", "F2", "G1", "G2", "H1", "H2", "J1")]
 
 
 def name_of(s, url):
@@ -36,6 +36,15 @@ def refunds_credit_once(s):
     s.portal.start(s.portal.port)
     s.chores("B1")
     s.owes("B1", 0)
+
+
+def staff_and_the_processor_report_one_refund(s):
+    url = page_for(s, J1="400")
+    s.node.run("pay", "J1", "150")
+    payment = s.processor.pay(url)
+    s.node.run("customer", "refund", "J1", "150")
+    s.processor.refund(payment, 15000)
+    s.owes("J1", 0)
 
 
 def pays_all_with_a_settlement(s):
@@ -101,6 +110,7 @@ def portal_card_returns(build, rng):
         tells_of_a_payment_that_a_list_absorbed(s)
         refills_the_debt_that_was_charged_back(s)
         refunds_credit_once(s)
+        staff_and_the_processor_report_one_refund(s)
         pays_all_with_a_settlement(s)
         keeps_disputed_shares(s)
         s.go(2)

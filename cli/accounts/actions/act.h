@@ -184,6 +184,16 @@ void tl_act_send(struct tl_action_session *a);
 void tl_act_report(struct tl_action_session *a, struct tl_sink *sink);
 enum tl_status tl_act_end(struct tl_action_session *a, struct tl_sink *sink);
 
+/* ---- went_back.c ---- */
+
+/* The payment has the target's reference as its name, or else from a route that saw it too. */
+bool tl_act_goes_by_ref(const struct tl_action_session *a, const struct tl_act_entries *payments,
+                        const struct tl_act_entry *one);
+/* tl_act_is_new for a refund, which another route may have recorded. */
+bool tl_act_is_new_refund(struct tl_action_session *a, struct tl_act_step step, bool again);
+/* After tl_act_send, it keeps the sightings of the reversals, or of the refunds. */
+void tl_act_note_went_back(struct tl_action_session *a, uint16_t type);
+
 /* ---- stops.c ---- */
 
 /* The regime of a dispute that reaches the member about this debt. */

@@ -177,7 +177,8 @@ static int64_t begin_use(struct tl_action_session *a, const struct tl_credit_use
 
     step.amount_minor = tl_act_amount(a, &request->amount, false);
     tl_act_name(a, step.type == TL_ENTRY_REFUND_PAID ? "refund" : "apply", step.amount_minor);
-    if (!tl_act_is_new(a, step, request->again))
+    if (!(step.type == TL_ENTRY_REFUND_PAID ? tl_act_is_new_refund : tl_act_is_new)(a, step,
+                                                                                    request->again))
         return 0;
     for (size_t i = 0; i < a->debts; i++)
         credit += credit_left(&a->debt[i]);
@@ -208,7 +209,10 @@ enum tl_status tl_refund_credit(struct tl_workspace *ws,
         if (step.amount_minor > 0)
             tl_act_add(&a, step, &(struct tl_body_refund){step.amount_minor});
     }
-    return tl_act_end(&a, sink);
+    tl_act_send(&a);
+    tl_act_note_went_back(&a, step.type);
+    tl_act_report(&a, sink);
+    return tl_act_free(&a);
 }
 
 /* Returns how much the invoice took. */

@@ -116,12 +116,13 @@ static int64_t whole_of(const struct tl_act_entries *entries, const struct tl_ac
     return sum;
 }
 
-static bool is_meant(const struct tl_pay_reverse_request *request,
+static bool is_meant(const struct tl_action_session *a,
+                     const struct tl_pay_reverse_request *request,
                      const struct tl_act_entries *entries, const struct tl_act_entry *one,
                      int64_t amount)
 {
     return one->name[0] != '\0' &&
-           (request->target.ref == NULL || strcmp(one->name, request->target.ref) == 0) &&
+           (request->target.ref == NULL || tl_act_goes_by_ref(a, entries, one)) &&
            (!request->paid_on.given || one->on == request->paid_on.days) &&
            (amount == 0 || whole_of(entries, one) == amount);
 }
@@ -159,7 +160,7 @@ static const struct tl_act_entry *choose(struct tl_action_session *a,
         char money[TL_MONEY_TEXT];
         char day[11];
 
-        if (!is_meant(request, entries, one, amount))
+        if (!is_meant(a, request, entries, one, amount))
             continue;
         several = several || (found != NULL && !is_same(found, one));
         found = one;
@@ -194,7 +195,7 @@ static void check_one_currency(struct tl_action_session *a,
     for (size_t i = 0; i < entries.count; i++) {
         const uint16_t currency = a->debt[entries.item[i].debt].c.currency;
 
-        if (!is_meant(request, &entries, &entries.item[i], 0))
+        if (!is_meant(a, request, &entries, &entries.item[i], 0))
             continue;
         if (found != 0 && found != currency)
             tl_act_fail(a, TL_ERR_USAGE, "currency", "payments in several currencies fit");
@@ -275,6 +276,7 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
             tl_act_add(&a, step, one->reversed ? NULL : &body);
     }
     tl_act_send(&a);
+    tl_act_note_went_back(&a, TL_ENTRY_PAYMENT_REVERSAL);
     if (a.status == TL_OK && meant != NULL && a.whole)
         warn_of_other_days(&a, &entries, meant);
     else if (a.status == TL_OK && meant != NULL && a.customer != NULL)

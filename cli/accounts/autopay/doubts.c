@@ -17,7 +17,7 @@
     " t.id = q.debit" WAITS
 #define BY_CANDIDATE                                                                               \
     "SELECT s.case_id FROM bank_entry e JOIN bank_share s ON s.entry = e.id" WAITS                 \
-    " AND s.case_id <> '' AND (s.named <> 0 OR" NO_DEBITS ")"
+    " AND s.case_id <> '' AND (s.named <> 0 OR (e.kind = ? AND" NO_DEBITS "))"
 /* The inbox keeps only a few candidates. */
 #define BY_AMOUNT                                                                                  \
     "SELECT t.case_id FROM bank_entry e JOIN debit t ON t.amount_minor IN (-e.amount_minor,"       \
@@ -40,12 +40,13 @@ static bool take_key(void *host, const struct tl_db_row *row)
 
 struct tl_json *tl_debits_in_doubt(struct tl_debiting *d)
 {
-    const struct tl_cell cells[] = {tl_cell_int(UNNAMED_DAYS), tl_cell_int(TL_LINE_RETURN)};
+    const struct tl_cell cells[] = {tl_cell_int(TL_LINE_RETURN), tl_cell_int(UNNAMED_DAYS),
+                                    tl_cell_int(TL_LINE_RETURN)};
     struct tl_json *named = tl_json_array();
     struct tl_json *all = tl_json_object();
 
     if (tl_register_exists(d->records))
-        tl_db_each(d->db, BY_DEBIT " UNION " BY_CANDIDATE " UNION " BY_AMOUNT, cells, 2,
+        tl_db_each(d->db, BY_DEBIT " UNION " BY_CANDIDATE " UNION " BY_AMOUNT, cells, 3,
                    &(struct tl_db_visitor){take_case, named});
     for (size_t i = 0; i < tl_json_count(named); i++) {
         const char *hex = tl_json_chars(tl_json_at(named, i));

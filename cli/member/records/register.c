@@ -46,10 +46,19 @@ static const char *const steps[] = {
      "ALTER TABLE bank_share ADD COLUMN share_currency INTEGER NOT NULL DEFAULT 0;")};
 static const struct tl_records_part part = {"bank", steps, sizeof steps / sizeof steps[0]};
 
+/* Money out that is no entry of the register, in case a receipt of its amount turns up. */
+static const char *const spent_steps[] = {
+    "CREATE TABLE bank_spent (booked_on INTEGER NOT NULL, currency INTEGER NOT NULL,"
+    " amount_minor INTEGER NOT NULL, id TEXT NOT NULL, account TEXT NOT NULL, format TEXT NOT NULL,"
+    " PRIMARY KEY (booked_on, currency, amount_minor));"};
+static const struct tl_records_part spent = {"bank_spent", spent_steps, 1};
+
 enum tl_status tl_register_need(struct tl_records *records, struct tl_why *why)
 {
-    const enum tl_status status = tl_records_need(records, &part, why);
+    enum tl_status status = tl_records_need(records, &part, why);
 
+    if (status == TL_OK)
+        status = tl_records_need(records, &spent, why);
     return status == TL_OK ? tl_sightings_need(records, why) : status;
 }
 

@@ -322,12 +322,12 @@ static const struct tl_choice *candidate_of(struct assigning *a)
 
 /* ---- lists ---- */
 
-static void ask_about_list(struct assigning *a, int32_t list_on)
+void tl_deciding_ask_about_list(struct tl_deciding *d, int32_t list_on)
 {
     char day[11];
 
     tl_date_text(day, list_on);
-    tl_deciding_fail(&a->d, TL_ERR_CONFLICT, "listed",
+    tl_deciding_fail(d, TL_ERR_CONFLICT, "listed",
                      "the list of %s lowered this customer's balance without explanation; was "
                      "that this payment?",
                      day);
@@ -356,7 +356,7 @@ static void heed_lists(struct assigning *a, struct tl_choice *choice)
                (a->request->candidate != 0 && tl_listed_offered(item) != NULL)) {
         choice->reason = tl_item_not_listed;
     } else {
-        ask_about_list(a, listed.listed_on);
+        tl_deciding_ask_about_list(&a->d, listed.listed_on);
     }
 }
 
@@ -451,121 +451,19 @@ static void assign_credit(struct assigning *a)
 
 /* ---- returns ---- */
 
-static bool is_standing(const struct tl_item *credit)
-{
-    return credit->line.amount_minor > 0 && !credit->reversed && credit->chosen.other[0] == '\0' &&
-           credit->state != TL_ITEM_OUT && credit->state != TL_ITEM_UNDOING;
-}
-
-static bool is_on(const struct tl_item *credit, const struct target *target)
-{
-    for (size_t i = 0; i < credit->chosen.count; i++)
-        for (size_t k = 0; k < target->count; k++)
-            if (memcmp(credit->chosen.share[i].id.b, target->id[k].b, TL_ID_BYTES) == 0)
-                return true;
-    return false;
-}
-
-/* The one payment on the target that has the return's amount, or else its only one. */
-static struct tl_item *payment_on(struct assigning *a, const struct target *target)
-{
-    const struct tl_items *all = &a->d.b.all;
-    const struct tl_bank_line *line = &a->d.item->line;
-    struct tl_item *found[2] = {NULL, NULL};
-    size_t count[2] = {0, 0};
-
-    for (size_t i = 0; i < all->credits; i++) {
-        struct tl_item *credit = all->credit[i];
-        const bool equal = credit->line.amount_minor == -line->amount_minor;
-
-        if (is_standing(credit) && credit->line.booked_on <= line->booked_on &&
-            is_on(credit, target)) {
-            found[equal] = credit;
-            count[equal]++;
-        }
-    }
-    if (count[1] == 1 || (count[1] == 0 && count[0] == 1))
-        return found[count[1]];
-    tl_deciding_fail(&a->d, TL_ERR_USAGE, "return", "'%s' has %s that this return could take back",
-                     a->request->targets[0].name,
-                     count[0] + count[1] == 0 ? "no payment" : "several payments");
-    return NULL;
-}
-
-static struct tl_item *payment_meant(struct assigning *a)
+static void assign_return(struct assigning *a)
 {
     const struct tl_bank_assign_request *r = a->request;
     const struct tl_choice *candidate = r->candidate != 0 ? candidate_of(a) : NULL;
+    struct tl_bank_debtor *named =
+        tl_pool_new(&a->d.b.all.debts.pool, r->target_count, sizeof *named);
+    const bool given = r->fee.text != NULL || r->fee.minor != 0;
+    const int64_t fee = given ? tl_terms_fee(&a->d, &r->fee) : 0;
 
-    if (r->target_count > 1 || r->rest_aside || tl_terms_given(r) || r->payer != NULL || r->once ||
-        (r->target_count == 1 && (r->targets[0].amount != NULL || r->targets[0].amount_minor != 0)))
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, "return", "a return takes back one whole payment");
-    if (a->d.status != TL_OK)
-        return NULL;
-    if (candidate != NULL)
-        return candidate->other[0] != '\0' ? tl_bank_session_item(&a->d.b, candidate->other)
-                                           : foreign_of(&a->d.b.all, candidate);
-    return a->target[0].entry.id[0] != '\0' ? tl_bank_session_item(&a->d.b, a->target[0].entry.id)
-                                            : payment_on(a, &a->target[0]);
-}
-
-/* A payment that a list has shown must be on the ledger for its return to raise the balance. */
-static void post_if_listed(struct assigning *a, struct tl_item *credit)
-{
-    const struct tl_bank_assign_request *r = a->request;
-    const struct tl_choice *offered = tl_listed_offered(credit);
-    const bool chosen = r->candidate != 0 && a->d.item->candidate[r->candidate - 1u].listed_on != 0;
-    const struct tl_bank_debts *d = &a->d.b.all.debts;
-
-    if (offered == NULL) {
-        if (r->listed == TL_PAY_LISTED_YES)
-            tl_deciding_fail(&a->d, TL_ERR_CONFLICT, NULL,
-                             "its payment waits too; assign entry %.*s first", TL_ITEM_SHOWN,
-                             credit->id);
-        else if (r->listed == TL_PAY_LISTED_UNKNOWN && d->last_list_on != TL_DATE_NONE &&
-                 credit->line.booked_on <= d->last_list_on &&
-                 !tl_bank_lists_cover(d, a->d.item->line.booked_on))
-            tl_warn(tl_workspace_listener(a->d.b.ws), NULL,
-                    "its payment was never posted; if a list has shown it, the balance is too low "
-                    "until a list shows the return");
-    } else if (chosen || r->listed == TL_PAY_LISTED_YES) {
-        struct tl_choice choice = *offered;
-
-        choice.reason = "a person's choice";
-        credit->decided_by = tl_bank_session_who(&a->d.b);
-        tl_item_post(&a->d.b.all, credit, choice);
-    } else if (r->candidate == 0 && r->listed == TL_PAY_LISTED_UNKNOWN) {
-        ask_about_list(a, offered->listed_on);
-    }
-}
-
-static void assign_return(struct assigning *a)
-{
-    const struct tl_bank_line *line = &a->d.item->line;
-    struct tl_item *credit = payment_meant(a);
-    char money[TL_MONEY_TEXT];
-
-    if (credit == NULL || credit->line.amount_minor <= 0 ||
-        credit->line.booked_on > line->booked_on || credit->line.currency != line->currency ||
-        credit->state == TL_ITEM_UNDOING) {
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, "return",
-                         "that is no payment in the %d days before the return", TL_RETURN_DAYS);
-        return;
-    }
-    (void)tl_money_text(money, credit->line.amount_minor, line->currency, TL_MONEY_FULL);
-    /* It may be more, by the bank's fee. */
-    if (credit->line.amount_minor > -line->amount_minor)
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, "partial",
-                         "the payment of %s is more than the return", money);
-    else if (credit->chosen.count > 0 && credit->chosen.share[0].payment[0] == '\0')
-        tl_deciding_fail(&a->d, TL_ERR_REFUSED, NULL,
-                         "the payment has no reference by which to reverse it");
-    else if (credit->state == TL_ITEM_WAITING)
-        post_if_listed(a, credit);
-    else if (a->request->listed != TL_PAY_LISTED_UNKNOWN)
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, "return", "a return takes back one whole payment");
-    if (a->d.status == TL_OK)
-        tl_return_take(&a->d.b.all, a->d.item, credit, "a person's choice");
+    for (size_t i = 0; i < r->target_count; i++)
+        named[i] = (struct tl_bank_debtor){r->targets[i].name, a->target[i].entry.id,
+                                           a->target[i].id, a->target[i].count, a->target[i].minor};
+    tl_deciding_take_back(&a->d, r, candidate, named, fee);
 }
 
 enum tl_status tl_bank_assign(struct tl_workspace *ws, const struct tl_bank_assign_request *request,

@@ -140,6 +140,13 @@ TL_MUST_USE enum tl_status tl_bank_session_follow_returns(struct tl_bank_session
 TL_MUST_USE enum tl_status tl_bank_session_settle_debits(struct tl_bank_session *b,
                                                          struct tl_why *why);
 
+/* ---- went_out.c ---- */
+
+/* After tl_bank_session_join and the debits' answers: the ledger's reversals and refunds. */
+void tl_bank_session_load_returns(struct tl_bank_session *b);
+/* After matching, it adds the earlier spending that equals a receipt now, and keeps the new. */
+void tl_bank_session_recall_spending(struct tl_bank_session *b);
+
 /* ---- rows.c ---- */
 
 extern const struct tl_column tl_bank_entry_columns[];

@@ -111,8 +111,10 @@ void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, in
     if (minor > 0 || on <= d->last_list_on)
         (void)take(&debt->back_minor, minor);
     if (minor > debt->open_minor)
-        (void)take(&debt->lost_minor, minor - debt->open_minor);
-    (void)take(&debt->open_minor, minor);
+        debt->credit_minor -= take(&debt->lost_minor, minor - debt->open_minor);
+    if (minor < 0)
+        (void)take(&debt->credit_minor, -minor);
+    debt->credit_minor += minor - take(&debt->open_minor, minor);
     (void)take(&debt->past_due_minor, minor);
 }
 

@@ -35,6 +35,7 @@ struct tl_bank_debt {
     int64_t lost_minor;     /* written off, so that only money which names it pays it */
     int64_t own_minor;      /* fees and interest that the creditor's lists lack */
     int64_t part_minor;     /* the next installment; or 0 */
+    int64_t credit_minor;   /* what was paid or credited beyond the debt */
     int64_t back_minor; /* returned payments that no list shows: they may have been paid again */
     /* What the last lists took off without explanation: a payment may have come first. */
     struct {

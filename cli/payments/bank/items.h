@@ -89,6 +89,9 @@ struct tl_items {
     struct tl_item **foreign; /* by day */
     size_t foreigns;
     struct tl_seen *seen; /* seen.h; NULL at first */
+    /* Of money_out.h; NULL at first. */
+    struct tl_inflows *inflows;
+    struct tl_refund *refunds;
 };
 
 /* ---- items.c ---- */
@@ -187,12 +190,6 @@ struct tl_choice tl_recorded_choice(const struct tl_item *foreign, const char *r
 
 /* The reason of a candidate that only pauses reminders, and cannot be chosen. */
 extern const char tl_item_no_payment[];
-/* For money out. */
-void tl_return_match(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues);
-enum tl_reversal_reason tl_bank_return_reason(const struct tl_bank_line *line);
-/* tl_return_take makes `item` the return of `credit`. */
-void tl_return_take(struct tl_items *all, struct tl_item *item, struct tl_item *credit,
-                    const char *reason);
 
 /* ---- match.c ---- */
 

@@ -3,6 +3,8 @@
  * Either may have been restored from an older backup, and people record payments by hand. */
 #include "bank_session.h"
 
+#include "money_out.h"
+
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/labels.h"
@@ -171,7 +173,7 @@ static void item_check(struct joining *j, struct tl_item *item)
 {
     if (item->line.amount_minor > 0 && item->chosen.other[0] != '\0')
         item->returned_by = tl_bank_session_item(j->b, item->chosen.other);
-    if (!is_recorded(j, item) && item->state == TL_ITEM_POSTED) {
+    if (!tl_item_is_refund(item) && !is_recorded(j, item) && item->state == TL_ITEM_POSTED) {
         tl_item_end(item, TL_ITEM_POSTING, item->chosen.reason);
         j->lost++;
     }

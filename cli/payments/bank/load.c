@@ -56,6 +56,7 @@ static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c)
 
 static void take_amounts(struct tl_bank_debt *debt, const struct tl_case *c, int32_t closed_on)
 {
+    debt->credit_minor = tl_case_net(c) < 0 ? -tl_case_net(c) : 0;
     if (!tl_listing_follows(c))
         return;
     take_falls(debt, c);

@@ -2,6 +2,7 @@
 #include "items.h"
 
 #include "seen.h"
+#include "money_out.h"
 #include "tokens.h"
 
 #include "base/mem.h"
@@ -54,7 +55,7 @@ static void match_credit(struct tl_items *all, struct tl_item *item, const struc
         only_suggest(all, item, clues, "a standing rule fits, but it names a customer or invoice");
     } else if (item->line.kind == TL_LINE_RETURN) {
         only_suggest(all, item, clues, "money that you paid out has come back");
-    } else {
+    } else if (!tl_redeposit_post(all, item, clues)) {
         tl_ladder_climb(all, item, clues);
         tl_seen_hint(all, item);
     }
@@ -80,17 +81,23 @@ static bool match_each(struct tl_items *all, struct tl_clues *clues)
     bool doubted = false;
     bool again = false;
 
+    tl_inflows_index(all);
     for (size_t i = 0; i < all->count; i++) {
         struct tl_item *item = all->item[i];
 
-        if (item->state != TL_ITEM_WAITING)
+        if (item->state != TL_ITEM_WAITING && !tl_money_out_rests(item))
             continue;
         item->dirty = true;
         if (item->line.amount_minor == 0)
             continue;
         item->candidates = 0;
         tl_clues_find(clues, &all->debts, &item->line);
-        (item->line.amount_minor > 0 ? match_credit : tl_return_match)(all, item, clues);
+        if (item->line.amount_minor > 0) {
+            match_credit(all, item, clues);
+            tl_inflows_note(all, item, clues);
+        } else {
+            tl_money_out_match(all, item, clues, has_rule(all, item));
+        }
         doubted = doubted || (item->state == TL_ITEM_WAITING && item->candidates > 0);
         again = again ||
                 (doubted && (item->state == TL_ITEM_POSTING || item->state == TL_ITEM_RECORDED));
@@ -142,6 +149,7 @@ void tl_items_pauses(const struct tl_items *all, bool *paused)
                              strcmp(item->chosen.reason, tl_item_not_shown) != 0;
 
         for (size_t k = 0; item->state == TL_ITEM_WAITING && k < item->candidates; k++)
-            pause_choice(&all->debts, &item->candidate[k], covered, paused);
+            if (item->candidate[k].named || !tl_item_may_be_spending(item))
+                pause_choice(&all->debts, &item->candidate[k], covered, paused);
     }
 }

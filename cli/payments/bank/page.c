@@ -2,6 +2,7 @@
 #include "decide.h"
 
 #include "seen.h"
+#include "money_out.h"
 
 #include "base/mem.h"
 #include "records/labels.h"
@@ -96,6 +97,8 @@ static const char *effect_of(const struct tl_item *item, const struct tl_choice 
 {
     if (strcmp(choice->reason, tl_item_no_payment) == 0)
         return "none";
+    if (tl_choice_is_refund(choice))
+        return tl_choice_is_known_refund(choice) ? "known" : "post";
     if (item->line.amount_minor < 0)
         return "reverse";
     return tl_seen_is_known(choice) || choice->listed_on != 0 ? "known" : "post";

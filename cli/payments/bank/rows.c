@@ -2,6 +2,7 @@
 #include "bank_session.h"
 
 #include "fees.h"
+#include "money_out.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
@@ -159,7 +160,8 @@ static void set_result(struct tl_json *row, const struct tl_bank_session *b,
     put_invoices(&t, b, &item->chosen, SIZE_MAX, 0);
     text_set(row, "invoices", &t);
     if (item->state == TL_ITEM_POSTED || item->state == TL_ITEM_POSTING) {
-        put(&t, "%s", item->line.amount_minor < 0 ? "returned: " : "");
+        if (item->line.amount_minor < 0)
+            put(&t, "%s: ", tl_item_is_refund(item) ? "refunded" : "returned");
         put_invoices(&t, b, &item->chosen, SHOWN_MOST, 0);
     } else {
         put(&t, "%s", item->chosen.reason);
@@ -174,7 +176,7 @@ static int64_t fee_of(const struct tl_item *item)
     const struct tl_bank_line *line = &item->line;
     const int64_t arrived = tl_choice_sum(chosen) - chosen->fee_minor;
 
-    if (line->amount_minor < 0 || chosen->count == 0)
+    if (chosen->count == 0 || (line->amount_minor < 0 && chosen->currency != 0))
         return line->fee_minor;
     if (chosen->currency == 0 || chosen->currency == line->currency || chosen->fee_minor == 0)
         return chosen->fee_minor;

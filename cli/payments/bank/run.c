@@ -150,7 +150,9 @@ static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
     if (status != TL_OK)
         return status;
     tl_bank_session_load_seen(b);
+    tl_bank_session_load_returns(b);
     tl_items_match(&b->all);
+    tl_bank_session_recall_spending(b);
     tl_bank_session_warn_of_gaps(b);
     status = tl_bank_run_prove(run, why);
     if (status == TL_OK)

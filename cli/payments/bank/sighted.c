@@ -1,6 +1,8 @@
 /* Writes the bank's sightings, which follow from where each entry went. */
 #include "bank_session.h"
 
+#include "money_out.h"
+
 #include "records/sightings.h"
 
 #include <inttypes.h>
@@ -49,12 +51,8 @@ static void put_shares(struct tl_bank_session *b, const struct tl_item *item,
     const bool exchanged = choice->currency != 0 && choice->currency != item->line.currency;
     int64_t gross = tl_choice_sum(choice);
     int64_t received = llabs(item->line.amount_minor);
-    int64_t fee = received - gross; /* of a return */
+    int64_t fee = choice->fee_minor;
 
-    if (row.kind == TL_SIGHTED_PAYMENT)
-        fee = choice->fee_minor;
-    else if (exchanged || fee < 0)
-        fee = 0;
     row.currency = exchanged ? choice->currency : item->line.currency;
     row.received_currency = exchanged ? item->line.currency : 0;
     for (size_t i = 0; i < choice->count; i++) {
@@ -88,7 +86,9 @@ void tl_bank_session_write_sightings(struct tl_bank_session *b, const struct tl_
     put_shares(b, item,
                (struct tl_sighting){.route = TL_ROUTE_BANK,
                                     .id = item->id,
-                                    .kind = credit ? TL_SIGHTED_PAYMENT : TL_SIGHTED_REVERSAL,
+                                    .kind = credit                    ? TL_SIGHTED_PAYMENT
+                                            : tl_item_is_refund(item) ? TL_SIGHTED_REFUND
+                                                                      : TL_SIGHTED_REVERSAL,
                                     .day = item->line.booked_on,
                                     .reference = check,
                                     .deposit = deposit ? item->id : "",

@@ -4,6 +4,8 @@
  * file had a row for that.  It is dated today, since the file does not say when it happened. */
 #include "run.h"
 
+#include "money_out.h"
+
 #include "base/today.h"
 
 #include <string.h>
@@ -87,6 +89,7 @@ static void set_aside(struct tl_item *item, const char *reason)
 static void take_back(const struct following *f, struct tl_item *credit, bool certain)
 {
     static const char doubt[] = "a later file says that its payment failed or was reversed";
+    struct tl_inflow whole;
     struct tl_item *item;
 
     if (back_find(f, credit, 0) != NULL)
@@ -95,8 +98,8 @@ static void take_back(const struct following *f, struct tl_item *credit, bool ce
         if (item->state == TL_ITEM_WAITING)
             set_aside(item, "the whole payment was reversed since");
     item = back_add(f, credit, 0, tl_bank_line_gross(&credit->line), doubt);
-    if (certain && credit->state != TL_ITEM_RECORDED)
-        tl_return_take(&f->b->all, item, credit, "a later file says that it failed or went back");
+    if (certain && credit->state != TL_ITEM_RECORDED && tl_inflow_of(credit, &whole))
+        tl_inflow_take(&f->b->all, item, &whole, "a later file says that it failed or went back");
 }
 
 static void contest(const struct following *f, const struct tl_item *credit,

@@ -8,6 +8,7 @@
 #include "base/money_text.h"
 #include "base/tell.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 bool tl_terms_given(const struct tl_bank_assign_request *request)
@@ -32,7 +33,7 @@ const char *tl_terms_currency(const struct tl_deciding *d,
     return currency->code;
 }
 
-static int64_t fee_of(struct tl_deciding *d, const struct tl_amount *fee)
+int64_t tl_terms_fee(struct tl_deciding *d, const struct tl_amount *fee)
 {
     const struct tl_bank_line *line = &d->item->line;
     const struct tl_currency *currency = tl_currency_numbered(line->currency);
@@ -47,7 +48,7 @@ static int64_t fee_of(struct tl_deciding *d, const struct tl_amount *fee)
         tl_deciding_fail(d, TL_ERR_USAGE, "fee",
                          "the fee '%.40s' is not an amount of %s like 25.00", fee->text,
                          currency->code);
-    else if (minor < 0 || minor > line->amount_minor || minor > TL_AMOUNT_MAX - line->amount_minor)
+    else if (minor < 0 || minor > llabs(line->amount_minor) || minor > TL_AMOUNT_MAX - line->amount_minor)
         tl_deciding_fail(d, TL_ERR_USAGE, "fee", "a fee is not more than the entry");
     return d->status == TL_OK ? minor : 0;
 }
@@ -83,7 +84,7 @@ struct tl_terms tl_terms_of(struct tl_deciding *d, const struct tl_bank_assign_r
                             uint32_t currency, int64_t stated_minor)
 {
     const struct tl_bank_line *line = &d->item->line;
-    const int64_t fee = fee_of(d, &request->fee);
+    const int64_t fee = tl_terms_fee(d, &request->fee);
     const int64_t gross = line->amount_minor + fee;
     struct tl_terms terms = {currency, gross, fee};
 

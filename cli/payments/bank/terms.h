@@ -18,6 +18,8 @@ const char *tl_terms_currency(const struct tl_deciding *d,
  * otherwise 0.  A failure stays in `d`. */
 struct tl_terms tl_terms_of(struct tl_deciding *d, const struct tl_bank_assign_request *request,
                             uint32_t currency, int64_t stated_minor);
+/* The fee that is given, or else the line's.  A failure stays in `d`. */
+int64_t tl_terms_fee(struct tl_deciding *d, const struct tl_amount *fee);
 /* The request has a fee, a rate or a currency. */
 bool tl_terms_given(const struct tl_bank_assign_request *request);
 

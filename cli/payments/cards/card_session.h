@@ -108,6 +108,9 @@ void tl_card_effects(struct tl_action_session *a, const struct tl_act_debt *debt
 void tl_checkout_ref(char out[TL_ACT_REF], const struct tl_checkout *checkout, size_t entry);
 /* Fills in what the shares say of their debts. */
 void tl_checkout_look(struct tl_action_session *a, struct tl_checkout *checkout);
+/* typed_refunds.c; after tl_checkout_look.  A refund that staff recorded may become an entry. */
+void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_session *a,
+                              struct tl_checkout *checkout);
 /* How much of a share is credit on its debt; after tl_checkout_look. */
 int64_t tl_checkout_credit(const struct tl_course *c, size_t share);
 /* The credit of a share that a list moved to the case `*holder`; after tl_checkout_look. */

@@ -185,12 +185,14 @@ static bool has_outcome(const struct tl_course *c, enum tl_course_outcome outcom
 static bool turn(struct tl_card_session *k, struct tl_checkout *checkout)
 {
     struct tl_course *c = &checkout->course;
-    const size_t before = c->entries;
     struct tl_action_session a;
+    size_t before;
     bool sends;
 
     tl_card_debts_open(k, &a);
     tl_checkout_look(&a, checkout);
+    tl_checkout_adopt_refund(k, &a, checkout);
+    before = c->entries;
     sends = a.status == TL_OK && (has_outcome(c, TL_OUTCOME_INTENDED) || tl_course_plan(c));
     if (c->entries > before)
         intend(k, checkout, before);

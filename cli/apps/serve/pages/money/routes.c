@@ -17,6 +17,8 @@ const struct tl_page_route tl_money_routes[] = {
     {"GET", "/money/loads", tl_money_loads, BOOKS, 0},
     {"POST", "/money/loads/{run}/undo", tl_money_load_undo, BOOKS, 0},
     {"GET", "/money/inbox", tl_money_inbox, BOOKS, 0},
+    {"GET", "/money/double-payments", tl_money_doubles, BOOKS, 0},
+    {"GET", "/money/double-payments.csv", tl_money_doubles_file, BOOKS, 0},
     {"GET", "/money/entries", tl_money_decided, BOOKS, 0},
     {"GET", "/money/entries/{entry}", tl_money_entry_page, BOOKS, 0},
     {"POST", "/money/entries/{entry}/match", tl_money_match, BOOKS, 0},
