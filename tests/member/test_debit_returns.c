@@ -302,6 +302,7 @@ static void one_entry_returns_several_debits(void **state)
     sent = collect("06-09", amounts);
     on("06-12");
     bank_file(statement(today(), "-11100 ACH RETURN ANN ARCHER; -17200 ACH RETURN"));
+    same(list(inbox(), "reason"), "only the amount ties this return to a payment");
     owed("A1 5000; A2 6100; B 0; D 0");
     tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
     bank_file(returns(ANSWER(at(sent, "A2"), "R01"), ANSWER(at(sent, "B"), "R01")));

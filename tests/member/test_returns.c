@@ -138,6 +138,7 @@ static void a_check_is_deposited_again(void **state)
     begin();
     tally("pay INV-2 730 --ref CHK-88 --date %s", ago(20));
     bank("20 730 CHECK 88 BIRCH TOOLS; 17 -730 RETURNED CHECK 88; 15 730 CHECK 88 BIRCH TOOLS");
+    none(inbox());
     same_number(collected(), 73000);
     bank("12 -730 RETURNED CHECK 88");
     same_number(collected(), 0);
@@ -175,7 +176,7 @@ static void payments_of_earlier_releases_are_paired(void **state)
     (void)state;
     begin();
     bank("30 100 ALDER CAFE INV-1; 23 100 ALDER CAFE INV-1; 16 100 ALDER CAFE INV-1; "
-         "20 705 WIRE BIRCH TOOLS INV-2; 20 250 CEDAR DENTAL INV-3");
+         "20 705 BIRCH TOOLS INV-2; 20 250 CEDAR DENTAL INV-3");
     EACH (row, table("INV-1 100 22; INV-1 100 15; INV-2 730 21; INV-4 90 20", "invoice amount ago"))
         tally("pay %s --date %s --again", fields(row, "invoice amount"),
               ago((int)number(row, "ago")));
@@ -184,7 +185,7 @@ static void payments_of_earlier_releases_are_paired(void **state)
     same(list(pairs, "customer first_route first_minor second_route second_minor"),
          "C1 bank 10000 staff 10000; C1 bank 10000 staff 10000; C2 staff 73000 bank 70500");
     same(text(pairs, "0.first_on"), ago(23));
-    has(text(pairs, "2.remedy"), entry_of("WIRE BIRCH TOOLS INV-2"));
+    has(text(pairs, "2.remedy"), entry_of("BIRCH TOOLS INV-2"));
     tally("pay reverse C1 --ref %s --reason error", text(pairs, "0.second"));
     same_number(count(tally("report double-payments")), 2);
 }

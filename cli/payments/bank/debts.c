@@ -94,6 +94,23 @@ static int64_t take(int64_t *from, int64_t most)
     return part;
 }
 
+/* A returned payment opens a paid debt, and the same file may pay it again. */
+static void revive(struct tl_bank_debts *d, uint32_t place)
+{
+    struct tl_bank_party *party = &d->party[d->debt[place].party];
+    uint32_t *span = &d->by_party[party->first];
+    uint32_t at = party->live;
+
+    while (at < party->count && span[at] != place)
+        at++;
+    if (at == party->count)
+        return;
+    for (; at > party->live || (at > 0 && d->debt[span[at - 1u]].due_on > d->debt[place].due_on); at--)
+        span[at] = span[at - 1u];
+    span[at] = place;
+    party->live++;
+}
+
 void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, int32_t on)
 {
     struct tl_bank_debt *debt = &d->debt[place];
@@ -112,8 +129,10 @@ void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, in
         (void)take(&debt->back_minor, minor);
     if (minor > debt->open_minor)
         debt->credit_minor -= take(&debt->lost_minor, minor - debt->open_minor);
-    if (minor < 0)
+    if (minor < 0) {
         (void)take(&debt->credit_minor, -minor);
+        revive(d, place);
+    }
     debt->credit_minor += minor - take(&debt->open_minor, minor);
     (void)take(&debt->past_due_minor, minor);
 }

@@ -208,7 +208,8 @@ const struct tl_cmd tl_cmd_bank_assign = {
     .more =
         "TARGET is an invoice or a customer.  Without an amount it takes what it owes, and the\n"
         "last one takes the rest.  For a return, name the entry of its payment, or the invoice\n"
-        "or customer that was paid.",
+        "or customer that was paid; several if it covers several payments.  The rest is the\n"
+        "bank's fee.",
     .example = "tally bank assign 3f9a12c4 --candidate 1\n"
                "tally bank assign 3f9a12c4 INV-1001 INV-1002=250.00\n"
                "tally bank assign 3f9a12c4 INV-1001 --fee 25.00 --rate 1.0842",
@@ -281,7 +282,7 @@ const struct tl_cmd tl_cmd_bank_ignore = {
     .summary = "set aside all credits with these words, such as interest",
     .more =
         "Without words, the command lists the rules.  A credit that also names a customer or an\n"
-        "invoice waits in the inbox.",
+        "invoice waits in the inbox.  A rule also covers spending that only equals a receipt.",
     .example = "tally bank ignore 'TRANSFER FROM SAVINGS'",
     .options = ignore_options,
     .hints = hints,
