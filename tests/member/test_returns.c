@@ -66,6 +66,36 @@ static void money_out_may_be_known_before_its_receipt(void **state)
     same_number(collected(), 0);
 }
 
+static void a_payment_may_be_typed_after_its_return(void **state)
+{
+    (void)state;
+    begin();
+    bank("20 730 DEPOSIT; 17 -730 RETURNED ITEM; 16 -611 CORRECTION; 15 -90 RETURNED ITEM CEDAR "
+         "DENTAL");
+    tally("pay INV-2 730 --date %s", ago(20));
+    tally("pay INV-4 90 --date %s", ago(20));
+    none(inbox());
+    tally("pay INV-5 611 --date %s", ago(20));
+    only(inbox());
+    tally("pay reverse INV-5 --reason bounced");
+    none(inbox());
+    same(balances(), ALL_OWED);
+}
+
+static void a_check_comes_out_of_a_sum(void **state)
+{
+    (void)state;
+    begin();
+    EACH (row,
+          table("INV-1 1044 --ref CHK-11; INV-2 730 --ref CHK-12; C3 340 --ref CHK-13", "words"))
+        tally("pay %s --method check --date %s", text(row, "words"), ago(21));
+    bank("20 2114 DEPOSIT; 17 -352 RETURNED CHECK 13; 16 -730 RETURNED DEPOSITED ITEM; 14 730 "
+         "DEPOSIT CHECK 12");
+    none(inbox());
+    same(balances(), "INV-3 250; INV-4 90; INV-5 611");
+    same_number(return_fees(), 1200);
+}
+
 static void a_fee_in_a_return_is_our_cost(void **state)
 {
     (void)state;
@@ -195,6 +225,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(money_out_of_a_receipts_amount_waits_whatever_its_words),
         MEMBER_TEST(money_out_may_be_known_before_its_receipt),
+        MEMBER_TEST(a_payment_may_be_typed_after_its_return),
+        MEMBER_TEST(a_check_comes_out_of_a_sum),
         MEMBER_TEST(a_fee_in_a_return_is_our_cost),
         MEMBER_TEST(checks_come_out_of_their_deposit),
         MEMBER_TEST(one_return_covers_several_payments),

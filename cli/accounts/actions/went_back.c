@@ -30,13 +30,14 @@ void tl_act_note_went_back(struct tl_action_session *a, uint16_t type)
             tl_sighting_put(
                 a->records->db,
                 &(struct tl_sighting){.route = own_route(a),
-                                      .id = refund ? a->ref : step->ref,
+                                      .id = step->ref,
                                       .kind = refund ? TL_SIGHTED_REFUND : TL_SIGHTED_REVERSAL,
                                       .case_id = a->debt[step->debt].c.id,
                                       .payment = step->ref,
                                       .day = a->on,
                                       .currency = a->debt[step->debt].c.currency,
                                       .gross_minor = step->amount_minor,
+                                      .reference = refund ? a->target->ref : NULL,
                                       .named = !a->whole,
                                       .linked = step->bytes == NULL});
     a->status = tl_records_commit(a->records->db, a->why);

@@ -61,6 +61,14 @@ const struct tl_operation tl_op_pay = {
     .about = "A customer's payment covers the next installment of a plan, then the oldest "
              "undisputed invoices. The rest becomes credit."};
 
+/* The bank's entry for a reversal or refund may wait in the inbox. */
+static enum tl_status followed(struct tl_workspace *ws, enum tl_status status)
+{
+    if (status == TL_OK)
+        tl_bank_follow_return(ws);
+    return status;
+}
+
 static const struct tl_param reverse_params[] = {
     TL_TARGET_PARAMS,
     TL_PARAM("reason", "why it is reversed", WORD, .words = &tl_reversal_words, .required = true),
@@ -81,7 +89,7 @@ static enum tl_status reverse(struct tl_workspace *ws, const struct tl_arguments
 
     request.target.ref = tl_in_text(in, "payment");
     request.target.not_personal = true; /* it must be on the ledger already */
-    return tl_pay_reverse(ws, &request, sink, why);
+    return followed(ws, tl_pay_reverse(ws, &request, sink, why));
 }
 
 const struct tl_operation tl_op_pay_reverse = {
@@ -166,7 +174,7 @@ static enum tl_status refund(struct tl_workspace *ws, const struct tl_arguments 
     const struct tl_credit_use_request request = {
         .target = tl_in_target(in), .amount = tl_in_amount(in), .again = again(in)};
 
-    return tl_refund_credit(ws, &request, sink, why);
+    return followed(ws, tl_refund_credit(ws, &request, sink, why));
 }
 
 const struct tl_operation tl_op_refund = {TL_ACTION("record_refund", refund, refund_params),

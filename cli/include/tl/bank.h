@@ -108,6 +108,9 @@ TL_MUST_USE enum tl_status tl_bank_assign(struct tl_workspace *ws,
  * failure. */
 void tl_bank_follow_payment(struct tl_workspace *ws, const struct tl_pay_request *request);
 
+/* The same after tl_pay_reverse or tl_refund_credit. */
+void tl_bank_follow_return(struct tl_workspace *ws);
+
 enum tl_bank_aside { TL_ASIDE_OTHER, TL_ASIDE_REFUNDED, TL_ASIDE_RECORDED };
 extern const struct tl_names tl_bank_aside_words;
 TL_MUST_USE enum tl_status tl_bank_set_aside(struct tl_workspace *ws, const char *entry,

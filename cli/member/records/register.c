@@ -186,6 +186,34 @@ bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days)
                         cells, 3, 0) != 0;
 }
 
+bool tl_register_went_out(struct tl_records *records, int32_t on, int32_t days, int64_t fee_minor)
+{
+    const struct tl_cell cells[] = {tl_cell_int(on),        tl_cell_int(on),
+                                    tl_cell_int(on + days), tl_cell_int(fee_minor),
+                                    tl_cell_int(on),        tl_cell_int(on + days)};
+
+    return tl_db_has(records->db, "bank_spent") && tl_sightings_exist(records->db) &&
+           tl_db_number(
+               records->db,
+               "SELECT 1 FROM (SELECT sum(gross_minor) AS paid FROM sighting WHERE day = ?"
+               " AND route <> 'bank' AND kind = 'payment' AND linked = 0 GROUP BY id) s"
+               " WHERE EXISTS (SELECT 1 FROM bank_entry e WHERE e.booked_on BETWEEN ? AND ?"
+               " AND e.state IN ('waiting', 'aside') AND e.decided_by = '' AND"
+               " -e.amount_minor BETWEEN s.paid AND s.paid + ?) OR EXISTS (SELECT 1 FROM"
+               " bank_spent t WHERE t.booked_on BETWEEN ? AND ? AND t.amount_minor ="
+               " -s.paid) LIMIT 1",
+               cells, 6, 0) != 0;
+}
+
+bool tl_register_has_waiting_out(struct tl_records *records)
+{
+    return tl_register_exists(records) &&
+           tl_db_number(
+               records->db,
+               "SELECT 1 FROM bank_entry WHERE state = 'waiting' AND amount_minor < 0 LIMIT 1",
+               NULL, 0, 0) != 0;
+}
+
 struct tl_register_waiting tl_register_waiting(struct tl_records *records)
 {
     struct tl_register_waiting waiting = {0};

@@ -29,6 +29,10 @@ void tl_register_add_fee(struct tl_records *records, const struct tl_id *case_id
                          const char *payment, const struct tl_sighting *fee);
 /* Within some days of `on`, a credit waits that is large enough for a typed payment of that day. */
 bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days);
+/* In the days from `on`, money went out that has no payment, and may take back a typed one of that
+ * day, with a fee of up to `fee_minor`. */
+bool tl_register_went_out(struct tl_records *records, int32_t on, int32_t days, int64_t fee_minor);
+bool tl_register_has_waiting_out(struct tl_records *records);
 /* It has a posted entry that the bank booked after the day. */
 bool tl_register_posted_after(struct tl_records *records, int32_t on);
 

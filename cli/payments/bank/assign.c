@@ -278,25 +278,6 @@ static void remember(struct assigning *a)
 
 /* ---- candidates ---- */
 
-static bool has_share(const struct tl_choice *choice, const struct tl_share *share)
-{
-    for (size_t i = 0; i < choice->count; i++)
-        if (choice->share[i].debt == share->debt &&
-            strcmp(choice->share[i].payment, share->payment) == 0)
-            return true;
-    return false;
-}
-
-static struct tl_item *foreign_of(const struct tl_items *all, const struct tl_choice *choice)
-{
-    for (size_t i = 0; i < all->foreigns && choice->count > 0; i++)
-        if (all->foreign[i]->state == TL_ITEM_FOREIGN &&
-            has_share(&all->foreign[i]->chosen, &choice->share[0]) &&
-            tl_choice_sum(&all->foreign[i]->chosen) == tl_choice_sum(choice))
-            return all->foreign[i];
-    return NULL;
-}
-
 static const struct tl_choice *candidate_of(struct assigning *a)
 {
     const struct tl_item *item = a->d.item;

@@ -255,8 +255,9 @@ void tl_deciding_take_back(struct tl_deciding *d, const struct tl_bank_assign_re
     const struct meaning m = {d, request, candidate};
     struct tl_inflow receipt;
 
-    if (request->payer != NULL || request->once || request->rate != NULL || request->currency != NULL ||
-        request->same_as != NULL || request->again || (request->rest_aside && fee_minor != 0))
+    if (request->payer != NULL || request->once || request->rate != NULL ||
+        request->currency != NULL || request->same_as != NULL || request->again ||
+        (request->rest_aside && fee_minor != 0))
         tl_deciding_fail(d, TL_ERR_USAGE, "return", "a return names only its payments, and a fee");
     if (d->status != TL_OK)
         return;

@@ -105,7 +105,8 @@ static void revive(struct tl_bank_debts *d, uint32_t place)
         at++;
     if (at == party->count)
         return;
-    for (; at > party->live || (at > 0 && d->debt[span[at - 1u]].due_on > d->debt[place].due_on); at--)
+    for (; at > party->live || (at > 0 && d->debt[span[at - 1u]].due_on > d->debt[place].due_on);
+         at--)
         span[at] = span[at - 1u];
     span[at] = place;
     party->live++;

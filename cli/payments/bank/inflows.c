@@ -2,10 +2,13 @@
 #include "money_out.h"
 
 #include "fees.h"
+#include "seen.h"
 
 #include "base/mem.h"
 
 #include <string.h>
+
+static const char was_returned[] = "it was returned";
 
 #define CHAINS 4096u
 /* The most credits of a range of amounts that are looked at, newest first. */
@@ -100,20 +103,12 @@ void tl_inflows_reversed(struct tl_items *all, const struct tl_share *share, int
         facts->by[facts->by[0] != NULL] = by;
 }
 
-/* The first digits of a reference such as CHK-2041b; or 0. */
-static uint64_t check_in(const char *text)
-{
-    uint64_t number = 0;
-
-    for (text += strcspn(text, "0123456789"); *text >= '0' && *text <= '9'; text++)
-        number = 10u * number + (uint64_t)(*text - '0');
-    return number;
-}
-
 void tl_inflows_reference(struct tl_items *all, const struct tl_share *share, const char *text)
 {
-    if (check_in(text) != 0)
-        facts_for(all, share)->check = check_in(text);
+    const uint64_t check = tl_check_number_of(text, TL_PAY_CHECK);
+
+    if (check != 0)
+        facts_for(all, share)->check = check;
 }
 
 bool tl_inflow_has_check(const struct tl_items *all, const struct tl_inflow *receipt,
@@ -122,7 +117,8 @@ bool tl_inflow_has_check(const struct tl_items *all, const struct tl_inflow *rec
     for (size_t i = 0; i < receipt->paid.count; i++) {
         const struct facts *facts = facts_of(all, &receipt->paid.share[i]);
 
-        if (facts != NULL && facts->check == check)
+        if ((facts != NULL && facts->check == check) ||
+            tl_check_number_of(receipt->paid.share[i].payment, TL_PAY_CHECK) == check)
             return true;
     }
     return false;
@@ -217,7 +213,8 @@ static void parts_add(struct tl_items *all, struct tl_item *credit)
         net.minor = credit->line.amount_minor;
         part_add(all, net);
     }
-    if (whole.paid.count == 0 || (whole.paid.currency != 0 && whole.paid.currency != whole.currency))
+    if (whole.paid.count == 0 ||
+        (whole.paid.currency != 0 && whole.paid.currency != whole.currency))
         return;
     if (tl_choice_sum(&whole.paid) != whole.minor)
         shares_add(all, whole, whole.paid.share, whole.paid.count, TL_EXTENT_PAYMENT);
@@ -473,10 +470,18 @@ static void reverse(struct tl_items *all, struct tl_item *back, const struct tl_
     back->chosen.share = standing->share;
     back->chosen.count = standing->count;
     tl_item_end(back, TL_ITEM_POSTING, reason);
-    for (size_t i = 0; i < standing->count; i++)
-        if (standing->share[i].debt != TL_NO_DEBT)
-            tl_bank_debt_pay(&all->debts, standing->share[i].debt, -standing->share[i].minor,
-                             back->line.booked_on);
+    for (size_t i = 0; i < standing->count; i++) {
+        const struct tl_share *share = &standing->share[i];
+        struct tl_seen_payment *unseen;
+
+        if (share->debt == TL_NO_DEBT)
+            continue;
+        tl_bank_debt_pay(&all->debts, share->debt, -share->minor, back->line.booked_on);
+        /* A later credit of this run is then new money, and no report of that payment. */
+        unseen = all->seen != NULL ? tl_seen_find(all, &back->line, share) : NULL;
+        if (unseen != NULL)
+            unseen->known.returned_on = back->line.booked_on;
+    }
 }
 
 void tl_inflow_take(struct tl_items *all, struct tl_item *back, const struct tl_inflow *receipt,
@@ -494,7 +499,7 @@ void tl_inflow_take(struct tl_items *all, struct tl_item *back, const struct tl_
         reverse(all, back, &standing, reason);
     } else if (receipt->paid.count == 0 && first) {
         tl_item_end(back, TL_ITEM_ASIDE, "it takes back money that was never posted");
-        tl_item_end(credit, TL_ITEM_ASIDE, "it was returned");
+        tl_item_end(credit, TL_ITEM_ASIDE, was_returned);
     } else {
         tl_item_end(back, TL_ITEM_RECORDED, "its payment is reversed already");
     }
@@ -506,5 +511,35 @@ void tl_inflow_take(struct tl_items *all, struct tl_item *back, const struct tl_
         credit->chosen.other = back->id;
         credit->returned_by = back;
         credit->dirty = true;
+    }
+}
+
+static bool may_be_recorded(const struct tl_items *all, const struct tl_item *credit,
+                            const struct tl_item *back)
+{
+    const struct tl_places span =
+        tl_items_credits(all, &credit->line, tl_bank_line_gross(&credit->line),
+                         credit->line.booked_on - TL_LAG_DAYS, back->line.booked_on);
+
+    for (size_t i = span.from; i < span.to && i - span.from < LOOK_MOST; i++)
+        if (all->credit[i]->state == TL_ITEM_FOREIGN && !all->credit[i]->reversed)
+            return true;
+    return false;
+}
+
+void tl_inflows_reopen(struct tl_items *all)
+{
+    for (size_t i = 0; i < all->count; i++) {
+        struct tl_item *credit = all->item[i];
+        struct tl_item *back = credit->returned_by;
+
+        if (back == NULL || credit->state != TL_ITEM_ASIDE || back->state != TL_ITEM_ASIDE ||
+            strcmp(credit->chosen.reason, was_returned) != 0 || back->decided_by[0] != '\0' ||
+            !may_be_recorded(all, credit, back))
+            continue;
+        credit->chosen.other = back->chosen.other = "";
+        credit->returned_by = NULL;
+        tl_item_end(credit, TL_ITEM_WAITING, "");
+        tl_item_end(back, TL_ITEM_WAITING, "");
     }
 }

@@ -77,8 +77,7 @@ void tl_items_index(struct tl_items *all)
 
     tl_sort((void *)all->item, all->count, size, by_day);
     all->credit = (struct tl_item **)tl_pool_new(&all->debts.pool, all->count, size);
-    all->foreign = (struct tl_item **)tl_pool_new(&all->debts.pool, all->count, size);
-    all->credits = all->foreigns = 0;
+    all->credits = 0;
     for (size_t i = 0; i < all->count; i++) {
         struct tl_item *item = all->item[i];
 
@@ -87,8 +86,6 @@ void tl_items_index(struct tl_items *all)
             shares_find(all, &item->candidate[k]);
         if (item->line.amount_minor > 0)
             all->credit[all->credits++] = item;
-        if (item->state == TL_ITEM_FOREIGN)
-            all->foreign[all->foreigns++] = item;
     }
     tl_sort((void *)all->credit, all->credits, size, by_amount);
 }
@@ -118,15 +115,6 @@ struct tl_choice tl_choice_new(struct tl_items *all, size_t shares, const char *
                               .reason = reason,
                               .other = "",
                               .named = named};
-}
-
-struct tl_choice tl_recorded_choice(const struct tl_item *foreign, const char *reason, bool named)
-{
-    struct tl_choice choice = foreign->chosen;
-
-    choice.reason = reason;
-    choice.named = named;
-    return choice;
 }
 
 void tl_choice_give(struct tl_choice *choice, const struct tl_items *all,

@@ -58,13 +58,13 @@ struct tl_item {
     struct tl_choice chosen; /* its reason also says why it waits or is set aside */
     struct tl_choice candidate[TL_CANDIDATES];
     size_t candidates;
-    uint32_t attempt;                  /* undos so far */
-    size_t denials;                    /* of its entries, by the contract */
-    bool manual;                       /* only a person may decide it */
-    const char *decided_by;            /* that person's key; or "" */
-    bool reversed;                     /* on the ledger, or about to be */
-    const struct tl_item *returned_by; /* the item that `chosen.other` names, if it is here */
-    bool stored;                       /* the register had it, in this state: */
+    uint32_t attempt;            /* undos so far */
+    size_t denials;              /* of its entries, by the contract */
+    bool manual;                 /* only a person may decide it */
+    const char *decided_by;      /* that person's key; or "" */
+    bool reversed;               /* on the ledger, or about to be */
+    struct tl_item *returned_by; /* the item that `chosen.other` names, if it is here */
+    bool stored;                 /* the register had it, in this state: */
     enum tl_item_state was;
     bool seen;          /* a file of this run has it */
     bool in_file;       /* the file at hand has it */
@@ -86,8 +86,6 @@ struct tl_items {
     /* Made by tl_items_index. */
     struct tl_item **credit; /* by currency, gross amount and day */
     size_t credits;
-    struct tl_item **foreign; /* by day */
-    size_t foreigns;
     struct tl_seen *seen; /* seen.h; NULL at first */
     /* Of money_out.h; NULL at first. */
     struct tl_inflows *inflows;
@@ -186,7 +184,6 @@ void tl_ladder_climb(struct tl_items *all, struct tl_item *item, const struct tl
 
 /* The reason of a candidate that is a payment on the ledger. */
 extern const char tl_item_is_earlier[];
-struct tl_choice tl_recorded_choice(const struct tl_item *foreign, const char *reason, bool named);
 
 /* The reason of a candidate that only pauses reminders, and cannot be chosen. */
 extern const char tl_item_no_payment[];

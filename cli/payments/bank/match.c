@@ -1,8 +1,8 @@
 /* Tries each waiting item, and works out whose reminders must pause. */
 #include "items.h"
 
-#include "seen.h"
 #include "money_out.h"
+#include "seen.h"
 #include "tokens.h"
 
 #include "base/mem.h"
@@ -113,6 +113,7 @@ void tl_items_match(struct tl_items *all)
         tl_seen_fill(all, NULL, 0);
         tl_seen_index(all);
     }
+    tl_inflows_reopen(all);
     link_named(all, clues);
     if (match_each(all, clues))
         (void)match_each(all, clues);

@@ -84,6 +84,8 @@ enum tl_inflow_state tl_inflow_state(const struct tl_items *all, const struct tl
 /* Makes `back` the return of what still stands of the receipt, or a report of its reversal. */
 void tl_inflow_take(struct tl_items *all, struct tl_item *back, const struct tl_inflow *receipt,
                     const char *reason);
+/* A credit and its return that were both set aside wait again, if the payment has been recorded. */
+void tl_inflows_reopen(struct tl_items *all);
 
 /* ---- return_search.c ---- */
 

@@ -126,7 +126,8 @@ static bool is_wanted(const struct naming *n, size_t place)
 {
     const struct tl_bank_debt *debt = &n->b->all.debts.debt[place];
 
-    return !n->fresh[place] && debt->vault_leaf != 0 && (tl_bank_debt_is_live(debt) || n->paid[place]);
+    return !n->fresh[place] && debt->vault_leaf != 0 &&
+           (tl_bank_debt_is_live(debt) || n->paid[place]);
 }
 
 static bool take_paid(void *host, const struct tl_db_row *row)
@@ -170,8 +171,8 @@ enum tl_status tl_bank_session_name_debts(struct tl_bank_session *b, struct tl_w
     enum tl_status status;
 
     n.paid = tl_pool_new(&b->all.debts.pool, b->all.debts.count, sizeof *n.paid);
-    tl_db_each(b->book->db, "SELECT case_id FROM payment WHERE paid_day >= ? AND amount_minor > 0", &from, 1,
-               &(struct tl_db_visitor){take_paid, &n});
+    tl_db_each(b->book->db, "SELECT case_id FROM payment WHERE paid_day >= ? AND amount_minor > 0",
+               &from, 1, &(struct tl_db_visitor){take_paid, &n});
     tl_db_begin(b->records->db);
     tl_db_each(b->records->db, "SELECT case_id, leaf, sealed FROM bank_name", NULL, 0,
                &(struct tl_db_visitor){take_name, &n});

@@ -1,8 +1,8 @@
 /* Gives one page of the register, and reads only the debts that its entries name. */
 #include "decide.h"
 
-#include "seen.h"
 #include "money_out.h"
+#include "seen.h"
 
 #include "base/mem.h"
 #include "records/labels.h"

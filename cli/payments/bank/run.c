@@ -1,6 +1,8 @@
 /* Reads a bank's files, matches their entries and those in the inbox, and posts what is certain. */
 #include "run.h"
 
+#include "money_out.h"
+
 #include "base/currency.h"
 #include "base/mem.h"
 #include "base/tell.h"
@@ -256,7 +258,8 @@ enum tl_status tl_bank(struct tl_workspace *ws, const struct tl_bank_request *re
     return status;
 }
 
-void tl_bank_retry(struct tl_workspace *ws)
+/* With `anyway`, also if nothing waits. */
+static void retry(struct tl_workspace *ws, bool anyway)
 {
     struct tl_bank_run run = {.request = &(struct tl_bank_request){.file_count = 0}};
     struct tl_records *records;
@@ -264,7 +267,8 @@ void tl_bank_retry(struct tl_workspace *ws)
     size_t settled = 0;
     enum tl_status status = tl_workspace_records(ws, &records, &why);
 
-    if (status == TL_OK && (records->apart || tl_register_waiting(records).entries == 0))
+    if (status == TL_OK &&
+        (records->apart || (!anyway && tl_register_waiting(records).entries == 0)))
         return;
     if (status == TL_OK)
         status = connect_if_needed(&run, ws, &why);
@@ -281,14 +285,29 @@ void tl_bank_retry(struct tl_workspace *ws)
     run_free(&run);
 }
 
+void tl_bank_retry(struct tl_workspace *ws)
+{
+    retry(ws, false);
+}
+
+void tl_bank_follow_return(struct tl_workspace *ws)
+{
+    struct tl_records *records;
+
+    if (tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK &&
+        tl_register_has_waiting_out(records))
+        retry(ws, false);
+}
+
 void tl_bank_follow_payment(struct tl_workspace *ws, const struct tl_pay_request *request)
 {
     const int32_t on = request->target.on.given ? request->target.on.days : tl_today();
     struct tl_records *records;
 
     if (tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK &&
-        tl_register_awaits(records, on, TL_FAR_DAYS))
-        tl_bank_retry(ws);
+        (tl_register_awaits(records, on, TL_FAR_DAYS) ||
+         tl_register_went_out(records, on, TL_RECENT_DAYS, TL_RETURN_FEE_MINOR)))
+        retry(ws, true);
 }
 
 static enum tl_status recall(struct tl_bank_session *b, int32_t list_on, struct tl_why *why)

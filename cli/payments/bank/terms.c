@@ -48,7 +48,8 @@ int64_t tl_terms_fee(struct tl_deciding *d, const struct tl_amount *fee)
         tl_deciding_fail(d, TL_ERR_USAGE, "fee",
                          "the fee '%.40s' is not an amount of %s like 25.00", fee->text,
                          currency->code);
-    else if (minor < 0 || minor > llabs(line->amount_minor) || minor > TL_AMOUNT_MAX - line->amount_minor)
+    else if (minor < 0 || minor > llabs(line->amount_minor) ||
+             minor > TL_AMOUNT_MAX - line->amount_minor)
         tl_deciding_fail(d, TL_ERR_USAGE, "fee", "a fee is not more than the entry");
     return d->status == TL_OK ? minor : 0;
 }

@@ -76,13 +76,14 @@ void tl_bank_session_load_returns(struct tl_bank_session *b)
     const struct tl_cell cells[] = {tl_cell_int((int64_t)b->from_on - TL_RETURN_DAYS),
                                     tl_cell_text(b->ws->key.member)};
 
-    tl_db_each(b->book->db,
-               "SELECT t.case_id, t.payment, t.paid, e.date FROM (SELECT case_id, payment,"
-               " max(amount_minor) AS paid, max(leaf) AS latest FROM payment WHERE paid_day >= ? AND"
-               " received_by = ? GROUP BY case_id, payment HAVING sum(amount_minor) <= 0 AND"
-               " min(amount_minor) < 0) t JOIN leaf a ON a.leaf = t.latest JOIN leaf e ON e.leaf ="
-               " coalesce(a.cause, a.leaf)",
-               cells, 2, &(struct tl_db_visitor){take_reversal, &b->all});
+    tl_db_each(
+        b->book->db,
+        "SELECT t.case_id, t.payment, t.paid, e.date FROM (SELECT case_id, payment,"
+        " max(amount_minor) AS paid, max(leaf) AS latest FROM payment WHERE paid_day >= ? AND"
+        " received_by = ? GROUP BY case_id, payment HAVING sum(amount_minor) <= 0 AND"
+        " min(amount_minor) < 0) t JOIN leaf a ON a.leaf = t.latest JOIN leaf e ON e.leaf ="
+        " coalesce(a.cause, a.leaf)",
+        cells, 2, &(struct tl_db_visitor){take_reversal, &b->all});
     /* An undo has the opposite row on the refund's day. */
     tl_db_each(b->book->db,
                "SELECT p.case_id, l.ref, p.amount_minor, p.day FROM posting p JOIN leaf l ON l.leaf"

@@ -5,16 +5,14 @@
 #include "records/sightings.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
+#include "workspace/same_payment.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define NEAR_DAYS  30
 #define NAME_BYTES (TL_EXT_REF_MAX + 1u)
 #define CASE_BYTES (2u * TL_ID_BYTES + 1u)
-/* What a bank or processor may have kept: a flat fee, or a twentieth. */
-#define FLAT_FEE_MINOR 5000
 
 static const struct tl_column columns[] = {
     TL_COLUMN("customer", "customer", TEXT, .rank = 3, .personal = true),
@@ -39,7 +37,8 @@ static const struct tl_shape shape = {
 static const struct tl_question question = {
     "SELECT coalesce(nullif(n.customer, ''), p.case_id) AS payer, c.currency, p.payment,"
     " p.paid_day, p.case_id, CAST(sum(p.amount_minor) AS BIGINT) AS stands, max(n.number) AS"
-    " invoice, max(n.customer) AS known, c.owner FROM payment p JOIN case_now c ON c.case_id ="
+    " invoice, max(n.customer) AS known, c.owner, max(p.method) AS how FROM payment p JOIN "
+    "case_now c ON c.case_id ="
     " p.case_id LEFT JOIN name n ON n.case_id = p.case_id WHERE p.received_by = ? GROUP BY 1, 2, 3,"
     " 4, 5, 9 HAVING sum(p.amount_minor) > 0 ORDER BY 1, 9, 2, 4, 3, 5",
     &shape};
@@ -49,6 +48,7 @@ struct share {
     char name[NAME_BYTES];
     char case_id[CASE_BYTES];
     char *invoice;
+    enum tl_pay_method method;
     int32_t on;
     int64_t minor;
     int64_t whole_minor; /* of a payment's first share; else 0 */
@@ -117,40 +117,55 @@ static bool are_told_apart(const struct payer *p, const struct share *a, const s
 
 /* ---- pairs ---- */
 
-static bool have_one_number(const struct share *a, const struct share *b)
+static uint64_t check_of(const struct share *share)
 {
-    const char *x = a->name + strcspn(a->name, "123456789");
-    const char *y = b->name + strcspn(b->name, "123456789");
-
-    return x[0] != '\0' && strcmp(x, y) == 0;
+    return tl_check_number_of(share->name, share->method);
 }
 
 static bool may_be_two_routes(const struct share *a, const struct share *b)
 {
     if (route_of(a) == TL_ROUTES && route_of(b) == TL_ROUTES)
-        return a->on == b->on || have_one_number(a, b);
+        return a->on == b->on || (check_of(a) != 0 && check_of(a) == check_of(b));
     return route_of(a) != route_of(b);
-}
-
-/* Only what reached the bank can be less by a fee. */
-static bool is_net_of(const struct share *net, int64_t net_minor, int64_t gross_minor)
-{
-    const int64_t fee = gross_minor - net_minor;
-
-    return route_of(net) == TL_ROUTE_BANK && fee > 0 &&
-           (fee <= gross_minor / 20 || (fee <= FLAT_FEE_MINOR && fee <= gross_minor / 5));
 }
 
 /* Each way is tried on what the ways before it have left. */
 struct way {
     bool whole; /* payments, and not their shares on one invoice */
-    bool with_fee;
+    bool unequal;
     int32_t days;
 };
 
 static int64_t amount_of(const struct share *share, const struct way *way)
 {
     return way->whole ? share->whole_minor : share->minor;
+}
+
+/* It would be linked or asked about today.  The customer is taken to have owed enough for both. */
+static bool is_suspect(const struct share *a, const struct share *b, const struct way *way)
+{
+    const enum tl_route first = route_of(a) != TL_ROUTES   ? route_of(a)
+                                : route_of(b) == TL_ROUTES ? TL_ROUTE_STAFF
+                                                           : TL_ROUTE_IMPORT;
+    const struct tl_known_payment known = {
+        .tie = strcmp(a->case_id, b->case_id) == 0 ? TL_TIED_BY_INVOICE : TL_TIED_NOT,
+        .method = a->method,
+        .routes = 1u << first,
+        .minor = amount_of(a, way),
+        .check = check_of(a),
+        .on = a->on};
+    const struct tl_payment_report report = {.route = route_of(b) != TL_ROUTES ? route_of(b)
+                                                                               : TL_ROUTE_IMPORT,
+                                             .method = b->method,
+                                             .minor = amount_of(b, way),
+                                             .check = check_of(b),
+                                             .on = b->on,
+                                             .has_id = true,
+                                             .owed = true};
+    struct tl_payment_verdict verdict;
+
+    tl_same_payment(&verdict, &report, &known, 1);
+    return verdict.kind != TL_PAYMENT_NEW;
 }
 
 static bool fits(const struct payer *p, const struct share *a, const struct share *b,
@@ -160,8 +175,8 @@ static bool fits(const struct payer *p, const struct share *a, const struct shar
     const int64_t y = amount_of(b, way);
 
     return !b->paired && y > 0 && (way->whole || strcmp(a->case_id, b->case_id) == 0) &&
-           (way->with_fee ? is_net_of(a, x, y) || is_net_of(b, y, x) : x == y) &&
-           may_be_two_routes(a, b) && !are_told_apart(p, a, b);
+           (x != y) == way->unequal && may_be_two_routes(a, b) && is_suspect(a, b, way) &&
+           !are_told_apart(p, a, b);
 }
 
 static void set_side(struct tl_json *row, const char *side, const struct share *share,
@@ -188,7 +203,7 @@ static void set_remedy(struct tl_json *row, const struct share *a, const struct 
     char text[NAME_BYTES + 64u];
 
     if (route_of(bank) == TL_ROUTE_BANK &&
-        (way->with_fee || !is_typed(typed) || typed->name[0] == '\0'))
+        (way->unequal || !is_typed(typed) || typed->name[0] == '\0'))
         (void)snprintf(text, sizeof text, "undo and match bank entry %.8s",
                        strchr(bank->name, '-') + 1);
     else
@@ -211,7 +226,7 @@ static void pair(struct payer *p, struct share *a, struct share *b, const struct
     set_side(row, "first", a, amount_of(a, way));
     set_side(row, "second", b, amount_of(b, way));
     tl_json_set_str(row, "reason",
-                    way->with_fee    ? "the bank's amount is less, as by a fee"
+                    way->unequal     ? "nearly the same amount"
                     : a->on == b->on ? "the same amount and day"
                                      : "the same amount");
     set_remedy(row, a, b, way);
@@ -234,9 +249,9 @@ static void end_payer(struct payer *p)
 {
     static const struct way ways[] = {{true, false, 0},
                                       {true, false, 3},
-                                      {true, false, NEAR_DAYS},
-                                      {true, true, NEAR_DAYS},
-                                      {false, false, NEAR_DAYS}};
+                                      {true, false, TL_FAR_DAYS},
+                                      {true, true, TL_FAR_DAYS},
+                                      {false, false, TL_FAR_DAYS}};
 
     for (size_t i = 0; i < sizeof ways / sizeof ways[0] && p->count > 1; i++)
         pair_by(p, &ways[i]);
@@ -267,6 +282,7 @@ static bool take_share(void *host, const struct tl_db_row *row)
     const struct tl_cell *cell = row->cell;
     struct payer *p = host;
     struct share share = {.on = (int32_t)cell[3].number, .minor = cell[5].number};
+    uint8_t method;
 
     if (!is_payers(p, cell)) {
         end_payer(p);
@@ -275,6 +291,9 @@ static bool take_share(void *host, const struct tl_db_row *row)
         p->numbered = cell[7].bytes.len > 0;
         p->currency = cell[1].number;
     }
+    share.method = tl_name_find(&tl_pay_method_names, cell[9].bytes, &method)
+                       ? (enum tl_pay_method)method
+                       : TL_PAY_OTHER;
     tl_cell_copy(share.name, sizeof share.name, &cell[2]);
     tl_cell_copy(share.case_id, sizeof share.case_id, &cell[4]);
     share.invoice = copy_of(&cell[cell[6].bytes.len > 0 ? 6 : 4]);
