@@ -304,7 +304,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Post an entry of the inbox.
 
 	TARGET is an invoice or a customer. Without an amount it takes what it owes, and the last one takes the rest.
-	For a return, name the entry of its payment, or the invoice or customer that was paid.
+	For a return, name the entry of its payment, or the invoice or customer that was paid; several if it covers
+	several payments. The rest is the bank's fee.
 
 *tally bank aside* ENTRY [--as REASON] [options]
 	Take an entry out of the inbox without posting it.
@@ -313,7 +314,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Set aside all credits with these words, such as interest.
 
 	Without words, the command lists the rules. A credit that also names a customer or an invoice waits in the
-	inbox.
+	inbox. A rule also covers spending that only equals a receipt.
 
 *tally bank undo* ENTRY [options]
 	Reverse a wrong match, and put the entry in the inbox.
@@ -336,8 +337,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	NUMBER is an invoice's or a customer's. A customer's payment covers the next installment of a plan, then the
 	oldest undisputed invoices; the rest becomes credit.
-	If a list of open items has an unexplained decrease or a credit row that could be this payment, the command
-	asks, whatever the date, so that it does not count twice.
+	A payment that the bank, the API or a list has shown counts once. Where that is not certain, the command asks.
+	To undo a wrong link, repeat it with --again.
 
 *tally pay reverse* NUMBER [AMOUNT] --reason REASON [--ref REF]
 	Reverse a payment that bounced or was entered in error.
@@ -1147,8 +1148,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	remittances      monthly amounts due, remitted and invoiced
 	held             policy steps that a compliance rule blocks
 	call-first       whom to call first, and why
+	double-payments  payments that earlier releases may have counted twice
 	```
-	The last four take no dates, and aging takes no --since.
+	The last five take no dates, and aging takes no --since.
 	Most reports read your own cases from your reporting database (tally book). With --ledger or --height, the
 	command audits a whole ledger and reports on that. roll-rates and cure always do, so they need --ledger or a
 	key with the audit right. Without that right, trial-balance and remittances show only your own accounts and
