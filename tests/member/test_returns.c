@@ -93,7 +93,10 @@ static void a_check_comes_out_of_a_sum(void **state)
          "DEPOSIT CHECK 12");
     none(inbox());
     same(balances(), "INV-3 250; INV-4 90; INV-5 611");
-    same_number(return_fees(), 1200);
+    same(sorted(where(tally("report payments --since %s", ago(30)), "kind", "return"),
+                "gross_minor"),
+         "-25000; -73000; -9000");
+    same_number(sum(tally("report payments --since %s", ago(30)), "fee_minor"), 1200);
 }
 
 static void a_fee_in_a_return_is_our_cost(void **state)

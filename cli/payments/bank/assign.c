@@ -303,17 +303,6 @@ static const struct tl_choice *candidate_of(struct assigning *a)
 
 /* ---- lists ---- */
 
-void tl_deciding_ask_about_list(struct tl_deciding *d, int32_t list_on)
-{
-    char day[11];
-
-    tl_date_text(day, list_on);
-    tl_deciding_fail(d, TL_ERR_CONFLICT, "listed",
-                     "the list of %s lowered this customer's balance without explanation; was "
-                     "that this payment?",
-                     day);
-}
-
 /* A candidate is the answer if the inbox has offered both. */
 static void heed_lists(struct assigning *a, struct tl_choice *choice)
 {

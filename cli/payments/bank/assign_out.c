@@ -261,7 +261,7 @@ void tl_deciding_take_back(struct tl_deciding *d, const struct tl_bank_assign_re
         tl_deciding_fail(d, TL_ERR_USAGE, "return", "a return names only its payments, and a fee");
     if (d->status != TL_OK)
         return;
-    tl_inflows_index(&d->b.all);
+    tl_money_out_index(&d->b.all);
     if (candidate != NULL && tl_choice_is_refund(candidate)) {
         if (!tl_refund_take(&d->b.all, d->item, candidate))
             tl_deciding_fail(d, TL_ERR_CONFLICT, "inbox", "that credit or refund has changed");

@@ -33,6 +33,17 @@ void tl_deciding_fail(struct tl_deciding *d, enum tl_status status, const char *
     d->status = status;
 }
 
+void tl_deciding_ask_about_list(struct tl_deciding *d, int32_t list_on)
+{
+    char day[11];
+
+    tl_date_text(day, list_on);
+    tl_deciding_fail(d, TL_ERR_CONFLICT, "listed",
+                     "the list of %s lowered this customer's balance without explanation; was "
+                     "that this payment?",
+                     day);
+}
+
 struct finding {
     struct tl_bank_key *key;
     size_t count;

@@ -32,7 +32,7 @@ void tl_deciding_fail(struct tl_deciding *d, enum tl_status status, const char *
 /* Records the decision, reports it, tries the inbox again, and frees all. */
 enum tl_status tl_deciding_end(struct tl_deciding *d, struct tl_sink *sink);
 
-/* assign.c: fails with the question whether a list has shown the payment. */
+/* Fails with the question whether a list has shown the payment. */
 void tl_deciding_ask_about_list(struct tl_deciding *d, int32_t list_on);
 
 /* Whose payment a person names for a return: an entry's, or one on some debts. */

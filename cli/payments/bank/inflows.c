@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+const char tl_item_known_refund[] = "the ledger has this refund already";
 static const char was_returned[] = "it was returned";
 
 #define CHAINS 4096u
@@ -50,12 +51,6 @@ static struct tl_inflows *store_of(struct tl_items *all)
     if (all->inflows == NULL)
         all->inflows = tl_pool_new(&all->debts.pool, 1, sizeof *all->inflows);
     return all->inflows;
-}
-
-void tl_inflows_free(struct tl_items *all)
-{
-    if (all->inflows != NULL)
-        tl_mem_free(all->inflows->debit);
 }
 
 /* ---- facts ---- */
@@ -235,6 +230,20 @@ void tl_inflows_note(struct tl_items *all, struct tl_item *credit, const struct 
     store->holders = holder;
 }
 
+bool tl_item_is_known_refund(const struct tl_item *item)
+{
+    return item->state == TL_ITEM_RECORDED &&
+           strcmp(item->chosen.reason, tl_item_known_refund) == 0;
+}
+
+/* A refund that the bank has posted has the entry's own name, which no returned payment has. */
+bool tl_item_is_refund(const struct tl_item *item)
+{
+    return item->line.amount_minor < 0 &&
+           (tl_item_is_known_refund(item) ||
+            (item->chosen.count > 0 && tl_item_owns(item, item->chosen.share)));
+}
+
 static bool is_return(const struct tl_item *item)
 {
     return item->line.amount_minor < 0 && !tl_item_is_refund(item) &&
@@ -257,7 +266,6 @@ void tl_inflows_index(struct tl_items *all)
         for (size_t k = 0; k < item->chosen.count && is_return(item); k++)
             tl_inflows_reversed(all, &item->chosen.share[k], item->line.booked_on, item);
     }
-    tl_refunds_index(all);
 }
 
 static void show(const struct tl_inflow_query *q, const struct tl_inflow *r)
@@ -314,8 +322,14 @@ void tl_inflows_debit(struct tl_items *all, const struct tl_share *share, int32_
     struct tl_choice paid = tl_choice_new(all, 1, "", true);
 
     paid.share[paid.count++] = *share;
-    store->debit =
-        tl_mem_grow(store->debit, &store->debit_cap, store->debits + 1u, sizeof *store->debit);
+    if (store->debits == store->debit_cap) {
+        const struct tl_inflow *full = store->debit;
+
+        store->debit_cap = 2u * store->debits + 16u;
+        store->debit = tl_pool_new(&all->debts.pool, store->debit_cap, sizeof *full);
+        for (size_t i = 0; i < store->debits; i++)
+            store->debit[i] = full[i];
+    }
     store->debit[store->debits++] =
         (struct tl_inflow){.paid = paid,
                            .minor = share->minor,

@@ -1,8 +1,6 @@
 /* Keeps items, and the ways to book them. */
 #include "items.h"
 
-#include "money_out.h"
-
 #include "base/mem.h"
 
 #include <stdio.h>
@@ -33,7 +31,6 @@ struct tl_item *tl_item_add(struct tl_items *all)
 void tl_items_free(struct tl_items *all)
 {
     tl_mem_free((void *)all->item);
-    tl_inflows_free(all);
     tl_bank_debts_free(&all->debts);
 }
 

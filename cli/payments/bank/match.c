@@ -81,7 +81,7 @@ static bool match_each(struct tl_items *all, struct tl_clues *clues)
     bool doubted = false;
     bool again = false;
 
-    tl_inflows_index(all);
+    tl_money_out_index(all);
     for (size_t i = 0; i < all->count; i++) {
         struct tl_item *item = all->item[i];
 

@@ -37,7 +37,6 @@ struct tl_inflow {
 void tl_inflows_index(struct tl_items *all);
 /* Notes a credit that matching has just posted, or has left waiting. */
 void tl_inflows_note(struct tl_items *all, struct tl_item *credit, const struct tl_clues *clues);
-void tl_inflows_free(struct tl_items *all);
 /* What the session knows of a payment: it was reversed, has a reference, or is a debit of ours.
  * `by` is the line that reported the reversal, or NULL.  Texts must live as long as `all`. */
 void tl_inflows_reversed(struct tl_items *all, const struct tl_share *share, int32_t on,
@@ -84,10 +83,19 @@ enum tl_inflow_state tl_inflow_state(const struct tl_items *all, const struct tl
 /* Makes `back` the return of what still stands of the receipt, or a report of its reversal. */
 void tl_inflow_take(struct tl_items *all, struct tl_item *back, const struct tl_inflow *receipt,
                     const char *reason);
+/* Its shares are refunds, and not reversed payments. */
+bool tl_item_is_refund(const struct tl_item *item);
+/* The same, where the ledger had the refund before; such an item has this reason. */
+bool tl_item_is_known_refund(const struct tl_item *item);
+extern const char tl_item_known_refund[];
 /* A credit and its return that were both set aside wait again, if the payment has been recorded. */
 void tl_inflows_reopen(struct tl_items *all);
 
 /* ---- return_search.c ---- */
+
+enum tl_reversal_reason tl_bank_return_reason(const struct tl_bank_line *line);
+/* Nothing in the line says that it takes money back. */
+bool tl_item_may_be_spending(const struct tl_item *item);
 
 /* What ties a receipt to a line, weakest first.  ODD: the amount, but it names somebody else. */
 enum tl_sign {
@@ -115,12 +123,9 @@ bool tl_redeposit_post(struct tl_items *all, struct tl_item *credit, const struc
 
 /* ---- returns.c ---- */
 
-enum tl_reversal_reason tl_bank_return_reason(const struct tl_bank_line *line);
 /* Decides a waiting item of money out.  `ruled`: a standing rule has its words. */
 void tl_money_out_match(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues,
                         bool ruled);
-/* Nothing in the line says that it takes money back. */
-bool tl_item_may_be_spending(const struct tl_item *item);
 /* Matching has set the item aside for want of a payment, and tries it again. */
 bool tl_money_out_rests(const struct tl_item *item);
 
@@ -128,8 +133,8 @@ bool tl_money_out_rests(const struct tl_item *item);
 
 /* Notes one share of a refund on the ledger.  The shares of one refund come together. */
 void tl_refunds_note(struct tl_items *all, const struct tl_share *share, int32_t on);
-/* Marks the refunds that an item has. */
-void tl_refunds_index(struct tl_items *all);
+/* Calls tl_inflows_index, and marks the refunds that an item has. */
+void tl_money_out_index(struct tl_items *all);
 /* True: the item is a refund, and is decided.  Otherwise it may have got candidates. */
 bool tl_refund_match(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues,
                      const struct tl_return_fits *fits);
@@ -138,7 +143,5 @@ bool tl_choice_is_refund(const struct tl_choice *candidate);
 bool tl_choice_is_known_refund(const struct tl_choice *candidate);
 /* False: the candidate is out of date. */
 bool tl_refund_take(struct tl_items *all, struct tl_item *item, const struct tl_choice *candidate);
-/* Its shares are refunds, and not reversed payments. */
-bool tl_item_is_refund(const struct tl_item *item);
 
 #endif

@@ -5,7 +5,6 @@
 
 static const char may_be_known[] = "this refund on the ledger; posts nothing";
 static const char may_be_new[] = "refunds this credit";
-static const char is_known[] = "the ledger has this refund already";
 
 struct tl_refund {
     struct tl_refund *next;
@@ -50,27 +49,16 @@ static struct tl_refund *refund_of(const struct tl_items *all, const struct tl_c
     return refund;
 }
 
-static bool is_linked(const struct tl_item *item)
+void tl_money_out_index(struct tl_items *all)
 {
-    return item->state == TL_ITEM_RECORDED && strcmp(item->chosen.reason, is_known) == 0;
-}
-
-void tl_refunds_index(struct tl_items *all)
-{
+    tl_inflows_index(all);
     for (size_t i = 0; i < all->count; i++) {
         struct tl_refund *refund =
-            is_linked(all->item[i]) ? refund_of(all, &all->item[i]->chosen) : NULL;
+            tl_item_is_known_refund(all->item[i]) ? refund_of(all, &all->item[i]->chosen) : NULL;
 
         if (refund != NULL)
             refund->seen = true;
     }
-}
-
-/* A refund that the bank has posted has the entry's own name, which no returned payment has. */
-bool tl_item_is_refund(const struct tl_item *item)
-{
-    return item->line.amount_minor < 0 &&
-           (is_linked(item) || (item->chosen.count > 0 && tl_item_owns(item, item->chosen.share)));
 }
 
 bool tl_choice_is_known_refund(const struct tl_choice *candidate)
@@ -93,7 +81,7 @@ static bool link_refund(struct tl_items *all, struct tl_item *item, const struct
         return false;
     refund->seen = true;
     item->chosen = *choice;
-    tl_item_end(item, TL_ITEM_RECORDED, is_known);
+    tl_item_end(item, TL_ITEM_RECORDED, tl_item_known_refund);
     return true;
 }
 

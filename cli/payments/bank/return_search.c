@@ -5,6 +5,8 @@
 
 #include "base/mem.h"
 
+#include "tl/return_codes.h"
+
 #include <string.h>
 
 /* The most credits whose words are compared. */
@@ -27,6 +29,19 @@ struct search {
     size_t compared;
     size_t read; /* credits whose clues were found */
 };
+
+enum tl_reversal_reason tl_bank_return_reason(const struct tl_bank_line *line)
+{
+    if (line->code[0] == '\0' && line->method == TL_PAY_CARD)
+        return TL_REVERSAL_CHARGEBACK;
+    return tl_return_reason(tl_return_class(tl_bytes_str(line->code)));
+}
+
+bool tl_item_may_be_spending(const struct tl_item *item)
+{
+    return item->line.amount_minor < 0 && item->line.kind != TL_LINE_RETURN &&
+           item->line.doubt[0] == '\0';
+}
 
 /* ---- signs ---- */
 

@@ -20,13 +20,6 @@ struct judging {
     const struct tl_item *holder; /* a waiting credit that may have its payment; or NULL */
 };
 
-enum tl_reversal_reason tl_bank_return_reason(const struct tl_bank_line *line)
-{
-    if (line->code[0] == '\0' && line->method == TL_PAY_CARD)
-        return TL_REVERSAL_CHARGEBACK;
-    return tl_return_reason(tl_return_class(tl_bytes_str(line->code)));
-}
-
 /* ---- objections ---- */
 
 static bool names_debt(const struct judging *j, const struct tl_share *share)
@@ -261,12 +254,6 @@ static void leave(const struct judging *j, const char *objection)
 }
 
 /* ---- deciding ---- */
-
-bool tl_item_may_be_spending(const struct tl_item *item)
-{
-    return item->line.amount_minor < 0 && item->line.kind != TL_LINE_RETURN &&
-           item->line.doubt[0] == '\0';
-}
 
 bool tl_money_out_rests(const struct tl_item *item)
 {

@@ -160,7 +160,7 @@ void tl_bank_session_recall_spending(struct tl_bank_session *b)
     for (size_t i = 0; i < own; i++)
         if (is_new_money_out(b->all.item[i]))
             change(b, b->all.item[i], false);
-    tl_inflows_index(&b->all);
+    tl_money_out_index(&b->all);
     tl_db_each(b->records->db,
                "SELECT id, account, format, booked_on, currency, amount_minor FROM bank_spent WHERE"
                " booked_on >= ? ORDER BY booked_on, id",

@@ -88,7 +88,7 @@ void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_sessio
     int64_t credit = 0;
 
     for (size_t i = 0; i < c->shares; i++)
-        credit += tl_checkout_credit(c, i);
+        credit += c->share[i].credit_minor + c->share[i].spare_minor;
     for (size_t i = 0; i < c->shares && credit < minor && a->status == TL_OK; i++) {
         struct finding f = {.k = k, .case_id = &c->share[i].case_id};
         char hex[TL_ACT_HEX];
