@@ -128,11 +128,33 @@ static void a_loss_stands_until_it_is_booked(void **state)
     same_number(to_book(), 0);
 }
 
+/* The books know nothing of the ledger's interest, and still nothing may be left to ask for. */
+static void interest_goes_with_the_invoice(void **state)
+{
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    books("A1 Alder 100 0 open; B1 Birch 100 0 open", 60);
+    for (const char *id = "AB"; *id != '\0'; id++)
+        tally("submit AGREEMENT_AMEND --case %c1 --set rate_bp=1200 --set from_on=%s --date %s",
+              *id, ago(60), ago(60));
+    tally("day close --until %s", ago(1));
+    tally("write-off B1");
+    reconcile_file(0,
+                   "Number,Customer,Date,Due Date,Open Balance,Status\n"
+                   "A1,Alder Supply,2070-01-15,2070-02-15,0.00,Bad debt\n"
+                   "B1,Birch Supply,2070-01-15,2070-02-15,100.00,Open\n",
+                   5, "--yes --allow-closing --allow-protected");
+    same(balances(), "");
+    assert_true(number(case_of("A1"), "written_off_minor") > 10000);
+    stands(203, 0, 0);
+    same_number(to_book(), 1);
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {MEMBER_TEST(a_list_writes_off),
-                                       MEMBER_TEST(lists_explain_reopen_and_are_undone),
-                                       MEMBER_TEST(a_loss_stands_until_it_is_booked)};
+    const struct CMUnitTest tests[] = {
+        MEMBER_TEST(a_list_writes_off), MEMBER_TEST(lists_explain_reopen_and_are_undone),
+        MEMBER_TEST(a_loss_stands_until_it_is_booked), MEMBER_TEST(interest_goes_with_the_invoice)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

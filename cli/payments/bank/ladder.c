@@ -313,13 +313,15 @@ static const char *misfit_of(struct climb *c, int64_t whole)
 
 /* It names one invoice, and pays some of what was written off of it.  Payers also use an old
  * number again, so the amount must fit none of the open ones. */
-static bool recovers(struct climb *c, int64_t whole, bool confirmed)
+static bool recovers(struct climb *c, int64_t whole, const struct reading *r, bool named)
 {
+    const bool confirmed = named || r->reference;
     const struct tl_bank_debt *debt = c->named[0];
     const struct tl_fit others = pool_beside(c, debt, "");
     struct tl_choice found[TL_CANDIDATES];
 
-    return c->names == 1 && c->minor > whole && c->minor - whole <= debt->lost_minor &&
+    return (r->strong || named) && c->names == 1 && c->minor > whole &&
+           c->minor - whole <= debt->lost_minor &&
            (confirmed || c->minor - whole == debt->lost_minor) && tl_fit_sets(&others, found) == 0;
 }
 
@@ -334,7 +336,7 @@ static void weigh(struct climb *c, struct reading *r)
         whole += tl_fit_whole(c->named[i], c->on);
     if (!named && c->clues->named && !c->clues->crowded)
         r->doubt = "the name and the number point to different customers";
-    if ((r->strong || named) && recovers(c, whole, named || r->reference)) {
+    if (recovers(c, whole, r, named)) {
         r->choice = all_to(c, c->named[0], "invoice number; it was written off");
     } else if (r->reference && c->names == 1 && (c->minor != whole || c->named[0]->in_plan)) {
         by_reference(c, whole, r);

@@ -109,6 +109,8 @@ static const struct tl_form_field credit_fields[] = {
 
 static const struct tl_form_field write_off_fields[] = {
     {"amount_minor", "Amount", .note = "Leave it empty for all that is left."},
+    {"ref", "Reference", .look = TL_INPUT_SHORT,
+     .note = "Optional. Other members can see it, so enter no name."},
     IN_LIST,
     RARE_DATE("Written off on"),
     END};
