@@ -288,6 +288,8 @@ void tl_money_assign(struct tl_page *page)
                                                  tl_page_value(page, "rest_aside") != NULL,
                                              .once = tl_page_value(page, "forget") != NULL,
                                              .listed = listed_of(page),
+                                             .same_as = tl_page_value(page, "same_as"),
+                                             .again = tl_page_value(page, "again") != NULL,
                                              .payer = tl_page_value(page, "words")};
 
     for (size_t i = 0; i < TARGETS; i++) {
@@ -301,7 +303,7 @@ void tl_money_assign(struct tl_page *page)
         if (typed.name != NULL)
             target[request.target_count++] = typed;
     }
-    if (request.target_count == 0)
+    if (request.target_count == 0 && request.same_as == NULL)
         refuse_field(page, "to1", "enter an invoice number or a customer");
     else
         assign(page, &request);
