@@ -144,10 +144,10 @@ void tl_started_take(struct work *w, const struct tl_case *from);
 /* On its day.  True: what is missing was started in time, and the deadline waits another day. */
 bool tl_deal_waits(struct run *r, struct work *w);
 bool tl_promise_waits(struct work *w);
-/* The day on which the promise is judged; TL_DATE_NONE: there is none. */
-int32_t tl_promise_day(const struct tl_case *c);
 
 /* promises.c */
+/* The day on which the promise is judged; TL_DATE_NONE: there is none. */
+int32_t tl_promise_day(const struct tl_case *c);
 /* tl_promise_due judges a promise on its day, tl_promise_ends before the debt ends. */
 void tl_promise_due(struct run *r, struct work *w, const struct why *why);
 void tl_promise_ends(struct run *r, struct work *w, const struct why *why);

@@ -107,11 +107,6 @@ bool tl_deal_waits(struct run *r, struct work *w)
     return true;
 }
 
-int32_t tl_promise_day(const struct tl_case *c)
-{
-    return c->promise_on == TL_DATE_NONE ? TL_DATE_NONE : later(c->promise_on, c->promise_wait_on);
-}
-
 bool tl_promise_waits(struct work *w)
 {
     const struct tl_case *c = &w->c;

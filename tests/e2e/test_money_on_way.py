@@ -54,7 +54,8 @@ def pages_are_expired(s):
     expect(status(s, second) == "open", "a page is expired for no reason")
     s.node.run("pay", "A1", "10")
     s.chores("A1")
-    expect(status(s, second) == "expired" and "A1" in listed(s), "a page outlives the balance for which it was opened")
+    expect(status(s, second) == "expired", "a page outlives the balance for which it was opened")
+    expect("A1" in listed(s), "an expired page holds a reminder")
 
     due = s.day + 1
     for number in ("A2", "A3"):
