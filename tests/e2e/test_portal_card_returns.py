@@ -91,6 +91,8 @@ def keeps_settlements(s):
     s.node.run("day", "close", until=str(s.date(6)))
     s.processor.refund(listed, 2000)
     s.owes("C1", 2000)  # and the 77.50 stay forgiven
+    rows = [(row["day"], row["kind"], row["gross"]) for row in s.node.ask("report", "payments") if row["invoice"] == "C1" and row["gross_minor"]]
+    expect([row[1:] for row in rows] == [("payment", "312.50"), ("refund", "-20.00")] and rows[0][0] < rows[1][0], f"the books get {rows}")
     dispute = s.processor.charge_back(plain)
     s.owes("D1", 40000)
     s.go(9)

@@ -155,6 +155,24 @@ static void an_undone_invoice_stays_in_its_closed_month(void **state)
     ties(JULY, "2070-07-31");
 }
 
+static void losses_stand_beside_the_money(void **state)
+{
+    (void)state;
+    start();
+    tally("write-off A1");
+    tally("credit B1 5 --reason goodwill");
+    morning("2070-07-02");
+    tally("pay A1 250 --ref CHK-1");
+    same(sorted(tally("report payments"), "day invoice kind gross written_off"),
+         "2070-06-02 A1 write-off 0.00 1000.00; 2070-06-02 B1 forgiven 0.00 5.00; "
+         "2070-07-02 A1 payment 250.00 0.00; 2070-07-02 A1 recovery 0.00 -250.00");
+    same(list(tally("report roll-forward --until 2070-07-31"),
+              "payments write_offs recoveries closing"),
+         "0.00 -1005.00 0.00 495.00; -250.00 0.00 250.00 495.00");
+    same_number(count(csv_rows(tally_prints(0, "report payments --for xero"))), 1);
+    has(said(), "write-offs");
+}
+
 static void a_file_has_one_currency_and_keeps_text_as_text(void **state)
 {
     (void)state;
@@ -222,7 +240,7 @@ static void step(struct history *h)
     const char *day = ago(gen_below(&h->gen, 2) == 0 ? 0 : (int)gen_below(&h->gen, 45));
     const struct tl_json *paid = where(tally("report payments"), "kind", "payment");
     const struct tl_json *one = tl_json_at(paid, gen_below(&h->gen, count(paid) + 1u));
-    const uint64_t what = gen_below(&h->gen, 12);
+    const uint64_t what = gen_below(&h->gen, 15);
 
     h->steps++;
     if (what < 3 && one != NULL)
@@ -241,6 +259,8 @@ static void step(struct history *h)
                     write_file("list.csv", format(LIST_HEAD "%s",
                                                   invoices(format("L%d %s", n, amount), "Larch"))),
                     ago(1));
+    else if (what == 9)
+        tally_exits(ANY_EXIT, cents % 3 == 0 ? "write-off undo N%d" : "write-off N%d", n);
     else if (what == 8)
         tally_exits(ANY_EXIT, "reconcile undo %d --yes", 1 + n % 3);
     else
@@ -261,8 +281,7 @@ static void check(const struct history *h)
         if (month <= h->closed)
             same(figures_of(month), h->figures[month]);
     }
-    same_number(sum(where(all, "until", "2070-12-31"), "closing_minor"),
-                sum(tally("customer list"), "net_minor"));
+    ties(format("--since %s --until %s", ago(9), today()), today());
 }
 
 static void closed_months_stay_and_every_month_ties(void **state)
@@ -276,6 +295,8 @@ static void closed_months_stay_and_every_month_ties(void **state)
     member_start((struct member_plan){.policy = PLAIN_POLICY});
     for (; h.invoices < 4; h.invoices++)
         invoice(format("N%d", h.invoices), "K0", 40000, "USD", FIRST_DAY);
+    tally("submit RATE_CHANGE --case N0 --set rate_bp=1800 --set from_on=%s --set notice=%064d",
+          FIRST_DAY, 1);
     for (int week = 1; week <= 18; week++) {
         morning(days_after(FIRST_DAY, 7 * week));
         for (int i = 0; i < steps_a_week; i++)
@@ -292,7 +313,7 @@ static void closed_months_stay_and_every_month_ties(void **state)
         forget();
     }
     print_message("%d months closed; %zu rows\n", h.closed, count(tally("report payments")));
-    expect(count(tally("report payments")) > 0, "nothing was paid");
+    expect(sum(tally("report roll-forward"), "charges_minor") != 0, "there was no interest");
     for (int month = 1; month <= h.closed; month++)
         free(h.figures[month]);
 }
@@ -302,6 +323,7 @@ int main(void)
     const struct CMUnitTest tests[] = {MEMBER_TEST(an_open_month_takes_late_entries),
                                        MEMBER_TEST(what_comes_after_the_close_lands_on_its_own_day),
                                        MEMBER_TEST(an_undone_invoice_stays_in_its_closed_month),
+                                       MEMBER_TEST(losses_stand_beside_the_money),
                                        MEMBER_TEST(a_file_has_one_currency_and_keeps_text_as_text),
                                        MEMBER_TEST(closed_months_stay_and_every_month_ties)};
 

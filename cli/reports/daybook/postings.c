@@ -5,6 +5,8 @@
 
 #include "book/posting.h"
 
+#include "tl/stored_values.h"
+
 #include <string.h>
 
 #define OURS "c.party <> 0 AND g.member IN (c.owner, c.holder)"
@@ -16,18 +18,26 @@
     "CASE WHEN t.ref = '" TL_POSTING_FORGIVEN "' AND t.kind NOT IN " TL_POSTINGS_OF_MONEY          \
     " THEN 'forgiven' ELSE t.kind END"
 #define OF_MONEY KIND_OF " IN " TL_POSTINGS_OF_MONEY
+/* When a part of a card payment goes back, one block reverses the whole and posts the rest, under
+ * the payment's name of 25 characters and a suffix.  Of such a rest, this is the reversal's kind.
+ */
+#define REST_OF                                                                                    \
+    "CASE WHEN t.kind = 'payment' AND t.ref LIKE '" TL_CARD_PREFIX "%.%' THEN (SELECT r.kind FROM" \
+    " posting r JOIN leaf h ON h.leaf = r.leaf WHERE r.case_id = t.case_id AND r.day = t.day AND"  \
+    " r.kind IN ('refunded_payment', 'returned_payment') AND r.leaf < t.leaf AND h.height ="       \
+    " l.height AND substr(r.ref, 1, 25) = substr(t.ref, 1, 25) ORDER BY r.leaf DESC LIMIT 1) END"
 #define POSTINGS(WHICH)                                                                            \
     "SELECT t.leaf, " KIND_OF ", t.day, t.case_id, c.currency, t.amount_minor, CASE WHEN " OURS    \
     " THEN 1 ELSE 0 END, CASE WHEN y.earlier_minor <> 0 OR l.height IS NULL THEN 1 ELSE 0 END,"    \
     " coalesce(nullif(t.ref, '" TL_POSTING_FORGIVEN                                                \
-    "'), l.ref), y.method, coalesce(y.received_by, l.author)"                                      \
+    "'), l.ref), y.method, coalesce(y.received_by, l.author), " REST_OF                            \
     " FROM posting t CROSS JOIN progress g JOIN case_now c ON c.case_id = t.case_id"               \
     " LEFT JOIN payment y ON y.leaf = t.leaf"                                                      \
     " LEFT JOIN leaf l ON l.leaf = CASE WHEN " OF_MONEY " THEN t.leaf END"                         \
     " WHERE (t.day <= ? OR t.day BETWEEN ? AND ?) AND t.amount_minor <> 0" WHICH                   \
     " AND coalesce(c.undone, 0) = 0 AND ((" OURS ") OR " WAS_OURS ")"
 
-enum { LEAF, KIND, DAY, CASE_ID, CURRENCY, AMOUNT, IS_OURS, BEFORE, REF, METHOD, MEMBER };
+enum { LEAF, KIND, DAY, CASE_ID, CURRENCY, AMOUNT, IS_OURS, BEFORE, REF, METHOD, MEMBER, REST };
 
 /* A posting that is not here is of the kind OTHER. */
 static const struct meaning {
@@ -116,6 +126,9 @@ static bool take(void *host, const struct tl_db_row *row)
     int32_t seen_on = TL_DATE_NONE;
 
     classify(&line);
+    if (cell[REST].kind == TL_CELL_TEXT)
+        line.kind = strcmp(text_of(&cell[REST]), "refunded_payment") == 0 ? TL_DAYBOOK_REFUND
+                                                                          : TL_DAYBOOK_RETURN;
     if (line.kind == TL_DAYBOOK_PAYMENT || line.kind == TL_DAYBOOK_RETURN ||
         line.kind == TL_DAYBOOK_REFUND) {
         if (cell[BEFORE].number != 0)

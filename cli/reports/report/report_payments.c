@@ -159,6 +159,26 @@ static void cancel_mistakes(struct period *p)
     }
 }
 
+/* What is left of a card payment is posted again after its reversal, and the two make one row. */
+static void join_rest(struct period *p, size_t at)
+{
+    struct item *rest = &p->item[at];
+
+    if (rest->line.kind == TL_DAYBOOK_PAYMENT || rest->line.change != TL_DAYBOOK_NEW ||
+        strcmp(rest->line.posting, "payment") != 0)
+        return;
+    while (!rest->canceled && at-- > 0 && p->item[at].line.day == rest->line.day) {
+        struct tl_daybook_line *whole = &p->item[at].line;
+
+        if (p->item[at].canceled || whole->kind != rest->line.kind ||
+            strcmp(whole->case_id, rest->line.case_id) != 0)
+            continue;
+        whole->amount_minor += rest->line.amount_minor;
+        whole->fee_minor += rest->line.fee_minor;
+        rest->canceled = true;
+    }
+}
+
 /* ---- rows ---- */
 
 static void set_text(struct tl_json *row, const char *key, const char *text)
@@ -215,6 +235,8 @@ static enum tl_status send(const struct tl_report_job *job, const struct tl_dayb
         cancel_mistakes(p);
         qsort(p->item, p->count, sizeof *p->item, by_day);
     }
+    for (size_t i = 0; i < p->count; i++)
+        join_rest(p, i);
     for (size_t i = 0; i < p->count && status == TL_OK; i++)
         if (!p->item[i].canceled)
             status = tl_emit_row(job->sink, 0, row_of(daybook->book, &p->item[i].line), job->why);
