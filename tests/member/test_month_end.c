@@ -295,8 +295,9 @@ static void closed_months_stay_and_every_month_ties(void **state)
     member_start((struct member_plan){.policy = PLAIN_POLICY});
     for (; h.invoices < 4; h.invoices++)
         invoice(format("N%d", h.invoices), "K0", 40000, "USD", FIRST_DAY);
-    tally("submit RATE_CHANGE --case N0 --set rate_bp=1800 --set from_on=%s --set notice=%064d",
-          FIRST_DAY, 1);
+    tally("submit AGREEMENT_AMEND --case N0 --date %s --set rate_bp=1800 --set from_on=%s --set "
+          "consent=%064d",
+          FIRST_DAY, FIRST_DAY, 1);
     for (int week = 1; week <= 18; week++) {
         morning(days_after(FIRST_DAY, 7 * week));
         for (int i = 0; i < steps_a_week; i++)
@@ -327,5 +328,7 @@ int main(void)
                                        MEMBER_TEST(a_file_has_one_currency_and_keeps_text_as_text),
                                        MEMBER_TEST(closed_months_stay_and_every_month_ties)};
 
+    if (getenv("TALLY_RECORDS") != NULL) /* a server's database takes one ledger */
+        cmocka_set_test_filter("closed_months_*");
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
