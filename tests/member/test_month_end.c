@@ -40,7 +40,8 @@ static const char *payments(const char *period, const char *keys)
 
 static void ties(const char *period, const char *last_day)
 {
-    const struct tl_json *rolled = tally("report roll-forward %s", period);
+    const struct tl_json *rolled =
+        where(tally("report roll-forward %s", period), "until", last_day);
     const struct tl_json *aged = tally("report aging --by invoice --as-of %s", last_day);
 
     EACH (code, table("USD 840; EUR 978", "code number"))
@@ -298,6 +299,7 @@ static void closed_months_stay_and_every_month_ties(void **state)
     tally("submit AGREEMENT_AMEND --case N0 --date %s --set rate_bp=1800 --set from_on=%s --set "
           "consent=%064d",
           FIRST_DAY, FIRST_DAY, 1);
+    expect(sum(tally("report roll-forward " JUNE), "charges_minor") > 0, "there is no interest");
     for (int week = 1; week <= 18; week++) {
         morning(days_after(FIRST_DAY, 7 * week));
         for (int i = 0; i < steps_a_week; i++)
@@ -314,7 +316,6 @@ static void closed_months_stay_and_every_month_ties(void **state)
         forget();
     }
     print_message("%d months closed; %zu rows\n", h.closed, count(tally("report payments")));
-    expect(sum(tally("report roll-forward"), "charges_minor") != 0, "there was no interest");
     for (int month = 1; month <= h.closed; month++)
         free(h.figures[month]);
 }
