@@ -4,8 +4,9 @@
 #include "tokens.h"
 
 #include "base/currency.h"
+#include "base/money_text.h"
 
-#include <string.h>
+#include <stdio.h>
 
 /* The banks on a wire's way keep up to about this many dollars or euros between them. */
 #define FEE_UNITS_MOST 60
@@ -13,7 +14,6 @@
 
 __extension__ typedef unsigned __int128 product;
 
-const char tl_item_rest_is_fee[] = "paid in full; the rest is a bank fee";
 const char tl_item_short_wire[] = "the wire is a little short, and a bank may have kept a fee";
 
 static int64_t ten_to(uint32_t exponent)
@@ -102,7 +102,9 @@ bool tl_fee_is_likely(const struct tl_items *all, const struct tl_item *item,
 static struct tl_choice in_full(struct tl_items *all, const struct tl_item *item,
                                 const struct tl_choice *of)
 {
-    struct tl_choice choice = tl_choice_new(all, of->count, tl_item_rest_is_fee, true);
+    struct tl_choice choice = tl_choice_new(all, of->count, "", true);
+    char money[TL_MONEY_TEXT];
+    char text[64u + TL_MONEY_TEXT];
 
     for (size_t i = 0; i < of->count; i++) {
         const struct tl_bank_debt *debt = &all->debts.debt[of->share[i].debt];
@@ -110,6 +112,9 @@ static struct tl_choice in_full(struct tl_items *all, const struct tl_item *item
         tl_choice_give(&choice, all, debt, debt->open_minor);
     }
     choice.fee_minor = tl_choice_sum(&choice) - item->line.amount_minor;
+    (void)snprintf(text, sizeof text, "paid in full; the rest is a bank fee of %s",
+                   tl_money_text(money, choice.fee_minor, item->line.currency, TL_MONEY_FULL));
+    choice.reason = tl_pool_text(&all->debts.pool, tl_bytes_str(text));
     return choice;
 }
 

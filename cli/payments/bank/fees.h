@@ -14,13 +14,11 @@ int64_t tl_fee_convert(int64_t minor, uint32_t from, uint32_t to, int64_t rate);
 /* minor * part / whole, rounded half up.  `whole` is above 0, and the others are not below. */
 int64_t tl_fee_part(int64_t minor, int64_t part, int64_t whole);
 
-/* The reason of a candidate that pays its debts in full, and why a wire waits for it. */
-extern const char tl_item_rest_is_fee[];
-extern const char tl_item_short_wire[];
+extern const char tl_item_short_wire[]; /* why it waits */
 /* The credit is a wire that leaves about a bank's fee open on the debts of `choice`. */
 bool tl_fee_is_likely(const struct tl_items *all, const struct tl_item *item,
                       const struct tl_choice *choice);
-/* Adds that candidate to a waiting credit of a named customer, if it is short by so little. */
+/* Offers to pay the debts in full, if a named customer's waiting credit is short by so little. */
 void tl_fee_offer(struct tl_items *all, struct tl_item *item);
 
 #endif

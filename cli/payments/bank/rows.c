@@ -253,7 +253,6 @@ static void put_candidate(struct text *t, const struct tl_bank_session *b,
     const char *customer = customer_of(b, choice);
     const bool only_customer =
         customer[0] != '\0' && strcmp(choice->reason, tl_item_no_payment) == 0;
-    char money[TL_MONEY_TEXT];
 
     put(t, "  %zu. ", index + 1u);
     if (!only_customer)
@@ -262,11 +261,7 @@ static void put_candidate(struct text *t, const struct tl_bank_session *b,
         put(t, "%s%s", only_customer ? "" : " of ", customer);
     if (choice->other[0] != '\0')
         put(t, "%sentry %.*s", choice->count > 0 ? ", " : "", TL_ITEM_SHOWN, choice->other);
-    put(t, ": %s", choice->reason);
-    if (choice->fee_minor > 0 && choice->currency == 0 && item->line.amount_minor > 0)
-        put(t, " (fee %s)",
-            tl_money_text(money, choice->fee_minor, item->line.currency, TL_MONEY_GROUPED));
-    put(t, "\n");
+    put(t, ": %s\n", choice->reason);
 }
 
 struct tl_json *tl_bank_session_inbox_row(const struct tl_bank_session *b,

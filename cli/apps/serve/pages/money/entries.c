@@ -5,10 +5,17 @@
 
 #include <string.h>
 
-#define TARGETS     4u
-#define SHARES_MOST 8u /* of one entry in a list */
+#define TARGETS        4u
+#define REFERENCE_MOST 16u
+#define SHARES_MOST    8u /* of one entry in a list */
 
 /* ---- showing ---- */
+
+/* A check number or the like, and no name that a program made up. */
+static bool is_reference(const char *payment)
+{
+    return payment[0] != '\0' && strlen(payment) <= REFERENCE_MOST;
+}
 
 static void shares_set(struct tl_page *page, struct tl_json *to, const struct tl_json *holder,
                        const struct tl_json *entry)
@@ -28,6 +35,8 @@ static void shares_set(struct tl_page *page, struct tl_json *to, const struct tl
         tl_page_saw(page, tl_json_get_str(share, "case"));
         tl_money_copy(item, share, "case");
         tl_money_copy(item, share, "number");
+        if (is_reference(tl_json_get_str(share, "payment")))
+            tl_money_copy(item, share, "payment");
         tl_json_set(item, "after", tl_json_bool(i > 0));
         if (strcmp(name, before) != 0)
             tl_json_set_str(item, "customer", name);
@@ -58,10 +67,6 @@ static void candidates_set(struct tl_page *page, struct tl_json *to, const struc
         tl_json_set(item, "basis", tl_say_label(tl_json_get_str(candidate, "reason")));
         tl_json_set_str(item, "verb",
                         tl_money_wording(verbs, tl_json_get_str(candidate, "effect")));
-        if (tl_json_get_int(candidate, "fee_minor") > 0 && tl_json_get_int(row, "amount_minor") > 0)
-            tl_json_set(
-                item, "its_fee",
-                tl_say_amount(tl_json_get(candidate, "fee_minor"), tl_json_get(row, "currency")));
         shares_set(page, item, candidate, row);
     }
 }
@@ -169,10 +174,6 @@ void tl_money_entry_page(struct tl_page *page)
     tl_json_set(page->data, "has_shares", tl_json_bool(tl_json_get(page->data, "shares") != NULL));
     tl_json_set(page->data, "has_candidates",
                 tl_json_bool(tl_json_get(page->data, "candidates") != NULL));
-    tl_json_set(page->data, "terms_open",
-                tl_json_bool(tl_page_value(page, "fee") != NULL ||
-                             tl_page_value(page, "rate") != NULL ||
-                             tl_page_value(page, "to1") != NULL));
     tl_money_copy(page->data, row, "account");
     tl_money_copy(page->data, row, "other_entry");
     tl_json_set(page->data, "seen",
@@ -283,13 +284,13 @@ void tl_money_assign(struct tl_page *page)
     struct tl_bank_assign_request request = {.entry = tl_page_exact(page, "entry"),
                                              .targets = target,
                                              .fee = {.text = tl_page_value(page, "fee")},
+                                             .same_as = tl_page_value(page, "same_as"),
+                                             .again = tl_page_value(page, "again") != NULL,
                                              .rate = tl_page_value(page, "rate"),
                                              .rest_aside =
                                                  tl_page_value(page, "rest_aside") != NULL,
                                              .once = tl_page_value(page, "forget") != NULL,
                                              .listed = listed_of(page),
-                                             .same_as = tl_page_value(page, "same_as"),
-                                             .again = tl_page_value(page, "again") != NULL,
                                              .payer = tl_page_value(page, "words")};
 
     for (size_t i = 0; i < TARGETS; i++) {
