@@ -230,7 +230,7 @@ def fees_rates_and_deposits(server, clerk):
     node.run("pay", "F7003", "412.37", "--ref", "CHK-31", "--date", day)
     node.run("pay", "F7004", "218.11", "--ref", "CHK-32", "--date", day)
     node.run("pay", "F7005", "333.33", "--ref", "WIRE-5", "--date", day)
-    rows = {"WIRE IN INVOICE F7001": "1975.00,USD", "FROM ABROAD": "990.00,EUR", "BRANCH": "700.48,USD", "WIRE IN INVOICE F7005": "318.33,USD"}
+    rows = {"WIRE IN INVOICE F7001": "1975.00,USD", "FROM ABROAD": "990.00,EUR", "BRANCH": "701.71,USD", "WIRE IN INVOICE F7005": "318.33,USD"}
     file = ("fees.csv", ("Date,Description,Amount,Currency\n" + "".join(f"{day},{text},{rest}\n" for text, rest in rows.items())).encode())
     ended(ended(clerk.get("/money").submit("Check the bank file", statement=file)).submit("Record this file"))
     at = {row["text"]: f"/money/entries/{row['entry']}" for row in node.ask("bank", "inbox")}
@@ -240,7 +240,7 @@ def fees_rates_and_deposits(server, clerk):
     clerk.get(at["FROM ABROAD"]).has("$1,100.00", "After a fee of")
     clerk.get(at["BRANCH"]).submit("Post the receipt", to1="F7003", same_as="CHK-31, CHK-32")
     left = {number: minor for number, minor in owed(node).items() if number.startswith("F")}
-    expect(left == {"F7003": 31763, "F7004": 48189, "F7005": 26667}, left)
+    expect(left == {"F7003": 31640, "F7004": 48189, "F7005": 26667}, left)
 
 
 def pages_money(build, _):

@@ -18,16 +18,16 @@ static const struct tl_json *activity(const char *rows)
 
     EACH (row, table(rows, "ago id type status gross fee net subject"))
         append(csv, "%s,,%s,%s,USD,%s,%s,%s,TX%s,%s\n", ago((int)number(row, "ago")),
-               text(row, "type"), text(row, "status"), text(row, "gross"),
-               text(row, "fee"), text(row, "net"), text(row, "id"), text(row, "subject"));
+               text(row, "type"), text(row, "status"), text(row, "gross"), text(row, "fee"),
+               text(row, "net"), text(row, "id"), text(row, "subject"));
     return bank_file(csv);
 }
 
 static void a_stated_fee_is_ours_and_the_transfer_is_no_new_money(void **state)
 {
     const char *rows = "30 A Payment Completed 1200.00 -35.10 1164.90 INV-1001; "
-                       "29 B Payment_Hold Completed -1164.90 0.00 -1164.90 INV-1001; "
-                       "28 C Payment_Release Completed 1164.90 0.00 1164.90 INV-1001; "
+                       "29 B Payment_Hold Completed -260.00 0.00 -260.00 INV-1005; "
+                       "28 C Payment_Release Completed 260.00 0.00 260.00 INV-1005; "
                        "27 D Fee_Reversal Completed 900.00 0.00 900.00 INV-1002; "
                        "26 E General_Withdrawal Completed -300.00 0.00 -300.00 bank";
 
