@@ -120,6 +120,18 @@ static bool amounts_are_gross(struct tl_bank_table *t)
     return !balances;
 }
 
+/* A fee that would turn the row's direction is left out. */
+static void fee_take(struct tl_bank_entry *entry, int64_t fee, bool is_gross)
+{
+    const int64_t net = entry->amount_minor - (is_gross ? fee : 0);
+
+    if (entry->amount_minor > 0 ? net <= 0 : net > 0 || net + fee > 0)
+        return;
+    entry->fee_minor = fee;
+    entry->known_by_gross = is_gross && fee != 0;
+    entry->amount_minor = net;
+}
+
 /* A refund may give the fee back, so only the two amounts tell its sign. */
 static void fee_read(struct tl_bank_table *t, struct tl_bank_entry *entry, bool is_gross)
 {
@@ -140,15 +152,10 @@ static void fee_read(struct tl_bank_table *t, struct tl_bank_entry *entry, bool 
     } else if (net != 0 && gross == net) { /* the fee is billed apart */
         fee = 0;
     }
-    if (amount > 0 && (fee < 0 || (fee != 0 && stated != 0 && fee != stated))) {
+    if (amount > 0 && (fee < 0 || (fee != 0 && stated != 0 && fee != stated)))
         entry->doubt = "its gross amount less its fee is not its net amount";
-        return;
-    }
-    if (amount > 0 ? is_gross && fee >= amount : amount + (is_gross ? -fee : fee) > 0)
-        return;
-    entry->fee_minor = fee;
-    entry->known_by_gross = is_gross && fee != 0;
-    entry->amount_minor -= is_gross ? fee : 0;
+    else
+        fee_take(entry, fee, is_gross);
 }
 
 void tl_bank_fees_read(struct tl_bank_table *t)
