@@ -137,6 +137,7 @@ int64_t tl_on_way_minor(struct tl_records *records, const struct tl_id *case_id,
 
 struct sums {
     struct tl_json *of_case; /* by its id */
+    struct tl_json *since;   /* likewise: the day on which the first was started */
     struct tl_json *cases;
 };
 
@@ -148,15 +149,33 @@ static void add_to_case(void *host, const struct tl_on_way_item *item)
     (void)tl_cell_case(hex, &item->case_id);
     if (tl_json_get(sums->of_case, hex) == NULL)
         tl_json_add(sums->cases, tl_json_text(tl_bytes_str(hex)));
+    if (tl_json_get(sums->since, hex) == NULL ||
+        item->started_on < tl_json_get_int(sums->since, hex))
+        tl_json_set_int(sums->since, hex, item->started_on);
     tl_json_set_int(sums->of_case, hex, tl_json_get_int(sums->of_case, hex) + item->minor);
 }
 
-static bool take_due(void *host, const struct tl_db_row *row)
-{
-    struct tl_case c;
+struct cover {
+    int64_t minor;
+    int64_t since_on;
+    bool enough;
+};
 
-    if (tl_case_decode(&c, row->cell[0].bytes) == TL_OK)
-        *(int64_t *)host = tl_case_past_due(&c);
+/* Under older rules an arrangement or promise breaks during the wait, and its money restores it. */
+static bool take_case(void *host, const struct tl_db_row *row)
+{
+    struct cover *cover = host;
+    struct tl_case c;
+    int64_t paid;
+
+    if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK)
+        return false;
+    paid = cover->minor + c.paid_minor;
+    cover->enough =
+        cover->minor >= tl_case_past_due(&c) ||
+        (c.broken_deal != TL_DEAL_NONE && c.broken_deal_on >= cover->since_on &&
+         paid - c.deal_base_minor >= c.deal_minor) ||
+        (c.broken_promise_on >= cover->since_on && paid - c.promise_base_minor >= c.promise_minor);
     return false;
 }
 
@@ -168,11 +187,12 @@ static struct tl_json *covered_of(const struct sums *sums, struct tl_db *book, i
     for (size_t i = 0; i < tl_json_count(sums->cases); i++) {
         const char *hex = tl_json_chars(tl_json_at(sums->cases, i));
         const struct tl_cell id = tl_cell_text(hex);
-        int64_t due = INT64_MAX;
+        struct cover cover = {tl_json_get_int(sums->of_case, hex),
+                              tl_json_get_int(sums->since, hex), false};
 
         tl_db_few(book, "SELECT record FROM case_now WHERE case_id = ? AND record IS NOT NULL", &id,
-                  1, &(struct tl_db_visitor){take_due, &due});
-        if (tl_json_get_int(sums->of_case, hex) < due)
+                  1, &(struct tl_db_visitor){take_case, &cover});
+        if (!cover.enough)
             continue;
         tl_json_add(covered, tl_json_text(id.bytes));
         *known +=
@@ -190,7 +210,7 @@ void tl_on_way_copy(struct tl_records *records, struct tl_db *book)
 
     if (records->apart || !tl_db_has(records->db, "card_share"))
         return;
-    sums = (struct sums){tl_json_object(), tl_json_array()};
+    sums = (struct sums){tl_json_object(), tl_json_object(), tl_json_array()};
     tl_on_way_each(records, NULL, TL_ON_WAY_CARDS, &(struct tl_on_way_visitor){add_to_case, &sums});
     covered = covered_of(&sums, book, &known);
     if (tl_db_status(records->db, NULL) == TL_OK &&
@@ -207,6 +227,7 @@ void tl_on_way_copy(struct tl_records *records, struct tl_db *book)
     }
     tl_json_free(covered);
     tl_json_free(sums.cases);
+    tl_json_free(sums.since);
     tl_json_free(sums.of_case);
 }
 
