@@ -41,7 +41,7 @@ def refunds_credit_once(s):
 def staff_and_the_processor_report_one_refund(s):
     url = page_for(s, J1="400")
     s.node.run("pay", "J1", "150")
-    payment = s.processor.pay(url)
+    payment = s.processor.pay(url, faster=True)
     s.node.run("customer", "refund", "J1", "150")
     s.processor.refund(payment, 15000)
     s.owes("J1", 0)

@@ -120,11 +120,12 @@ static bool entry_named(const struct meaning *m, const char *id, struct tl_inflo
                                   credit->line.currency, .on = credit->line.booked_on};
     else if (credit == NULL || !tl_inflow_of(credit, out))
         credit = NULL;
-    if (credit == NULL || out->minor <= 0 || out->on > line->booked_on ||
-        out->currency != line->currency)
-        tl_deciding_fail(m->d, TL_ERR_USAGE, "return",
-                         "that is no payment in the %d days before the return", TL_RETURN_DAYS);
-    return m->d->status == TL_OK;
+    if (credit != NULL && out->minor > 0 && out->on <= line->booked_on &&
+        out->currency == line->currency)
+        return true;
+    tl_deciding_fail(m->d, TL_ERR_USAGE, "return",
+                     "that is no payment in the %d days before the return", TL_RETURN_DAYS);
+    return false;
 }
 
 static bool candidate_named(const struct meaning *m, struct tl_inflow *out)
@@ -211,8 +212,9 @@ static void check(const struct meaning *m, const struct tl_inflow *receipt)
 {
     struct tl_deciding *d = m->d;
     const struct tl_bank_line *line = &d->item->line;
-    const int64_t least =
-        receipt->extent == TL_EXTENT_WHOLE ? receipt->credit->line.amount_minor : receipt->minor;
+    const int64_t least = receipt->extent == TL_EXTENT_WHOLE && receipt->credit != NULL
+                              ? receipt->credit->line.amount_minor
+                              : receipt->minor;
     char money[TL_MONEY_TEXT];
 
     if (least > out_of(d) && receipt->minor > -tl_bank_line_gross(line))

@@ -49,7 +49,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/forms/*", "/help/guides/payments"},
 
     {"/money/uploads/*", "/help/staff/money#upload-a-file"},
-    {"/money/double-payments*", "/help/reference/reports#double-payments"},
+    {"/money/double-payments*", "/help/staff/money#undo-a-match-or-an-upload"},
     {"/money/inbox", "/help/staff/money#match-a-receipt"},
     {"/money/entries/*", "/help/staff/money#match-a-receipt"},
     {"/money/entries", "/help/staff/money#undo-a-match-or-an-upload"},
