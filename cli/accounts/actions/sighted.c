@@ -332,6 +332,11 @@ static bool is_own_link(const struct tl_act_sighted *s, const struct tl_paid_par
     return strcmp(part->own_id, id) == 0;
 }
 
+static bool has_id(const struct tl_paid_part *part, const char *id)
+{
+    return id != NULL && part->own_id != NULL && strcmp(part->own_id, id) == 0;
+}
+
 /* `again` and `same_as` take an earlier link back, unless a part of that request was posted.
  * Anything else repeats it. */
 static void find_own_link(struct tl_act_sighted *s)
@@ -343,8 +348,8 @@ static void find_own_link(struct tl_act_sighted *s)
 
     for (size_t i = 0; i < s->count; i++)
         id = is_own_link(s, s->order[i]) ? s->order[i]->own_id : id;
-    for (size_t i = 0; i < s->count && id != NULL; i++)
-        if (s->order[i]->own_id != NULL && strcmp(s->order[i]->own_id, id) == 0) {
+    for (size_t i = 0; i < s->count; i++)
+        if (has_id(s->order[i], id)) {
             typed += s->order[i]->own_minor;
             posted = posted || !s->order[i]->linked;
         }
@@ -352,7 +357,7 @@ static void find_own_link(struct tl_act_sighted *s)
         s->wrong = id;
     s->repeat = id != NULL && s->wrong == NULL && s->a->target->ref != NULL;
     for (size_t i = 0; i < s->count && s->repeat; i++)
-        if (s->order[i]->own_id != NULL && strcmp(s->order[i]->own_id, id) == 0)
+        if (has_id(s->order[i], id))
             link_span(s, (struct span){i, i + 1u});
     if (s->repeat && s->request->again)
         tl_act_fail(s->a, TL_ERR_CONFLICT, "ref",

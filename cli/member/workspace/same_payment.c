@@ -60,6 +60,9 @@ static bool needs_person(const struct tl_payment_report *r, const struct tl_know
         return true;
     if (k->kind == TL_KNOWN_MEMBER)
         return !has_same_id(r, k);
+    /* Cash reaches the bank in a deposit, and not under its payer's name. */
+    if (r->route == TL_ROUTE_BANK && k->method == TL_PAY_CASH && r->method != TL_PAY_CASH)
+        return true;
     if (is_of(k, TL_ROUTE_DEBIT) || is_of(k, TL_ROUTE_CARD))
         return r->route == TL_ROUTE_BANK || r->method != k->method;
     return k->routes == 0 && r->route != TL_ROUTE_BANK;
