@@ -156,6 +156,25 @@ static void an_undone_invoice_stays_in_its_closed_month(void **state)
     ties(JULY, "2070-07-31");
 }
 
+static void a_row_has_its_deposit_fee_and_routes(void **state)
+{
+    const struct tl_json *rows;
+
+    (void)state;
+    start();
+    morning("2070-06-20");
+    tally("pay A1 100 --method check --ref 501 --date 2070-06-17");
+    tally("pay B1 60 --method check --ref 502 --date 2070-06-17");
+    bank("2 160 DEPOSIT; 1 275 INCOMING WIRE");
+    tally("bank assign %s A1 --fee 25", waiting_entry("INCOMING WIRE"));
+    rows = tally("report payments");
+    same(list(rows, "invoice gross fee net routes"),
+         "A1 100.00 0.00 100.00 bank staff; B1 60.00 0.00 60.00 bank staff; A1 300.00 25.00 275.00 "
+         "bank");
+    same(text(rows, "0.reference"), "501");
+    same(text(rows, "0.deposit"), text(rows, "1.deposit"));
+}
+
 static void losses_stand_beside_the_money(void **state)
 {
     (void)state;
@@ -325,6 +344,7 @@ int main(void)
     const struct CMUnitTest tests[] = {MEMBER_TEST(an_open_month_takes_late_entries),
                                        MEMBER_TEST(what_comes_after_the_close_lands_on_its_own_day),
                                        MEMBER_TEST(an_undone_invoice_stays_in_its_closed_month),
+                                       MEMBER_TEST(a_row_has_its_deposit_fee_and_routes),
                                        MEMBER_TEST(losses_stand_beside_the_money),
                                        MEMBER_TEST(a_file_has_one_currency_and_keeps_text_as_text),
                                        MEMBER_TEST(closed_months_stay_and_every_month_ties)};

@@ -81,11 +81,11 @@ static uint64_t and_text(uint64_t hash, const char *text)
 
 static struct stored stored_of(const struct tl_daybook_line *line, int64_t place)
 {
-    const int32_t numbers[] = {line->dated, line->offset};
+    const uint64_t numbers = (uint64_t)(uint32_t)line->dated << 1 | (line->offset ? 1u : 0u);
     const uint64_t names = and_text(and_text(TL_FNV_START, line->case_id), line->posting);
 
     return (struct stored){.leaf = line->leaf,
-                           .posting = tl_fnv(names, tl_bytes(numbers, sizeof numbers)),
+                           .posting = names ^ numbers,
                            .place = place,
                            .amount_minor = line->amount_minor,
                            .fee_minor = line->fee_minor,

@@ -145,7 +145,7 @@ static struct tl_json *page_link(const struct period *p, uint64_t offset)
 {
     char number[24];
 
-    (void)snprintf(number, sizeof number, "%llu", (unsigned long long)(offset / TL_PAGE_ROWS + 1u));
+    (void)snprintf(number, sizeof number, "%llu", (unsigned long long)offset / TL_PAGE_ROWS + 1u);
     return TL_LINK(PATH, "since", p->since_text, "until", p->until_text, "page", number);
 }
 
