@@ -1120,6 +1120,38 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	It has the opening balance, each invoice, payment and credit by its date, the closing balance, the open items
 	and their aging. --csv gives the activity. The command does not record a contact.
 
+*tally customer record* CUSTOMER
+	Show a customer's details, contacts and jobs.
+
+	CUSTOMER is the customer number, or one of the customer's invoice numbers. The vault logs the read.
+
+*tally customer add* NAME [--customer NUMBER] [options]
+	Add a customer that has no invoice yet.
+
+	Its first invoice gets these details.
+
+*tally customer change* CUSTOMER [options]
+	Change a customer's details, group or person in charge.
+
+	Open, later and reopened invoices get the change. It stays until a file or an invoice has something else than
+	it had before. An empty text removes a detail.
+
+*tally customer contact* CUSTOMER [--contact N] [options]
+	Add, change or remove a customer's contact.
+
+	Each contact of a business gets an email of its own; one for escalation only from the last reminder on.
+	Messages about a consumer's debt go only to the first contact.
+
+*tally customer assign* CUSTOMER... [--group GROUP] [--staff LOGIN]
+	Set the group or person in charge of many customers.
+
+	An empty text removes it. Jobs follow their parent, unless they have their own.
+
+*tally customer remove* CUSTOMER
+	Erase a customer that has no invoices.
+
+	A file of customers does not bring it back, but a new invoice does.
+
 ## PORTFOLIO REPORTS
 
 *tally report* NAME [--ledger PATH] [--height N] [--since DATE] [--until DATE]

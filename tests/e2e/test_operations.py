@@ -165,6 +165,9 @@ class Offers:
         refused |= {"list_overpayments", "refund_overpayment"}
         recorded |= {"month", "month close", "month reopen"}  # they name no debt: test_month_end_page.py
         refused |= {"get_months", "close_month", "reopen_month"}
+        # They record nothing on the ledger: test_customer_pages.py
+        recorded |= {f"customer {word}" for word in ("record", "add", "change", "contact", "assign", "remove")}
+        refused |= {"get_customer_record", "add_customer", "update_customer", "set_customer_contact", "assign_customers", "remove_customer"}
         same(self.commands.keys() - recorded, set(), "commands without a step that they record")
         same(set(self.commands.values()) - refused, set(), "operations without a step that they refuse")
 

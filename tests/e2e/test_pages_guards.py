@@ -27,7 +27,7 @@ MAY_POST = (
     (r"/sending/resume|/compliance|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end)$", "compliance manager admin"),
     (r"/replies/.*/undo|/guesses", "compliance manager admin"),
     (r"/sending/pause|/replies/.*/stop|.*/(dispute|creditor-request|hold|complaint|report|note|document)$", STAFF),
-    (r"/next|/lists|/sending|/replies|.*/(call|payment|promise|plan|settlement|address|code)$", "clerk collector manager admin"))
+    (r"/customers/|/next|/lists|/sending|/replies|.*/(call|payment|promise|plan|settlement|address|code)$", "clerk collector manager admin"))
 
 
 def place(ledger):

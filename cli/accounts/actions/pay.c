@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/names.h"
+#include "customer/copies.h"
 #include "workspace/customer_holds.h"
 
 #include "tl/contract.h"
@@ -285,5 +286,7 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
     if (a.status == TL_OK) /* a paid invoice may be open again */
         tl_customer_holds_extend(ws);
     tl_act_report(&a, sink);
+    if (a.status == TL_OK)
+        tl_customers_follow_reopened(ws);
     return tl_act_free(&a);
 }

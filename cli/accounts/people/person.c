@@ -1,6 +1,8 @@
 /* Reads a person from the vault, and says what tells one person from another. */
 #include "person.h"
 
+#include "contacts.h"
+
 #include "tl/hash.h"
 #include "tl/vault_record.h"
 
@@ -35,7 +37,25 @@ static const struct {
     {FIELD(phone), {"phone", "telephone", "mobile", "cell"}},
     {FIELD(language), {"language", "preferred_language"}},
     {FIELD(email), {"email", "e_mail", "mail"}},
+    {FIELD(contact), {TL_FIELD_CONTACT_NAME}},
 };
+
+const char *tl_work_person_field_alias(const char *field, size_t index)
+{
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0] && index < 5; i++)
+        if (strcmp(field, fields[i].names[0]) == 0)
+            return fields[i].names[index];
+    return NULL;
+}
+
+const char *tl_work_person_field(const char *field)
+{
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
+        for (size_t k = 0; k < 5 && fields[i].names[k] != NULL; k++)
+            if (tl_word_same(tl_bytes_str(field), tl_bytes_str(fields[i].names[k])))
+                return fields[i].names[0];
+    return field;
+}
 
 bool tl_work_person_has(const char *field)
 {
@@ -150,6 +170,35 @@ static void hash_name(struct tl_work_person *person)
     }
     tl_wipe(word, sizeof word);
     tl_wipe(plain, sizeof plain);
+}
+
+static struct tl_hash called_of(struct tl_bytes name)
+{
+    struct tl_work_person person = {.name = ""};
+    struct tl_hash called;
+
+    (void)take(person.name, sizeof person.name, name);
+    hash_name(&person);
+    called = person.called;
+    tl_wipe(person.name, sizeof person.name);
+    return called;
+}
+
+struct tl_hash tl_work_person_called(const char *name)
+{
+    return called_of(tl_bytes_str(name));
+}
+
+/* Accounting systems write a job as "Acme:Warehouse". */
+static struct tl_hash family_of(const struct tl_work_person *person, const struct values *data)
+{
+    const struct tl_bytes parent = value_of(data, TL_FIELD_PARENT_NAME);
+    const size_t len = strcspn(person->name, ":");
+
+    if (parent.len > 0)
+        return called_of(parent);
+    return len > 0 && person->name[len] == ':' ? called_of(tl_bytes(person->name, len))
+                                               : person->called;
 }
 
 /* As people in the United States write it.  A system's stand-in for "unknown" is none. */
@@ -288,6 +337,9 @@ static void take_values(struct tl_work_person *person, const struct values *data
         tl_wipe(last, sizeof last);
     }
     take_keys(person, data);
+    person->family = family_of(person, data);
+    person->more_contacts = value_of(data, TL_FIELD_CONTACTS).len > 0 ||
+                            strchr(person->email, '@') != strrchr(person->email, '@');
 }
 
 void tl_work_person_take(struct tl_work_person *person, const struct tl_personal *data)

@@ -49,6 +49,7 @@ void tl_open_list_free(struct tl_open_list *list)
 {
     tl_mem_free(list->items);
     tl_mem_free(list->customers);
+    tl_mem_free(list->unlisted);
     tl_mem_free(list->skipped);
     tl_mem_free(list->closed);
     tl_texts_free(list->texts);

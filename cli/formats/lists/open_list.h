@@ -52,6 +52,8 @@ struct tl_open_customer {
     const char *email;
     const char *phone;
     const char *language;
+    const char *contact; /* these two are only in a file of customers: a person's name, */
+    const char *group;   /* and the customer's type */
 };
 
 enum tl_open_kind { TL_OPEN_INVOICE, TL_OPEN_CREDIT_MEMO, TL_OPEN_PAYMENT /* not applied */ };
@@ -141,6 +143,9 @@ struct tl_open_list {
     size_t item_count;
     struct tl_open_customer *customers;
     size_t customer_count;
+    /* Those that only the file of customers has.  They have no number if the list's have none. */
+    struct tl_open_customer *unlisted;
+    size_t unlisted_count;
     struct tl_open_skipped *skipped;
     size_t skipped_count;
     struct tl_open_closed *closed;

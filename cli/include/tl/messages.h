@@ -26,6 +26,7 @@
  * consumer's debt third_party  true if the sender is an agency, a law firm or a debt buyer
  *   collector    true if both hold, so that Regulation F applies
  *   name, customer, joint_debtors; of a letter also street, street2, city, state, postcode, country
+ *   contact      the name of the person to greet at a business; it may also be null
  *   creditor     always present
  *   currency, payment_reference
  *   debts        the debts that it names, the first being the one it is about.  Each has number,

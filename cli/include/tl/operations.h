@@ -142,6 +142,8 @@ extern const struct tl_operation tl_op_cases, tl_op_case, tl_op_case_history, tl
     tl_op_permit;
 extern const struct tl_operation tl_op_customers, tl_op_customer, tl_op_statement, tl_op_person,
     tl_op_person_update, tl_op_notes, tl_op_note;
+extern const struct tl_operation tl_op_customer_record, tl_op_customer_add, tl_op_customer_change,
+    tl_op_customer_contact, tl_op_customers_assign, tl_op_customer_remove;
 extern const struct tl_operation tl_op_work, tl_op_work_next, tl_op_approvals, tl_op_report,
     tl_op_totals;
 extern const struct tl_operation tl_op_invoice, tl_op_export, tl_op_result, tl_op_record_receipt,

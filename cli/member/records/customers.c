@@ -5,15 +5,18 @@
 #include "messages.h"
 
 #include "base/mem.h"
+#include "base/words.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* customer_record: `sealed` is NULL once it is erased.  customer_debt: struct tl_customer_copy.
- * customer_filed: the place of the last label whose debt is in customer_debt. */
+/* customer_record: `sealed` is NULL once it is erased; `called` is a keyed hash of the name.
+ * customer_debt: struct tl_customer_copy; `behind` is 1 while its revision is below the record's.
+ * customer_filed: how far customer/catch_up.c has come. */
 static const char *const steps[] = {
     "CREATE TABLE customer_record (id TEXT PRIMARY KEY, parent TEXT NOT NULL, group_name TEXT NOT"
-    " NULL, staff INTEGER NOT NULL, revision INTEGER NOT NULL, sealed BLOB);"
+    " NULL, staff INTEGER NOT NULL, revision INTEGER NOT NULL, sealed BLOB, called TEXT NOT NULL);"
+    "CREATE INDEX customer_names ON customer_record (called);"
     "CREATE INDEX customer_jobs ON customer_record (parent) WHERE parent <> '';"
     "CREATE INDEX customer_groups ON customer_record (group_name) WHERE group_name <> '';"
     "CREATE TABLE customer_debt (case_id TEXT PRIMARY KEY, customer TEXT NOT NULL, state INTEGER"
@@ -72,6 +75,42 @@ struct tl_customer_id tl_customer_id_of_label(const struct tl_records *records,
                      tl_bytes(label->case_id.b, TL_ID_BYTES));
     return id_of(records, label->learned ? "placed customer" : "own customer", label->source,
                  label->customer);
+}
+
+static struct tl_customer_id name_mark(const struct tl_records *records, const char *source,
+                                       const char *name)
+{
+    struct tl_bytes rest = tl_bytes_str(name);
+    struct tl_hasher hasher;
+    struct tl_hash hash;
+
+    tl_hasher_init(&hasher);
+    while (rest.len > 0)
+        tl_hasher_u64(&hasher, tl_word_lower(tl_word_next(&rest)));
+    tl_hasher_done(&hasher, &hash);
+    return id_of(records, "customer's name", tl_bytes_str(source), tl_bytes(hash.b, TL_HASH_BYTES));
+}
+
+static bool take_text(void *texts, const struct tl_db_row *row)
+{
+    tl_json_add(texts, tl_json_text(row->cell[0].bytes));
+    return true;
+}
+
+struct tl_customer_id tl_customer_id_named(struct tl_records *records, const char *source,
+                                           const char *name)
+{
+    const struct tl_customer_id mark = name_mark(records, source, name);
+    struct tl_json *found = tl_json_array();
+    struct tl_customer_id id = {""};
+
+    tl_db_few(records->db, "SELECT id FROM customer_record WHERE called = ? LIMIT 2",
+              (const struct tl_cell[]){tl_cell_text(mark.text)}, 1,
+              &(struct tl_db_visitor){take_text, found});
+    if (tl_json_count(found) == 1)
+        (void)snprintf(id.text, sizeof id.text, "%s", tl_json_chars(tl_json_at(found, 0)));
+    tl_json_free(found);
+    return id;
 }
 
 struct labeled {
@@ -161,6 +200,22 @@ struct tl_json *tl_customer_groups(struct tl_records *records)
                    " GROUP BY group_name ORDER BY group_name",
                    NULL, 0, &(struct tl_db_visitor){take_group, groups});
     return groups;
+}
+
+struct tl_json *tl_customer_jobs(struct tl_records *records, const struct tl_customer_id *id)
+{
+    struct tl_json *jobs = tl_json_array();
+
+    tl_db_each(records->db, "SELECT id FROM customer_record WHERE parent <> '' AND parent = ?",
+               (const struct tl_cell[]){tl_cell_text(id->text)}, 1,
+               &(struct tl_db_visitor){take_text, jobs});
+    return jobs;
+}
+
+bool tl_customer_has_debts(struct tl_records *records, const struct tl_customer_id *id)
+{
+    return tl_db_number(records->db, "SELECT 1 FROM customer_debt WHERE customer = ? LIMIT 1",
+                        (const struct tl_cell[]){tl_cell_text(id->text)}, 1, 0) != 0;
 }
 
 static struct tl_json *object_in(const struct tl_json *tree, const char *key)
@@ -267,21 +322,28 @@ void tl_customer_records_each(struct tl_records *records, const struct tl_custom
 
 #define UPSERT                                                                                     \
     " ON CONFLICT (id) DO UPDATE SET parent = excluded.parent, group_name = excluded.group_name,"  \
-    " staff = excluded.staff, revision = excluded.revision, sealed = excluded.sealed"
+    " staff = excluded.staff, revision = excluded.revision, sealed = excluded.sealed,"             \
+    " called = excluded.called"
 
 void tl_customer_record_put(struct tl_records *records, const struct tl_customer_record *record)
 {
+    const char *name = tl_json_get_str(record->details, "name");
+    const struct tl_customer_id called =
+        name[0] != '\0' && tl_json_get(record->about, "creditor") == NULL
+            ? name_mark(records, tl_json_get_str(record->about, "source"), name)
+            : (struct tl_customer_id){""};
     struct tl_json *tree = tl_json_object();
     struct tl_cell cells[] = {
         tl_cell_text(record->id.text),    tl_cell_text(record->care.parent.text),
         tl_cell_text(record->care.group), tl_cell_int(record->care.staff),
-        tl_cell_int(record->revision),    tl_cell_text(NULL)};
+        tl_cell_int(record->revision),    tl_cell_text(NULL),
+        tl_cell_text(called.text)};
 
     tl_json_set(tree, "details", tl_json_keep(record->details));
     tl_json_set(tree, "about", tl_json_keep(record->about));
     cells[5] = tl_cell_blob(tl_sealed_new(records, record->id.text, tree));
-    tl_db_put(records->db, "INSERT INTO customer_record VALUES (?, ?, ?, ?, ?, ?)" UPSERT, cells,
-              6);
+    tl_db_put(records->db, "INSERT INTO customer_record VALUES (?, ?, ?, ?, ?, ?, ?)" UPSERT, cells,
+              7);
     tl_db_put(records->db,
               "UPDATE customer_debt SET behind = 1 WHERE customer = ? AND revision < ?"
               " AND behind = 0",
@@ -294,7 +356,7 @@ void tl_customer_record_erase(struct tl_records *records, const struct tl_custom
 {
     const struct tl_cell cell = tl_cell_text(id->text);
 
-    tl_db_put(records->db, "INSERT INTO customer_record VALUES (?, '', '', 0, 0, NULL)" UPSERT,
+    tl_db_put(records->db, "INSERT INTO customer_record VALUES (?, '', '', 0, 0, NULL, '')" UPSERT,
               &cell, 1);
     tl_db_put(records->db,
               "UPDATE customer_record SET parent = '' WHERE parent <> '' AND parent = ?", &cell, 1);
@@ -310,8 +372,7 @@ static bool is_in_use(struct tl_records *records, const struct tl_customer_id *i
                         cells, 2, 0) != 0;
 }
 
-/* A parent stays for its jobs, and goes with the last of them unless it has cases itself. */
-static void erase_unused(struct tl_records *records, const struct tl_customer_id *id)
+void tl_customer_record_erase_unused(struct tl_records *records, const struct tl_customer_id *id)
 {
     struct tl_customer_id parent;
 
@@ -323,21 +384,30 @@ static void erase_unused(struct tl_records *records, const struct tl_customer_id
         tl_customer_record_erase(records, &parent);
 }
 
+void tl_customer_record_leave(struct tl_records *records, const struct tl_customer_id *id,
+                              const struct tl_customer_id *to)
+{
+    const struct tl_cell cells[] = {tl_cell_text(to->text), tl_cell_text(id->text)};
+
+    tl_db_put(records->db,
+              "UPDATE customer_record SET parent = ? WHERE parent <> '' AND parent = ?", cells, 2);
+    if (!tl_customer_has_debts(records, id))
+        tl_db_put(records->db, "DELETE FROM customer_record WHERE id = ?", &cells[1], 1);
+}
+
 void tl_customer_tables_erase(struct tl_records *records, const struct tl_id *id)
 {
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cell = tl_cell_case(hex, id);
     struct tl_customer_record labeled;
     struct tl_customer_id filed;
 
     if (!tl_customer_tables_exist(records))
         return;
     filed = tl_customer_copy_of(records, id).customer;
-    tl_db_put(records->db, "DELETE FROM customer_debt WHERE case_id = ?", &cell, 1);
-    erase_unused(records, &filed);
+    tl_customer_copy_drop(records, id);
+    tl_customer_record_erase_unused(records, &filed);
     tl_customer_record_of_case(records, id, &labeled);
     if (!labeled.erased && (labeled.stored || tl_json_get(labeled.about, "number") != NULL))
-        erase_unused(records, &labeled.id);
+        tl_customer_record_erase_unused(records, &labeled.id);
     tl_customer_record_free(&labeled);
 }
 
@@ -346,9 +416,10 @@ void tl_customer_tables_erase(struct tl_records *records, const struct tl_id *id
 struct tl_customer_copy tl_customer_copy_read(const struct tl_db_row *row)
 {
     const struct tl_bytes held = row->cell[5].bytes;
-    struct tl_customer_copy copy = {.state = (enum tl_copy_state)(row->cell[2].number & 3),
-                                    .revision = row->cell[3].number,
-                                    .seen = row->cell[4].number};
+    struct tl_customer_copy copy = {
+        .state = (enum tl_copy_state)((uint64_t)row->cell[2].number % (TL_COPY_PENDING + 1u)),
+        .revision = row->cell[3].number,
+        .seen = row->cell[4].number};
 
     if (!tl_cell_to_case(&copy.case_id, &row->cell[0]))
         return copy;
@@ -395,11 +466,20 @@ void tl_customer_copy_put(struct tl_records *records, const struct tl_customer_c
               cells, sizeof cells / sizeof cells[0]);
 }
 
+void tl_customer_copy_drop(struct tl_records *records, const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_db_put(records->db, "DELETE FROM customer_debt WHERE case_id = ?",
+              (const struct tl_cell[]){tl_cell_case(hex, id)}, 1);
+}
+
 void tl_customer_copy_outdate(struct tl_records *records, const struct tl_id *id, uint64_t leaf)
 {
     char hex[2u * TL_ID_BYTES + 1u];
 
-    tl_db_put(records->db,
-              "UPDATE customer_debt SET state = 1 WHERE case_id = ? AND seen <= ? AND state <> 2",
-              (const struct tl_cell[]){tl_cell_case(hex, id), tl_cell_int((int64_t)leaf)}, 2);
+    tl_db_put(
+        records->db,
+        "UPDATE customer_debt SET state = 1 WHERE case_id = ? AND seen <= ? AND state IN (0, 3)",
+        (const struct tl_cell[]){tl_cell_case(hex, id), tl_cell_int((int64_t)leaf)}, 2);
 }

@@ -4,7 +4,7 @@
  * debt, and the member's own group and person in charge.  Change details only through
  * tl/customer_records.h.  Whoever writes a message reads the debt's vault, never the record.
  *
- * A customer of older debts has no stored record until customer/follow.h has read them; reading
+ * A customer of older debts has no stored record until customer/copies.h has read them; reading
  * then gives a blank one.  The functions that read need no tables.  Failures stay in records->db,
  * where no status is returned.  One thread. */
 #ifndef TL_RECORDS_CUSTOMERS_H
@@ -32,6 +32,11 @@ struct tl_customer_id tl_customer_id_of_label(const struct tl_records *records,
 /* The customer under whom lists show the case, so it follows a link (links.h).  Empty: erased. */
 struct tl_customer_id tl_customer_id_of_case(struct tl_records *records, const struct tl_id *id);
 
+/* The member's own customer with this name, in any letter case.  Empty: none, or several.  This
+ * needs the tables, as do tl_customer_jobs, tl_customer_has_debts and the copies. */
+struct tl_customer_id tl_customer_id_named(struct tl_records *records, const char *source,
+                                           const char *name);
+
 /* How the member looks after a customer.  It is not encrypted, and never leaves the member. */
 #define TL_CUSTOMER_GROUP_MAX 60u /* bytes */
 struct tl_customer_care {
@@ -44,6 +49,10 @@ struct tl_customer_care tl_customer_care(struct tl_records *records,
                                          const struct tl_customer_id *id);
 /* The caller gets an array of {name, customers}, by name. */
 struct tl_json *tl_customer_groups(struct tl_records *records);
+
+/* The caller gets an array of the ids of a customer's jobs. */
+struct tl_json *tl_customer_jobs(struct tl_records *records, const struct tl_customer_id *id);
+bool tl_customer_has_debts(struct tl_records *records, const struct tl_customer_id *id);
 
 struct tl_customer_record {
     struct tl_customer_id id;
@@ -85,18 +94,25 @@ void tl_customer_records_each(struct tl_records *records, const struct tl_custom
 void tl_customer_record_put(struct tl_records *records, const struct tl_customer_record *record);
 /* Only the id stays, so that no file brings the customer back.  Its jobs lose their parent. */
 void tl_customer_record_erase(struct tl_records *records, const struct tl_customer_id *id);
+/* The same unless it has cases or jobs.  Its parent then goes in the same way. */
+void tl_customer_record_erase_unused(struct tl_records *records, const struct tl_customer_id *id);
+/* After a record was stored again under a new number: its jobs go along, and the old one is deleted
+ * unless it has cases. */
+void tl_customer_record_leave(struct tl_records *records, const struct tl_customer_id *id,
+                              const struct tl_customer_id *to);
 /* For a case whose personal data the member may no longer have, before its label is erased.  The
  * record goes with the customer's last case.  The tables need not exist. */
 void tl_customer_tables_erase(struct tl_records *records, const struct tl_id *id);
 
 /* ---- which record each debt has a copy of ---- */
 
-#define TL_CUSTOMER_PARTS 7u /* customer/details.h */
+#define TL_CUSTOMER_PARTS 8u /* customer/details.h */
 enum tl_copy_state {
     TL_COPY_KNOWN,
     TL_COPY_UNREAD,    /* something else may have written the vault */
     TL_COPY_UNTRUSTED, /* another member did, and the owner has not accepted that */
-    TL_COPY_APART      /* the vault names another person than the record */
+    TL_COPY_APART,     /* the vault names another person than the record */
+    TL_COPY_PENDING    /* a list has given the debt to this customer, and has yet to store that */
 };
 struct tl_customer_copy {
     struct tl_id case_id;
@@ -111,6 +127,7 @@ struct tl_customer_copy {
 struct tl_customer_copy tl_customer_copy_read(const struct tl_db_row *row);
 struct tl_customer_copy tl_customer_copy_of(struct tl_records *records, const struct tl_id *id);
 void tl_customer_copy_put(struct tl_records *records, const struct tl_customer_copy *copy);
+void tl_customer_copy_drop(struct tl_records *records, const struct tl_id *id);
 /* The ledger has a new version of the case's personal data, in this leaf. */
 void tl_customer_copy_outdate(struct tl_records *records, const struct tl_id *id, uint64_t leaf);
 

@@ -6,6 +6,7 @@
 #include "client/names.h"
 #include "client/vault_read.h"
 #include "records/books.h"
+#include "records/customers.h"
 #include "records/debtors.h"
 #include "records/exported.h"
 #include "records/label_index.h"
@@ -119,6 +120,7 @@ static void replies_erase(struct tl_db *db)
 static void erase(struct tl_labeling *labeling, const struct tl_id *id)
 {
     hashes_erase(labeling->records->db, id);
+    tl_customer_tables_erase(labeling->records, id);
     tl_label_erase(labeling, id);
     tl_exported_erase(labeling->records, id);
     tl_register_erase(labeling->records, id);
@@ -164,16 +166,32 @@ static void want(struct following *f, const struct tl_vault *vault)
               cells, 2);
 }
 
+static void follow_custody(struct following *f, const struct tl_vault *vault, bool has_customers)
+{
+    struct tl_records *records = &f->ws->records;
+
+    if ((tl_vault_custodians(vault) >> f->self & 1u) == 0) {
+        tl_search_tables_erase(records, &vault->case_id);
+        tl_customer_tables_erase(records, &vault->case_id);
+    } else if (has_customers) {
+        tl_customer_copy_outdate(records, &vault->case_id, vault->put_leaf);
+    }
+}
+
 static enum tl_status take_page(struct following *f, struct tl_list cases, struct tl_why *why)
 {
     struct tl_records *records = &f->ws->records;
     struct tl_labeling labeling;
     struct tl_case_item item;
     struct tl_vault vault = {.stage = TL_VAULT_OPEN};
+    bool has_customers;
 
     if (cases.count == 0)
         return TL_OK;
     tl_labels_begin(&labeling, records);
+    has_customers =
+        tl_customer_tables_exist(records) &&
+        tl_db_number(records->db, "SELECT 1 FROM customer_debt LIMIT 1", NULL, 0, 0) != 0;
     while (tl_list_next(&cases, &tl_case_item_record, &item)) {
         if (tl_record_decode(&tl_vault_record, &vault, item.value) != TL_OK)
             tl_db_fail(records->db, TL_ERR_ENCODING, "cannot decode the node's reply to VAULTS");
@@ -181,8 +199,8 @@ static enum tl_status take_page(struct following *f, struct tl_list cases, struc
             erase(&labeling, &item.case_id);
         else if (vault.version != 0 && (vault.entitled >> f->self & 1u) != 0)
             want(f, &vault);
-        if (vault.stage == TL_VAULT_OPEN && (tl_vault_custodians(&vault) >> f->self & 1u) == 0)
-            tl_search_tables_erase(records, &item.case_id);
+        if (vault.stage == TL_VAULT_OPEN)
+            follow_custody(f, &vault, has_customers);
     }
     f->erased = f->erased || labeling.erased > 0;
     return tl_records_commit(records->db, why);

@@ -264,6 +264,28 @@ static void set_plan(struct tl_json *facts, const struct tl_due *due)
         tl_json_set_int(facts, "automatic_minor", due->automatic_minor);
 }
 
+/* A message about several jobs is to the customer, and not to the first of them. */
+static void set_name(struct tl_json *facts, const struct tl_outgoing *o,
+                     const struct tl_outgoing_row *row)
+{
+    const struct tl_work_person *first = &tl_outgoing_to(o, row->place[0].step)->person;
+    const char *name = first->name;
+    size_t len = strlen(name);
+
+    for (size_t i = 1; i < row->count; i++) {
+        const struct tl_work_person *other = &tl_outgoing_to(o, row->place[i].step)->person;
+
+        if (tl_hash_eq(&other->called, &first->called) ||
+            !tl_hash_eq(&other->family, &first->family))
+            continue;
+        if (tl_hash_eq(&other->called, &other->family))
+            name = other->name;
+        len = strcspn(name, ":");
+    }
+    if (len > 0)
+        tl_json_set(facts, "name", tl_json_text(tl_bytes(name, len)));
+}
+
 struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing_row *row)
 {
     const struct tl_due *due = &o->due.item[row->place[0].step];
@@ -281,7 +303,9 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     tl_json_set(facts, "consumer", tl_json_bool(due->consumer));
     tl_json_set(facts, "third_party", tl_json_bool(due->collector));
     tl_json_set(facts, "collector", tl_json_bool(due->collector && due->consumer));
-    set_text(facts, "name", person->name);
+    set_name(facts, o, row);
+    if (due->business)
+        set_text(facts, "contact", person->contact);
     set_text(facts, "customer", due->customer);
     if (!row->told[0].coming) /* else they are not those of the debt that it asks for */
         set_text(facts, "joint_debtors", person->joint);

@@ -179,10 +179,11 @@ void tl_guards_check(struct tl_pass *p)
     char text[TL_DAY_LIMIT_TEXT];
     const bool early = day_is_not_over(p, text);
 
-    p->today = (uint64_t)tl_db_number(p->records->db,
-                                      "SELECT count(*) FROM message WHERE day = ? AND state <> "
-                                      "'" TL_UNSENT "' AND (state = '" TL_TESTED "') = (? = 1)",
-                                      cells, 2, 0);
+    p->today = (uint64_t)tl_db_number(
+        p->records->db,
+        "SELECT count(*) FROM message WHERE day = ? AND step <> '" TL_STEP_COPY "' AND state <> "
+        "'" TL_UNSENT "' AND (state = '" TL_TESTED "') = (? = 1)",
+        cells, 2, 0);
     if (tl_sender_number(p->records, "stopped") != 0)
         hold(p, "sending is stopped");
     if (p->request->hold != NULL)

@@ -1,4 +1,5 @@
 /* Stores what comes back: replies, opt-outs, bounces and the results of calls. */
+#include "copies.h"
 #include "faults.h"
 #include "reply_intents.h"
 #include "returned.h"
@@ -182,17 +183,25 @@ static bool is_superseded(const struct receiving *r)
                         cells, 5, 0) != 0;
 }
 
+/* For the same reason, one contact's stop goes there only if no other contact is left. */
+static bool ends_channel(const struct receiving *r)
+{
+    return (r->kind == TL_INBOUND_OPT_OUT ||
+            (r->kind == TL_INBOUND_WRONG_PERSON && !is_superseded(r))) &&
+           !tl_copies_reach_others(r->records, &r->message, &r->address);
+}
+
 /* Only the recipient's own words count as the debtor's contact.  False: the event is known. */
 static bool keep(struct receiving *r)
 {
     const bool reply = r->kind == TL_INBOUND_REPLY;
     const bool for_ledger =
         r->message.id[0] != '\0' &&
-        (r->kind == TL_INBOUND_OPT_OUT ||
-         (r->kind == TL_INBOUND_WRONG_PERSON && !is_superseded(r)) ||
+        (ends_channel(r) ||
          (r->in->kind == TL_INBOUND_REPLY && reply && r->in->way != TL_WAY_VOICE &&
           r->address.text[0] != '\0' && is_from_recipient(r)));
-    struct tl_json *words = reply || for_ledger ? words_of(r, reply && for_ledger) : NULL;
+    const bool stops = r->kind == TL_INBOUND_OPT_OUT && r->message.id[0] != '\0';
+    struct tl_json *words = reply || for_ledger || stops ? words_of(r, reply && for_ledger) : NULL;
     const struct tl_bytes sealed =
         words != NULL ? tl_sealed_new(r->records, r->id.text, words) : TL_BYTES_NONE;
     const struct tl_cell cells[] = {
@@ -318,6 +327,7 @@ static void come_back(struct receiving *r)
     tl_journal_move(&r->given, m,
                     r->kind == TL_INBOUND_BOUNCE && is_from_recipient(r) ? TL_BOUNCED
                                                                          : TL_UNDELIVERED);
+    tl_copies_came_back(r->records, m);
 }
 
 static void disown(struct receiving *r)

@@ -131,6 +131,13 @@ void tl_message_sender(struct tl_outgoing *o, const char *name);
 /* handoff.c.  A row that does not go out has its steps skipped, with the reason. */
 TL_MUST_USE enum tl_status tl_handoff_row(struct tl_pass *p, struct tl_outgoing *o,
                                           struct tl_outgoing_row *row, struct tl_why *why);
+
+/* keep.c.  In a transaction, these two store a message with the debts that it names, and its link.
+ */
+void tl_message_keep(struct tl_records *records, struct tl_journal_row *m, const char *state,
+                     const struct tl_json *words, const struct tl_outgoing_row *row);
+void tl_message_keep_link(struct tl_records *records, const struct tl_journal_row *m,
+                          const struct tl_work_person *person, const char *secret);
 /* The id names the row's address and way (records/address_token.h). */
 void tl_message_id_new(struct tl_journal_row *m, const struct tl_pass *p);
 struct tl_alias tl_person_alias(const struct tl_records *records,

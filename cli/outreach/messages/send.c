@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
+#include "customer/copies.h"
 #include "records/debtors.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
@@ -98,6 +99,8 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
         status = tl_ledger_record(p->ws, &p->flagged, why);
     if (status == TL_OK && p->request->helper != NULL)
         status = p->request->helper->read(p, why);
+    if (status == TL_OK && !p->request->dry_run)
+        tl_customers_refresh(p->ws);
     if (status == TL_OK && !p->request->dry_run)
         status = tl_letters_review(p->ws, p->records, why);
     if (status == TL_OK)

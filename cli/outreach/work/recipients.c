@@ -1,6 +1,7 @@
 /* Checks which due steps may go out, and reads their recipients from the vault. */
 #include "outgoing.h"
 
+#include "contacts.h"
 #include "joint.h"
 #include "leaf_order.h"
 #include "people/first_party.h"
@@ -207,6 +208,8 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
         tl_outgoing_skip(o, i, reason);
         return TL_OK;
     }
+    if (status == TL_OK)
+        status = tl_outgoing_choose_contact(o, &plan->due, &one->person, why);
     lacks = status == TL_OK ? missing(o->request.way, &one->person) : NULL;
     if (lacks != NULL && tl_outgoing_due(o, i)->debtor != 0)
         lacks = tl_ways[o->request.way].by_phone ? "no phone number of a joint debtor in the vault"

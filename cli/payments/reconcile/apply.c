@@ -209,6 +209,7 @@ static enum tl_status records_write(struct tl_reconcile *r, struct tl_why *why)
         tl_list_label_keep(r, &labeling, &r->debt[i]);
         tl_list_reassigned_keep(r, &labeling, &r->debt[i]);
     }
+    tl_list_records_keep(r);
     return tl_records_commit(r->records->db, why);
 }
 
@@ -274,7 +275,7 @@ static enum tl_status record(struct tl_reconcile *r, struct tl_batch *batch, str
     if (status == TL_OK)
         tl_customer_holds_extend(r->ws);
     if (status == TL_OK)
-        status = tl_list_people_send(r, why);
+        status = tl_list_records_send(r, why);
     if (status == TL_OK)
         status = tl_run_end(&r->run, why);
     return tl_why_wrap(why, status, "run %" PRId64 " is unfinished; reconcile the file again",

@@ -67,6 +67,7 @@ static void customer_read(struct invoicing *v)
     to->email = cell(v, from->email, "email");
     to->phone = cell(v, from->phone, "phone");
     to->language = cell(v, from->language, "language");
+    to->contact = to->group = "";
     if (tl_list_customer_key(to)[0] == '\0')
         tl_act_fail(&v->a, TL_ERR_USAGE, "customer", "the customer's number or name is needed");
     if (to->language[0] != '\0' && (to->street[0] | to->email[0] | to->phone[0]) == 0)
@@ -201,7 +202,8 @@ static void warn_of_address(const struct invoicing *v)
 
     tl_list_zip_codes_warn(v->r);
     tl_list_moves_warn(v->r);
-    if (customer->address_hash == 0 && customer->addressed == NULL)
+    tl_list_records_warn(v->r);
+    if (!customer->reachable)
         tl_warn(tl_workspace_listener(v->a.ws), NULL,
                 "the invoice has no email, phone or postal address, so no reminder can go out");
 }

@@ -6,6 +6,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "client/names.h"
+#include "lists/texts.h"
 #include "workspace/map.h"
 
 #include "tl/contract.h"
@@ -304,7 +305,7 @@ enum tl_status tl_list_debts_compare(struct tl_reconcile *r, struct tl_why *why)
         status = tl_list_compare(r, why);
     if (status == TL_OK)
         tl_list_customers_find(r);
-    return status;
+    return status == TL_OK ? tl_list_records_compare(r, why) : status;
 }
 
 static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
@@ -322,6 +323,7 @@ static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
     tl_list_receipts_warn(r);
     tl_list_zip_codes_warn(r);
     tl_list_moves_warn(r);
+    tl_list_records_warn(r);
     tl_list_reassigned_warn(r);
     tl_list_stops_find(r);
     return TL_OK;
@@ -374,6 +376,7 @@ void tl_reconcile_free(struct tl_reconcile *plan)
     tl_map_free(plan->map);
     tl_mem_free(plan->map);
     tl_mem_free(plan->customer);
+    tl_texts_free(plan->texts);
     tl_mem_free(plan->mark);
     tl_mem_free(plan->credit);
     tl_mem_free(plan->recalled);
@@ -388,7 +391,7 @@ void tl_reconcile_release(struct tl_reconcile *plan)
 
 struct tl_reconcile_counts tl_reconcile_counts(const struct tl_reconcile *plan)
 {
-    struct tl_reconcile_counts counts = {0};
+    struct tl_reconcile_counts counts = {.people = tl_list_unlisted_changes(plan)};
 
     for (size_t i = 0; i < plan->debts; i++) {
         const struct tl_list_debt *debt = &plan->debt[i];

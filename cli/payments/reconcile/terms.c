@@ -223,7 +223,7 @@ bool tl_list_is_american(const struct tl_reconcile *r, const char *country)
 }
 
 /* Where nothing names a country, a state's code alone could be a foreign one, such as WA. */
-static bool is_plainly_american(const struct tl_reconcile *r, const struct tl_open_customer *row)
+static bool is_plainly_american(const struct tl_reconcile *r, const struct tl_list_customer *row)
 {
     const bool in_dollars = (r->single ? r->list.items[0].currency : r->terms.currency) == USD;
 
@@ -234,13 +234,13 @@ static bool is_plainly_american(const struct tl_reconcile *r, const struct tl_op
 void tl_list_jurisdiction(char out[TL_JURISDICTION_TEXT], const struct tl_reconcile *r,
                           const struct tl_list_customer *customer)
 {
-    const char *state = tl_state_code(tl_bytes_str(customer->row->state));
-    const bool in_city = tl_address_code(tl_bytes_str(customer->row->postcode)).new_york_city;
+    const char *state = tl_state_code(tl_bytes_str(customer->state));
+    const bool in_city = tl_address_code(tl_bytes_str(customer->postcode)).new_york_city;
     const bool as_before = customer->address_hash == 0 && customer->addressed != NULL &&
                            customer->addressed->jurisdiction[0] != '\0';
 
-    if (state != NULL &&
-        (tl_list_is_american(r, customer->row->country) || is_plainly_american(r, customer->row)))
+    if (state != NULL && !as_before &&
+        (tl_list_is_american(r, customer->country) || is_plainly_american(r, customer)))
         (void)snprintf(out, TL_JURISDICTION_TEXT, "US-%.2s%s", state,
                        in_city && strcmp(state, "NY") == 0 ? "-NY" : "");
     else

@@ -15,7 +15,7 @@ static const struct tl_hint hints[] = {
     {"rules", "upgrade every voter, then run: tally members propose --rules 15"},
     {"source", "check --source"},
     {"state", "check --state, or add --country"},
-    {"street", "to correct the customer's details, use: tally vault put --add"},
+    {"street", "to correct the customer's details, use: tally customer change"},
     {NULL, NULL}};
 
 const struct tl_cmd tl_cmd_invoice = {

@@ -43,6 +43,12 @@ static const struct tl_route routes[] = {
     ROUTE(GET, "/v1/customers", customers, tl_op_customers, PAGED),
     ROUTE(GET, "/v1/customers/{customer}", customers, tl_op_customer, 0),
     ROUTE(GET, "/v1/customers/{customer}/statement", customers, tl_op_statement, 0),
+    ROUTE(GET, "/v1/customers/{customer}/record", customers, tl_op_customer_record, 0),
+    ROUTE(POST, "/v1/customers", customers, tl_op_customer_add, 0),
+    ROUTE(PATCH, "/v1/customers/{customer}", customers, tl_op_customer_change, 0),
+    ROUTE(POST, "/v1/customers/{customer}/contacts", customers, tl_op_customer_contact, 0),
+    ROUTE(POST, "/v1/customer-assignments", customers, tl_op_customers_assign, 0),
+    ROUTE(POST, "/v1/customer-removals", customers, tl_op_customer_remove, 0),
 
     ROUTE(GET, "/v1/cases", cases, tl_op_cases, PAGED),
     ROUTE(GET, "/v1/cases/{case}", cases, tl_op_case, 0),

@@ -25,6 +25,8 @@ extern const struct tl_page_route tl_form_routes[];
 struct tl_json *tl_page_account(const char *number);
 /* A chore that fills the search index. */
 bool tl_index_people(struct tl_workspace *ws);
+/* One that makes the records of customers from their debts, and keeps reopened debts in step. */
+bool tl_make_customer_records(struct tl_workspace *ws);
 
 extern const struct tl_page_route tl_money_routes[];
 

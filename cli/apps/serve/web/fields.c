@@ -58,7 +58,7 @@ static struct tl_json *choices_of(const struct tl_form *form, const struct tl_fo
     if (field->choices == NULL && field->look != TL_INPUT_OFFERED && field->parameter != NULL &&
         field->parameter->kind == TL_PARAM_WORD)
         add_words(choices, field->parameter, chosen);
-    for (size_t i = 0; field->look == TL_INPUT_OFFERED && i < tl_json_count(offered); i++) {
+    for (size_t i = 0; field->choices == NULL && i < tl_json_count(offered); i++) {
         const char *value = tl_json_chars(tl_json_get(tl_json_at(offered, i), "value"));
 
         add_choice(choices, value, tl_json_chars(tl_json_get(tl_json_at(offered, i), "label")),

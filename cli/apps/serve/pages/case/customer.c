@@ -94,7 +94,8 @@ static void add_invoices(struct tl_page *page, const char *path, const struct tl
     tl_json_set(page->data, "invoices", items);
 }
 
-void tl_customer_page(struct tl_page *page)
+/* Without a record, the page has the details of the case. */
+static void show_with_cases(struct tl_page *page, const char *id, const struct tl_json *record)
 {
     struct tl_sink *sink;
     struct tl_open_case c;
@@ -102,7 +103,7 @@ void tl_customer_page(struct tl_page *page)
     enum tl_status status;
     char path[48];
 
-    if (!tl_case_open_customer(&c, page, TL_CASE_BRIEF))
+    if (!tl_case_open_customer_of(&c, page, id, record != NULL ? TL_CASE_ANONYMOUS : TL_CASE_BRIEF))
         return;
     sink = tl_sink_tree();
     status = tl_customer_show(
@@ -116,6 +117,8 @@ void tl_customer_page(struct tl_page *page)
         tl_row_copy(page->data, c.standing, "person");
         tl_row_copy(page->data, c.standing, "customer");
         tl_case_offer_forms(&c, "customer");
+        if (tl_json_get(record, "name") != NULL)
+            tl_json_set(page->data, "called", tl_customer_title(record));
     }
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);
@@ -123,4 +126,29 @@ void tl_customer_page(struct tl_page *page)
         tl_page_show(page, "case/customer", "Customer");
     tl_sink_free(sink);
     tl_case_close(&c);
+}
+
+/* The path names a record, or one of its cases. */
+void tl_customer_page(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_customer_record_open(page, sink, &why);
+    const struct tl_json *record = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
+    const char *id = record != NULL ? tl_json_get_chars(record, "case") : tl_page_value(page, "id");
+
+    if (tl_json_get_bool(record, "apart"))
+        record = NULL;
+    if (record != NULL)
+        tl_customer_record_add(page, record);
+    if (status != TL_OK && status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED &&
+        status != TL_ERR_USAGE) {
+        (void)tl_page_fail(page, status, &why);
+    } else if (record == NULL || id != NULL) {
+        show_with_cases(page, id, record);
+    } else {
+        tl_json_set(page->data, "called", tl_customer_title(record));
+        tl_page_show(page, "case/customer", "Customer");
+    }
+    tl_sink_free(sink);
 }

@@ -258,7 +258,7 @@ static const struct tl_form_field address_fields[] = {
     {"zip", "ZIP code", .look = TL_INPUT_SHORT},
     {"moved", "Has the customer moved to another state?", .look = TL_INPUT_OFFERED,
      .preset = "false"},
-    SCOPE,
+    {"moves", "If so, for which cases?", .look = TL_INPUT_OFFERED, .preset = "customer"},
     END};
 
 static const struct tl_form_field place_fields[] = {
@@ -396,9 +396,10 @@ const struct tl_case_form tl_case_forms[] = {
      .about = "It is stored encrypted, and goes with the case to an agency.",
      .button = "Add document", .done = "The document is on file.", .fields = document_fields,
      .run = tl_case_save_document, .group = TL_FORMS_CASE, .can = TL_CAN_PERSONAL},
-    {"address", "Change contact details", .button = "Save details",
-     .done = "The contact details are saved.", .fields = address_fields, .run = tl_case_save_person,
-     .group = TL_FORMS_CASE, .can = TL_CAN_COLLECT, .whole = true},
+    {"address", "Change contact details",
+     .about = "The change applies to all of this customer's open and future invoices.",
+     .button = "Save details", .done = "The contact details are saved.", .fields = address_fields,
+     .run = tl_case_save_person, .group = TL_FORMS_CASE, .can = TL_CAN_COLLECT},
     {"code", "New portal code",
      .about = "For a customer who lost their link or is locked out. Check who you are speaking to "
               "first. The log of reads shows that you made it.",

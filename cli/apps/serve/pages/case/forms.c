@@ -80,7 +80,8 @@ static bool is_offered(const struct tl_open_case *c, const struct tl_case_form *
         return false;
     if (whole && tl_json_get_int(c->standing, "cases") > 1)
         return (takes_scope(form) || form->operation == &tl_op_note ||
-                form->operation == &tl_op_call || form->operation == &tl_op_credit_apply) &&
+                form->run == tl_case_save_person || form->operation == &tl_op_call ||
+                form->operation == &tl_op_credit_apply) &&
                (form->is & ~(unsigned)(TL_IS_OPEN | TL_IS_IN_CREDIT | TL_IS_ONE_OF_SEVERAL)) == 0;
     return obstacle_of(form, c->standing) == NULL;
 }
@@ -212,6 +213,8 @@ static struct tl_json *offered_for(struct tl_page *page, const struct tl_json *s
         offer(offered, "moved", "false", tl_json_str("No"));
         offer(offered, "moved", "true", tl_json_str("Yes: that state's rules apply from now on"));
     }
+    if (tl_json_get_bool(s, "consumer"))
+        tl_json_set(offered, "moves", tl_json_keep(tl_json_get(offered, "scope")));
     tl_json_free(number);
     return offered;
 }

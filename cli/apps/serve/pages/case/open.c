@@ -111,7 +111,14 @@ static struct tl_json *head_of(const struct tl_open_case *c)
     return head;
 }
 
-bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth)
+bool tl_case_is_id(const char *text)
+{
+    return text != NULL && strlen(text) == 2u * TL_ID_BYTES &&
+           strspn(text, "0123456789abcdef") == 2u * TL_ID_BYTES;
+}
+
+static bool open_case(struct tl_open_case *c, struct tl_page *page, const char *id,
+                      enum tl_case_depth depth)
 {
     const char *from = tl_page_value(page, "from");
     struct tl_standing_request request = {
@@ -120,13 +127,11 @@ bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_dep
     struct tl_why why = {0};
     enum tl_status status = TL_ERR_NOT_FOUND;
 
-    *c = (struct tl_open_case){
-        .page = page, .id = tl_page_value(page, "id"), .sink = tl_sink_tree()};
+    *c = (struct tl_open_case){.page = page, .id = id, .sink = tl_sink_tree()};
     request.name.name = c->id;
     if (from != NULL && (strcmp(from, "next") == 0 || strcmp(from, "customer") == 0))
         c->from = from;
-    if (c->id != NULL && strlen(c->id) == 2u * TL_ID_BYTES &&
-        strspn(c->id, "0123456789abcdef") == 2u * TL_ID_BYTES)
+    if (tl_case_is_id(c->id))
         status = tl_case_standing(page->ws, &request, c->sink, &why);
     if (status != TL_OK) {
         tl_case_close(c);
@@ -140,9 +145,20 @@ bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_dep
     return true;
 }
 
+bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth)
+{
+    return open_case(c, page, tl_page_value(page, "id"), depth);
+}
+
 bool tl_case_open_customer(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth)
 {
-    if (!tl_case_open(c, page, depth))
+    return tl_case_open_customer_of(c, page, tl_page_value(page, "id"), depth);
+}
+
+bool tl_case_open_customer_of(struct tl_open_case *c, struct tl_page *page, const char *id,
+                              enum tl_case_depth depth)
+{
+    if (!open_case(c, page, id, depth))
         return false;
     if (!tl_json_get_bool(c->standing, "shared_number"))
         return true;
