@@ -155,6 +155,8 @@ enum tl_status tl_customer_person_put(struct tl_workspace *ws,
     if (!request->add || p.parts == 0)
         return tl_personal_put(ws, request, sink, why);
     status = tl_workspace_case(ws, &request->case_name, &p.found.case_id, why);
+    if (status == TL_OK)
+        status = tl_workspace_connect(ws, why);
     /* A key that may not read the ledger still changes the one case. */
     if (status == TL_OK && tl_workspace_may(ws, TL_RIGHT_READ))
         status = tl_workspace_book_if_any(ws, &book, &absent, why);
