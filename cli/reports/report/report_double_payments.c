@@ -16,7 +16,7 @@
 
 static const struct tl_column columns[] = {
     TL_COLUMN("customer", "customer", TEXT, .rank = 3, .personal = true),
-    TL_COLUMN("invoice", "invoice", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("invoice", "invoice", TEXT, .in = TL_IN_DATA),
     TL_COLUMN("case", "case", TEXT, .in = TL_IN_DATA),
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
     TL_COLUMN("first", "first payment", TEXT, .in = TL_IN_DATA),
