@@ -112,7 +112,7 @@ def changed_data(ledger):
     expect("changed by agency-a" in ledger.run(OWNER, "case", "timeline", "V-1").stdout, "the timeline hides the change")
     expect("enter the right data" in ledger.run(OWNER, "review", "undo", str(row["record"]), "--reason", "no", code=6).stderr, "no remedy")
     said, got = invoice("V-3")
-    expect("another member" in said and "name" not in got, f"before the review: {said} {got}")
+    same(got.get("name"), "Alder", f"the name before the review: {said}")
     ledger.run(OWNER, "review", "accept", str(row["record"]))
     same(invoice("V-4")[1].get("name"), "Nobody", "after the review")
 

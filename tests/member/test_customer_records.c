@@ -288,6 +288,21 @@ static void earlier_debts_get_their_records(void **state)
     same(in_vault("INV-1", "email"), "right@acorn.example");
 }
 
+static void a_case_without_numbers_is_a_customer(void **state)
+{
+    const char *id = "c0ffee00000000000000000000000001";
+
+    (void)state;
+    plain_start();
+    tally("submit AGREEMENT --case %s --date %s --set debt_class=commercial --set currency=840 --set "
+          "policy=us-commercial --set principal_minor=100 --set opened_on=%s --set due_on=%s",
+          id, today(), today(), today());
+    tally("vault put %s --field name=Alder --field mobile=555-0100", id);
+    same(fields(tally("customer record %s", id), "name contacts.0.phone"), "Alder 555-0100");
+    tally("customer change %s --email ap@alder.example --phone ''", id);
+    same(format("%s|%s", in_vault(id, "email"), in_vault(id, "mobile")), "ap@alder.example|");
+}
+
 /* ---- emails ---- */
 
 #define REMINDERS                                                                                  \
@@ -422,6 +437,7 @@ int main(void)
         MEMBER_TEST(jobs_follow_their_parent),
         MEMBER_TEST(the_record_goes_with_the_last_case),
         MEMBER_TEST(earlier_debts_get_their_records),
+        MEMBER_TEST(a_case_without_numbers_is_a_customer),
         MEMBER_TEST(each_contact_gets_its_emails),
         MEMBER_TEST(one_contact_stops_only_itself),
         MEMBER_TEST(a_consumer_has_one_address),

@@ -52,6 +52,29 @@ struct tl_debt_standing tl_debt_standing_of(const struct tl_customer_work *w,
     return standing;
 }
 
+struct relay {
+    const struct tl_label_visitor *visitor;
+    bool found;
+};
+
+static bool relay_label(void *host, const struct tl_label *label)
+{
+    struct relay *r = host;
+
+    r->found = true;
+    return r->visitor->visit(r->visitor->host, label);
+}
+
+void tl_customer_label_of(struct tl_records *records, const struct tl_id *id,
+                          const struct tl_label_visitor *visitor)
+{
+    struct relay r = {visitor, false};
+
+    tl_label_of(records, id, &(struct tl_label_visitor){relay_label, &r});
+    if (!r.found && tl_db_status(records->db, NULL) == TL_OK)
+        (void)visitor->visit(visitor->host, &(struct tl_label){.case_id = *id});
+}
+
 struct finding {
     const struct tl_customer_work *w;
     const struct tl_customer_id *customer;
@@ -78,7 +101,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
     if (tl_json_get(f->found, hex) != NULL || !tl_cell_to_case(&id, &row->cell[0]))
         return true;
     tl_json_set_int(f->found, hex, 1);
-    tl_label_of(f->w->records, &id, &(struct tl_label_visitor){take_label, f});
+    tl_customer_label_of(f->w->records, &id, &(struct tl_label_visitor){take_label, f});
     return true;
 }
 

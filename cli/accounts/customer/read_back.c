@@ -406,7 +406,7 @@ enum tl_status tl_customer_read_back(const struct tl_customer_work *w,
         strcmp(tl_client_member(w->ws->client), w->ws->key.member) != 0)
         return TL_OK;
     for (size_t i = 0; i < debts->count; i++)
-        tl_label_of(w->records, &debts->at[i], &(struct tl_label_visitor){take_label, &r});
+        tl_customer_label_of(w->records, &debts->at[i], &(struct tl_label_visitor){take_label, &r});
     if (r.count > 1)
         qsort(r.debt, r.count, sizeof *r.debt, by_customer);
     for (size_t to = 0; r.first < r.count && status == TL_OK; r.first = to) {
