@@ -8,7 +8,7 @@ def steps(office):
     clerk.type("Customer's name", "Fir Lodge").press("Add customer").sees("This customer has no invoice", "gets no emails")
     clerk.check("customer-empty").open("Remove customer").check("customer-remove").press("Remove customer").sees("is removed")
 
-    far = {"Due Date": "2070-12-30"}
+    far = {"Due Date": "2070-12-30", "Street": "1 School Lane"}
     office.load("customer", [
         invoice(2101, 21, "1840.00", Customer="County Schools", Email="accounts.payable@county-schools.example.com, books@example.com", **far),
         invoice(2102, 22, "12300.50", Customer="County Schools:East High", Email="", **far)])
