@@ -263,6 +263,92 @@ static void an_import_is_a_route(void **state)
     same(balances(), "INV-1 800; INV-2 200");
 }
 
+static void a_deposited_check_is_known_by_its_number(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(24, "INV-1 150 --ref CHK-3259");
+    bank("25 150 REMOTE DEPOSIT CHECK 3258; 22 150 REMOTE DEPOSIT CHECK 3259");
+    tally("bank assign %s INV-1", text(only(inbox()), "entry"));
+    same_number(collected(), 30000);
+    same(text(find(tally("bank list"), "state", "recorded"), "date"), ago(22));
+}
+
+static void a_list_has_shown_only_some_checks_of_a_deposit(void **state)
+{
+    const char *entry;
+
+    (void)state;
+    open_books(BOOKS);
+    listed("INV-1 C1 600; INV-2 C2 482.50; INV-3 C3 309.75; INV-4 C4 660", 25, "--yes");
+    bank("24 500 DEPOSIT");
+    entry = waiting_entry("DEPOSIT");
+    tally_exits(6, "bank assign %s INV-1=400 INV-4=100", entry);
+    tally("bank assign %s INV-1=400 INV-4=100 --in-list", entry);
+    same(balances(), "INV-1 600; INV-2 482.50; INV-3 309.75; INV-4 560");
+    same_number(collected(), 50000);
+}
+
+static void a_short_wire_waits_if_it_is_small_or_a_list_has_closed_its_invoice(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 1000; INV-2 C2 184.28");
+    listed("INV-2 C2 184.28", 20, "--yes");
+    bank("22 980 WIRE IN ALDER CAFE INV-1; 18 159.28 WIRE IN BIRCH TOOLS INV-2");
+    same(list(inbox(), "candidates.1.fee_minor"), "2000; 2500");
+    EACH (entry, inbox())
+        tally("bank assign %s --candidate 2", text(entry, "entry"));
+    same(balances(), "");
+    same_number(collected(), 118428);
+}
+
+static void a_list_of_yesterday_shows_a_payment_that_is_dated_today(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(20, "INV-2 482.50");
+    for (int twice = 0; twice < 2; twice++)
+        listed("INV-1 C1 1000; INV-3 C3 309.75; INV-4 C4 660", 21, "--yes");
+    same(balances(), "INV-1 1000; INV-3 309.75; INV-4 660");
+    same_number(collected(), 48250);
+}
+
+static void a_transfer_is_no_part_of_a_deposit(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(24, "INV-1 100 --method transfer");
+    pay(24, "INV-2 275 --method check");
+    bank("23 375 DEPOSIT");
+    bank("23 375 DEPOSIT; 22 100 ACH CREDIT ALDER CAFE INV-1");
+    same_number(collected(), 37500);
+    same(text(only(inbox()), "text"), "DEPOSIT");
+}
+
+static void the_payer_cites_an_invoice_that_was_reissued(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 1000; INV-2 C2 500");
+    listed("INV-7 C1 1000; INV-2 C2 500", 30, "--yes");
+    pay(22, "INV-7 1000 --not-in-list");
+    bank("23 1000 ALDER CAFE INV-1");
+    listed("INV-2 C2 500", 10, "--yes");
+    tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
+    same(balances(), "INV-2 500");
+    same_number(collected(), 100000);
+}
+
+static void an_assigned_deposit_leaves_last_weeks_payment_alone(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(25, "INV-1 200");
+    bank("24 200 MOBILE DEPOSIT; 17 200 DEPOSIT");
+    tally("bank assign %s INV-1", waiting_entry("DEPOSIT"));
+    none(inbox());
+    same_number(collected(), 40000);
+}
+
 static void records_without_sightings_migrate(void **state)
 {
     (void)state;
@@ -281,18 +367,26 @@ static void records_without_sightings_migrate(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {MEMBER_TEST(three_routes_in_each_order),
-                                       MEMBER_TEST(a_link_is_said_and_can_be_undone),
-                                       MEMBER_TEST(a_doubt_has_candidates_until_it_is_answered),
-                                       MEMBER_TEST(weekly_payments_stay_apart),
-                                       MEMBER_TEST(one_check_for_two_invoices),
-                                       MEMBER_TEST(deposits_match_checks_typed_before_or_after),
-                                       MEMBER_TEST(a_deposit_collects_what_only_lists_showed),
-                                       MEMBER_TEST(a_named_credit_takes_its_payment_from_a_deposit),
-                                       MEMBER_TEST(a_person_names_what_a_deposit_holds),
-                                       MEMBER_TEST(a_list_that_showed_a_payment_needs_no_question),
-                                       MEMBER_TEST(an_import_is_a_route),
-                                       MEMBER_TEST(records_without_sightings_migrate)};
+    const struct CMUnitTest tests[] = {
+        MEMBER_TEST(three_routes_in_each_order),
+        MEMBER_TEST(a_link_is_said_and_can_be_undone),
+        MEMBER_TEST(a_doubt_has_candidates_until_it_is_answered),
+        MEMBER_TEST(weekly_payments_stay_apart),
+        MEMBER_TEST(one_check_for_two_invoices),
+        MEMBER_TEST(deposits_match_checks_typed_before_or_after),
+        MEMBER_TEST(a_deposit_collects_what_only_lists_showed),
+        MEMBER_TEST(a_named_credit_takes_its_payment_from_a_deposit),
+        MEMBER_TEST(a_person_names_what_a_deposit_holds),
+        MEMBER_TEST(a_list_that_showed_a_payment_needs_no_question),
+        MEMBER_TEST(an_import_is_a_route),
+        MEMBER_TEST(a_deposited_check_is_known_by_its_number),
+        MEMBER_TEST(a_list_has_shown_only_some_checks_of_a_deposit),
+        MEMBER_TEST(a_short_wire_waits_if_it_is_small_or_a_list_has_closed_its_invoice),
+        MEMBER_TEST(a_list_of_yesterday_shows_a_payment_that_is_dated_today),
+        MEMBER_TEST(a_transfer_is_no_part_of_a_deposit),
+        MEMBER_TEST(the_payer_cites_an_invoice_that_was_reissued),
+        MEMBER_TEST(an_assigned_deposit_leaves_last_weeks_payment_alone),
+        MEMBER_TEST(records_without_sightings_migrate)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

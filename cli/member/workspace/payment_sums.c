@@ -75,8 +75,8 @@ static bool is_piece(const struct tl_payment_report *r, const struct tl_known_pa
                k->tie != TL_TIED_ELSEWHERE;
     if (cards)
         return !is_paper(r->method);
-    if (!r->nameless && ((k->tie == TL_TIED_ELSEWHERE && k->named) ||
-                         (k->check != 0 && r->check != 0 && k->check != r->check)))
+    if ((!r->nameless && k->tie == TL_TIED_ELSEWHERE && k->named) ||
+        (k->check != 0 && r->check != 0 && k->check != r->check))
         return false;
     return tl_payment_methods_agree(r->method, k->method) ||
            (is_paper(r->method) && is_paper(k->method));
@@ -155,6 +155,18 @@ static bool are_twins(const struct search *s, const struct tl_payment_fit *a,
     return a->count == b->count;
 }
 
+/* Transfers reach the bank one by one, so in a plain deposit's sum one fits only by chance. */
+static bool mixes_in_transfer(const struct search *s, const struct tl_payment_fit *fit)
+{
+    const struct tl_payment_report *r = s->report;
+
+    for (size_t i = 0; i < s->pieces && r->plain && r->method != TL_PAY_TRANSFER; i++)
+        if (tl_payment_fit_has(fit, s->piece[i].place) &&
+            s->piece[i].known->method == TL_PAY_TRANSFER)
+            return r->nameless && fit->count > 1;
+    return false;
+}
+
 /* One recorded payment of a customer is judged by more than its amount, in same_payment.c. */
 static void keep(struct search *s, const struct tl_payment_fit *fit)
 {
@@ -163,7 +175,7 @@ static void keep(struct search *s, const struct tl_payment_fit *fit)
 
     s->steps += s->pieces;
     if ((recorded == 0 && count_of(s, fit, TL_KNOWN_OPEN, 0) > 0) ||
-        (recorded == 1 && fit->count == 1 && !s->report->nameless))
+        (recorded == 1 && fit->count == 1 && !s->report->nameless) || mixes_in_transfer(s, fit))
         return;
     for (size_t i = 0; i < out->fits; i++)
         if (memcmp(out->fit[i].set, fit->set, sizeof fit->set) == 0)

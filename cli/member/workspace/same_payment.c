@@ -64,7 +64,8 @@ static bool needs_person(const struct tl_payment_report *r, const struct tl_know
     if (r->route == TL_ROUTE_BANK && k->method == TL_PAY_CASH && r->method != TL_PAY_CASH)
         return true;
     if (is_of(k, TL_ROUTE_DEBIT) || is_of(k, TL_ROUTE_CARD))
-        return r->route == TL_ROUTE_BANK || r->method != k->method;
+        return r->route == TL_ROUTE_BANK || !tl_payment_methods_agree(r->method, k->method) ||
+               (r->method != k->method && k->tie != TL_TIED_BY_INVOICE && r->owed);
     return k->routes == 0 && r->route != TL_ROUTE_BANK;
 }
 
@@ -167,8 +168,8 @@ static enum grade grade_of(const struct weighing *w, const struct tl_known_payme
     if (k->kind == TL_KNOWN_DECREASE || k->kind == TL_KNOWN_OPEN ||
         (banked && (is_of(k, TL_ROUTE_CARD) || (k->returned_on != 0 && k->returned_on < r->on))))
         return APART;
-    /* A sum takes care of the others. */
-    if (r->nameless)
+    /* A check's number and amount name its payment.  A sum takes care of the others. */
+    if (r->nameless && !(is_exact(r, k) && r->check != 0 && k->check == r->check))
         return is_exact(r, k) && is_of(k, TL_ROUTE_DEBIT) && gap_of(r, k) <= WEEK_DAYS ? DOUBTFUL
                                                                                        : APART;
     return is_exact(r, k) ? grade_exact(w, k) : grade_near(w, k);

@@ -5,6 +5,7 @@
 
 #include "base/currency.h"
 #include "base/money_text.h"
+#include "workspace/payment_sums.h"
 
 #include <stdio.h>
 
@@ -48,31 +49,6 @@ int64_t tl_fee_part(int64_t minor, int64_t part, int64_t whole)
 
 /* ---- a transfer that is short ---- */
 
-static bool may_be_fee(const struct tl_bank_line *line, int64_t owed)
-{
-    const struct tl_currency *currency = tl_currency_numbered(line->currency);
-    const int64_t lacks = owed - line->amount_minor;
-
-    return currency != NULL && line->fee_minor == 0 && lacks > 0 && lacks <= owed / 10 &&
-           lacks <= FEE_UNITS_MOST * ten_to(currency->decimals > 2 ? currency->decimals : 2u);
-}
-
-/* 0 if a list has lowered one of them, and so has said what the payment was worth. */
-static int64_t owed_on(const struct tl_items *all, const struct tl_choice *choice, int32_t on)
-{
-    int64_t owed = 0;
-
-    for (size_t i = 0; i < choice->count && owed < TL_AMOUNT_MAX; i++) {
-        const uint32_t place = choice->share[i].debt;
-
-        if (place == TL_NO_DEBT || choice->share[i].payment[0] != '\0' ||
-            tl_bank_debt_fall(&all->debts.debt[place], on) > 0)
-            return 0;
-        owed += all->debts.debt[place].open_minor;
-    }
-    return owed;
-}
-
 static bool is_wire(const struct tl_bank_line *line)
 {
     struct tl_tokens t;
@@ -82,6 +58,39 @@ static bool is_wire(const struct tl_bank_line *line)
         if (tl_token_is_among(&t, i, " WIRE FEDWIRE SWIFT CHIPS WT AUSLANDSZAHLUNG "))
             return true;
     return false;
+}
+
+/* A flat fee is a large part of a small wire. */
+static bool may_be_fee(const struct tl_bank_line *line, int64_t owed)
+{
+    const struct tl_currency *currency = tl_currency_numbered(line->currency);
+    const int64_t lacks = owed - line->amount_minor;
+
+    return currency != NULL && line->fee_minor == 0 && lacks > 0 &&
+           lacks <= FEE_UNITS_MOST * ten_to(currency->decimals > 2 ? currency->decimals : 2u) &&
+           (lacks <= owed / 10 || (tl_payment_is_fee(owed, line->amount_minor) && is_wire(line)));
+}
+
+/* What lists took off since the booking day is what the payment was worth to the books. */
+static int64_t worth_of(const struct tl_bank_debt *debt, int32_t on)
+{
+    const int64_t fall = tl_bank_debt_fall(debt, on);
+
+    return fall > 0 ? fall : debt->open_minor;
+}
+
+static int64_t owed_on(const struct tl_items *all, const struct tl_choice *choice, int32_t on)
+{
+    int64_t owed = 0;
+
+    for (size_t i = 0; i < choice->count && owed < TL_AMOUNT_MAX; i++) {
+        const uint32_t place = choice->share[i].debt;
+
+        if (place == TL_NO_DEBT || choice->share[i].payment[0] != '\0')
+            return 0;
+        owed += worth_of(&all->debts.debt[place], on);
+    }
+    return owed;
 }
 
 bool tl_fee_is_likely(const struct tl_items *all, const struct tl_item *item,
@@ -109,7 +118,7 @@ static struct tl_choice in_full(struct tl_items *all, const struct tl_item *item
     for (size_t i = 0; i < of->count; i++) {
         const struct tl_bank_debt *debt = &all->debts.debt[of->share[i].debt];
 
-        tl_choice_give(&choice, all, debt, debt->open_minor);
+        tl_choice_give(&choice, all, debt, worth_of(debt, item->line.booked_on));
     }
     choice.fee_minor = tl_choice_sum(&choice) - item->line.amount_minor;
     (void)snprintf(text, sizeof text, "paid in full; the rest is a bank fee of %s",
@@ -129,7 +138,7 @@ static uint32_t nearly_paid(const struct tl_items *all, const struct tl_bank_lin
         const struct tl_bank_debt *debt = tl_bank_party_debt(d, party, i);
 
         if (debt->currency != line->currency || debt->opened_on > line->booked_on ||
-            tl_bank_debt_fall(debt, line->booked_on) > 0 || !may_be_fee(line, debt->open_minor))
+            !may_be_fee(line, worth_of(debt, line->booked_on)))
             continue;
         if (found != TL_NO_DEBT)
             return TL_NO_DEBT;

@@ -183,6 +183,15 @@ static bool holds(const struct search *s, const struct fall *fall, size_t share)
            (fall->gone || (fall->minor >= minor && (fall->on != fall->debt->known_on || s->told)));
 }
 
+static struct tl_choice same_shares_on(const struct search *s, int32_t list_on)
+{
+    struct tl_choice choice = choice_of_list(s, s->choice->count, list_on);
+
+    for (size_t i = 0; i < s->choice->count; i++)
+        tl_choice_give(&choice, s->all, debt_of(s, i), s->choice->share[i].minor);
+    return choice;
+}
+
 static bool fits_within(const struct search *s, struct tl_choice *out)
 {
     int32_t list_on = s->on;
@@ -196,9 +205,29 @@ static bool fits_within(const struct search *s, struct tl_choice *out)
             return false;
         list_on = s->fall[at].on < list_on ? s->fall[at].on : list_on;
     }
-    *out = choice_of_list(s, s->choice->count, list_on);
-    for (size_t i = 0; i < s->choice->count; i++)
-        tl_choice_give(out, s->all, debt_of(s, i), s->choice->share[i].minor);
+    *out = same_shares_on(s, list_on);
+    return true;
+}
+
+/* A deposit's checks are booked one by one, so an earlier list may have only some of them.  The
+ * others do no harm on its day: a list need not show a payment at once. */
+static bool fits_some_checks(const struct search *s, struct tl_choice *out)
+{
+    int32_t list_on = s->on;
+    bool deposit = false;
+
+    for (size_t share = 0; share < s->choice->count; share++) {
+        const struct tl_bank_debt *debt = debt_of(s, share);
+
+        deposit = deposit || debt->party != debt_of(s, 0)->party;
+        for (size_t at = 0; at < s->falls; at++)
+            if (holds(s, &s->fall[at], share) && s->fall[at].on < list_on &&
+                tl_bank_debt_fall(debt, s->on) < s->choice->share[share].minor)
+                list_on = s->fall[at].on;
+    }
+    if (!deposit || list_on == s->on)
+        return false;
+    *out = same_shares_on(s, list_on);
     return true;
 }
 
@@ -252,7 +281,8 @@ static enum tl_listed find(struct search *s, struct tl_choice *out)
             return TL_LISTED_EXACTLY;
         return has_same_shares(out, s->choice) ? TL_LISTED_EITHER : TL_LISTED_PERHAPS;
     }
-    return !s->shown && fits_within(s, out) ? TL_LISTED_PERHAPS : TL_LISTED_NOWHERE;
+    return !s->shown && (fits_within(s, out) || fits_some_checks(s, out)) ? TL_LISTED_PERHAPS
+                                                                          : TL_LISTED_NOWHERE;
 }
 
 enum tl_listed tl_listed_find(struct tl_items *all, const struct tl_item *item,

@@ -98,6 +98,7 @@ static void read_invoices(struct asking *a)
     struct tl_payment_report *r = &a->report;
     int64_t open = 0;
     int64_t asked = 0;
+    int64_t booked = 0; /* an invoice that left the lists before the money came may be reissued */
 
     for (size_t i = 0; i < a->clues->mentions; i++) {
         const struct tl_mention *mention = &a->clues->mention[i];
@@ -109,12 +110,13 @@ static void read_invoices(struct asking *a)
         a->unsure = a->unsure || tl_clues_shared(a->clues, d, mention->option[0]);
         open += debt->open_minor;
         asked += asked_by(debt, r->on);
+        booked += debt->open_minor + tl_bank_debt_fall(debt, r->on);
         r->billed_on = came_on > r->billed_on ? came_on : r->billed_on;
         r->settles = r->settles || debt->part_minor == r->minor;
         add_open(a, i, mention->option[0]);
     }
     r->owed = asked >= r->minor;
-    r->settles = r->settles || open == r->minor || asked == r->minor;
+    r->settles = r->settles || open == r->minor || booked == r->minor;
 }
 
 static bool owes(const struct asking *a, uint32_t party)

@@ -11,6 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define HOLDER_LEAD_DAYS 4 /* more than deposits of one day's checks lie apart */
+
 static void append(struct tl_items *all, struct tl_choice *to, const struct tl_share *share,
                    size_t count)
 {
@@ -104,6 +106,14 @@ static bool is_on(const struct tl_seen_payment *p, const struct tl_choice *part)
     return false;
 }
 
+/* Or assigning one of a customer's weekly deposits would take each earlier one's payment in turn.
+ */
+static bool has_nearer_holder(const struct tl_seen_payment *p, int32_t on)
+{
+    return p->holder != NULL &&
+           abs(p->holder->line.booked_on - p->known.on) + HOLDER_LEAD_DAYS <= abs(on - p->known.on);
+}
+
 static void ask(struct tl_deciding *d, const struct tl_choice *part, const struct tl_choice *known,
                 bool invoices)
 {
@@ -111,6 +121,7 @@ static void ask(struct tl_deciding *d, const struct tl_choice *part, const struc
     struct tl_seen *seen = all->seen;
     struct tl_payment_report report = {.route = TL_ROUTE_BANK,
                                        .minor = tl_choice_sum(part),
+                                       .check = tl_clues_check_number(&d->item->line),
                                        .on = d->item->line.booked_on,
                                        .has_id = true};
     int64_t asked = 0;
@@ -125,7 +136,8 @@ static void ask(struct tl_deciding *d, const struct tl_choice *part, const struc
     for (size_t i = 0; i < seen->knowns; i++) {
         const struct tl_seen_payment *p = seen->known[i].host;
 
-        if (p->known.kind == TL_KNOWN_DECREASE || is_among(known, p))
+        if (p->known.kind == TL_KNOWN_DECREASE || is_among(known, p) ||
+            has_nearer_holder(p, report.on))
             continue;
         seen->known[kept] = seen->known[i];
         seen->known[kept++].tie = !invoices        ? TL_TIED_NOT

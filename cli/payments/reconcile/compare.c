@@ -2,6 +2,7 @@
 #include "plan.h"
 
 #include "base/words.h"
+#include "workspace/same_payment.h"
 
 #include "tl/loss.h"
 
@@ -194,6 +195,26 @@ static int64_t unbooked_after(const struct tl_case *c, const struct tl_listing_p
     return unbooked < -plan->after.ahead_minor ? unbooked : -plan->after.ahead_minor;
 }
 
+/* A payment that is entered late often has the day of its entry, which may follow the list that
+ * closed its invoice.  The row takes that day, or the money would count again, as credit. */
+static int32_t days_to_closing_payment(const struct tl_case *c, int32_t on,
+                                       struct tl_body_listed row)
+{
+    struct tl_listing listing;
+
+    if (row.open_minor != 0 || tl_case_net(c) > 0 || tl_listing_plan(c, on, row).change_minor >= 0)
+        return 0;
+    tl_listing_read(&listing, c);
+    for (uint32_t i = 0; i < listing.movements; i++) {
+        const struct tl_movement paid = listing.movement[i];
+
+        if (paid.on > on && paid.loss == 0 && tl_list_may_show(on, paid.on, false) &&
+            tl_listing_plan(c, paid.on, row).change_minor >= 0)
+            return paid.on - on;
+    }
+    return 0;
+}
+
 static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     struct tl_difference *d = &debt->difference;
@@ -204,7 +225,9 @@ static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     if (debt->is_credit && debt->item != NULL && c->opened_on > r->run.list_on &&
         strcmp(debt->number, debt->item->key) != 0)
         d->later_by = c->opened_on - r->run.list_on;
-    else if (!is_other_invoice(r, debt, c))
+    else
+        d->later_by = days_to_closing_payment(c, r->run.list_on, row);
+    if (d->later_by == 0 && !is_other_invoice(r, debt, c))
         mark(r, debt, c);
     plan = tl_listing_plan(c, r->run.list_on + d->later_by, row);
     *d = difference_by(debt, c, &plan);
