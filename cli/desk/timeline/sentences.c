@@ -252,7 +252,7 @@ static const struct tl_sentence sentences[] = {
     {"DOCUMENT_WITHDRAWN", NULL, TL_TOPIC_DOCUMENT, "Document withdrawn", NULL},
     {"ERASURE_REQUEST", NULL, TL_TOPIC_PROTECTION, "Erasure of personal data requested", NULL},
     {"ERASURE_ORDERED", NULL, TL_TOPIC_PROTECTION, "Erasure of personal data ordered",
-     "Each member that has the data must erase it."},
+     "Whoever has the data must erase it."},
     {"ERASURE_ATTESTED", NULL, TL_TOPIC_PROTECTION, "A member confirmed the erasure", NULL},
     {"ERASED", NULL, TL_TOPIC_PROTECTION, "Personal data erased", NULL},
     {"ALLOCATION", "reversed=true", TL_TOPIC_BOOKKEEPING, "A payment's allocation was reversed",

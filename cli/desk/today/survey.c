@@ -330,6 +330,11 @@ static enum tl_status fill(struct tl_workspace *ws, struct tl_json *survey, stru
     tl_date_text(day, book->closed_on);
     if (book->closed_on != TL_DATE_NONE)
         tl_json_set_str(survey, "closed_on", day);
+    tl_json_set(
+        survey, "consumers",
+        tl_json_bool(tl_db_number(book->db,
+                                  "SELECT 1 FROM case_now WHERE debt_class = 'consumer' LIMIT 1",
+                                  NULL, 0, 0) != 0));
     add_obstacles(survey, book);
     add_work(survey, book, records);
     tl_survey_sending(survey, book, records);

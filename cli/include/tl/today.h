@@ -19,6 +19,7 @@
  *   day, closed_on     today, and the last closed business day
  *   next_close_s       only while yesterday is not over on a shared ledger: when it will be
  *   set_aside          the member's own debts that are set aside
+ *   consumers          whether any debt is a consumer's
  *   collected          today's, a row for each currency: currency, collected_minor, payments
  *   plans, promises    debts on which a plan was accepted, or a promise made, today
  *   violations, contacts   the member's own, this month

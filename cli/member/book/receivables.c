@@ -185,6 +185,25 @@ int64_t tl_receivable_to_come(struct tl_casebook *book, const struct tl_receivab
     return s.to_come_minor < item->net_minor ? s.to_come_minor : item->net_minor;
 }
 
+static bool take_written_off(void *minor, const struct tl_db_row *row)
+{
+    struct tl_case c;
+
+    if (tl_case_decode(&c, row->cell[0].bytes) == TL_OK && !c.rest_forgiven)
+        *(int64_t *)minor = c.written_off_minor;
+    return false;
+}
+
+int64_t tl_receivable_written_off(struct tl_casebook *book, const char *case_id)
+{
+    int64_t minor = 0;
+
+    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND stage = 'paid'",
+              (const struct tl_cell[]){tl_cell_text(case_id)}, 1,
+              &(struct tl_db_visitor){take_written_off, &minor});
+    return minor;
+}
+
 /* ---- sums ---- */
 
 int64_t tl_receivable_disputed(const struct tl_receivable *item)

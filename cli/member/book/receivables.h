@@ -61,6 +61,9 @@ int64_t tl_receivable_disputed(const struct tl_receivable *item);
 /* The part that is past due and not disputed; 0 for a debt that has ended. */
 int64_t tl_receivable_past_due(const struct tl_receivable *item);
 
+/* What was written off of a case whose stage is "paid"; 0 if only a small rest was forgiven. */
+int64_t tl_receivable_written_off(struct tl_casebook *book, const char *case_id);
+
 /* One customer's cases in one currency.  Zero it, and add each. */
 struct tl_receivable_sums {
     uint16_t currency;

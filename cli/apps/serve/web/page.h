@@ -74,6 +74,10 @@ const char *tl_page_ref(const struct tl_page *page);
  * person who has TL_CAN_PERSONAL. */
 void tl_page_saw(struct tl_page *page, const char *case_id);
 
+/* The member is a business alone on its ledger, which reads other words (markup.h), and nothing of
+ * members or agencies.  Templates have it as page.alone. */
+bool tl_page_is_alone(struct tl_page *page);
+
 /* ---- answers ---- */
 
 /* tl_page_show renders templates/NAME.html with page->data, inside the layout.  Keep personal data

@@ -70,8 +70,9 @@ struct tl_visit {
     const struct tl_page_route *route;
     char session[TL_SESSION_TEXT];
     bool signed_in;
-    unsigned language; /* of the templates, from 0 */
-    void *guest;       /* the gate's */
+    unsigned language;          /* of the templates, from 0 */
+    const struct tl_json *node; /* its state, once it was asked for; in `lent` */
+    void *guest;                /* the gate's */
 
     /* For each name, an array of its texts. */
     struct tl_json *path;

@@ -68,6 +68,7 @@ struct tl_case_form {
     const char *path; /* NULL ends the list */
     const char *title;
     const char *about;
+    const char *shared; /* more about it, unless the member is alone on its ledger */
     const char *button;
     const char *done; /* NULL: `run` says it */
     const struct tl_form_field *fields;

@@ -1,6 +1,7 @@
 /* The page of a customer. */
 #include "case.h"
 
+#include "tl/case_list.h"
 #include "tl/customers.h"
 
 #include <inttypes.h>
@@ -42,7 +43,7 @@ static struct tl_json *tags_of(const struct tl_json *invoice, const struct tl_js
 {
     struct tl_json *tags = tl_json_array();
 
-    tl_json_add(tags, tl_stage_tag(tl_json_get_str(invoice, "stage")));
+    tl_json_add(tags, tl_stage_tag(tl_page_stage(invoice)));
     for (size_t i = 0; i < tl_json_count(arrangements); i++) {
         const char *kind = tl_json_get_str(tl_json_at(arrangements, i), "kind");
         struct tl_json *tag;
@@ -80,6 +81,7 @@ static void add_invoices(struct tl_page *page, const char *path, const struct tl
     struct tl_json *items = tl_json_array();
     size_t place = 0;
 
+    tl_case_list_add_written_off(page->ws, rows);
     for (size_t i = 0; i < 2u * count; i++) {
         const struct tl_json *row = tl_json_at(rows, i < count ? i : 2u * count - 1u - i);
 

@@ -27,7 +27,7 @@
     }
 #define REFERENCE                                                                                  \
     {"ref", "Check or reference number", .look = TL_INPUT_SHORT,                                   \
-     .note = "Optional. Other members can see it, so enter no name or bank account number."},      \
+     .note = "Optional. It can never be erased, so enter no name or bank account number."},        \
     {                                                                                              \
         "not_personal", "This reference holds no personal data", .asked_by = " not_personal "      \
     }
@@ -110,7 +110,7 @@ static const struct tl_form_field credit_fields[] = {
 static const struct tl_form_field write_off_fields[] = {
     {"amount_minor", "Amount", .note = "Leave it empty for all that is left."},
     {"ref", "Reference", .look = TL_INPUT_SHORT,
-     .note = "Optional. Other members can see it, so enter no name."},
+     .note = "Optional. It can never be erased, so enter no name."},
     IN_LIST,
     RARE_DATE("Written off on"),
     END};
@@ -221,7 +221,7 @@ static const struct tl_form_field report_end_fields[] = {
 
 static const struct tl_form_field complaint_fields[] = {
     {"source", "Who complained?", .param = "from", .preset = "consumer",
-     TL_CHOICES("consumer", "The customer", "cfpb", "The CFPB", "state", "A state agency",
+     TL_CHOICES("consumer", "The customer", "cfpb", "The CFPB", "state", "A state regulator",
                 "creditor", "The creditor", "other", "Somebody else")},
     {"date", "Received on", .note = "Leave it empty for today."},
     {"answer_by", "Answer by", .note = "Leave it empty for 15 days later."},
@@ -388,14 +388,14 @@ const struct tl_case_form tl_case_forms[] = {
      .done = "The answer is recorded.", .fields = complaint_answer_fields,
      .operation = &tl_op_complaint_answer, .group = TL_FORMS_PROTECT, .can = TL_CAN_DECIDE,
      .is = TL_IS_COMPLAINED_OF},
-    {"note", "Add a note",
-     .about = "Notes are kept with the personal data, and go with the case to an agency.",
-     .button = "Save note", .done = "The note is saved.", .fields = note_fields,
-     .operation = &tl_op_note, .group = TL_FORMS_CASE, .can = TL_CAN_PERSONAL},
-    {"document", "Add a document",
-     .about = "It is stored encrypted, and goes with the case to an agency.",
-     .button = "Add document", .done = "The document is on file.", .fields = document_fields,
-     .run = tl_case_save_document, .group = TL_FORMS_CASE, .can = TL_CAN_PERSONAL},
+    {"note", "Add a note", .about = "Notes are kept with the personal data.",
+     .shared = "They go with the case to an agency.", .button = "Save note",
+     .done = "The note is saved.", .fields = note_fields, .operation = &tl_op_note,
+     .group = TL_FORMS_CASE, .can = TL_CAN_PERSONAL},
+    {"document", "Add a document", .about = "It is stored encrypted.",
+     .shared = "It goes with the case to an agency.", .button = "Add document",
+     .done = "The document is on file.", .fields = document_fields, .run = tl_case_save_document,
+     .group = TL_FORMS_CASE, .can = TL_CAN_PERSONAL},
     {"address", "Change contact details",
      .about = "The change applies to all of this customer's open and future invoices.",
      .button = "Save details", .done = "The contact details are saved.", .fields = address_fields,

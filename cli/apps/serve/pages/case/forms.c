@@ -281,6 +281,8 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
     (void)snprintf(path, sizeof path, "%s/%s", c->path, form->path);
     tl_json_set_str(data, "title", form->title);
     tl_json_set_str(data, "about", form->about != NULL ? form->about : "");
+    if (form->shared != NULL && !tl_page_is_alone(c->page))
+        tl_json_set(data, "about", tl_say("%s %s", form->about, form->shared));
     tl_json_set_str(data, "button", form->button);
     tl_json_set(data, "action", TL_LINK(path, "from", c->from));
     tl_json_set(data, "back", way_back(c));

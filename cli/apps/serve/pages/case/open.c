@@ -32,6 +32,13 @@ struct tl_json *tl_case_number(const struct tl_json *row)
                : tl_say("%.12s…", tl_json_get_str(row, "case"));
 }
 
+const char *tl_page_stage(const struct tl_json *row)
+{
+    return tl_json_has_str(row, "stage", "paid") && tl_json_get_int(row, "written_off_minor") > 0
+               ? "written_off"
+               : tl_json_get_chars(row, "stage");
+}
+
 struct tl_json *tl_stage_tag(const char *stage)
 {
     struct tl_json *tag = tl_json_object();
@@ -49,10 +56,7 @@ static struct tl_json *tags_of(const struct tl_json *standing)
     const struct tl_json *flags = tl_json_get(standing, "flags");
     struct tl_json *tags = tl_json_array();
 
-    tl_json_add(tags, tl_stage_tag(tl_json_get_int(standing, "written_off_minor") > 0 &&
-                                           strcmp(tl_json_get_str(standing, "stage"), "paid") == 0
-                                       ? "written_off"
-                                       : tl_json_get_str(standing, "stage")));
+    tl_json_add(tags, tl_stage_tag(tl_page_stage(standing)));
     for (size_t i = 0; i < tl_json_count(flags); i++) {
         const char *kind = tl_json_get_str(tl_json_at(flags, i), "kind");
         struct tl_json *tag = tl_json_object();
@@ -81,6 +85,7 @@ static struct tl_json *head_of(const struct tl_open_case *c)
 {
     const struct tl_json *s = c->standing;
     const char *name = tl_json_get_str(tl_json_get(s, "person"), "name");
+    const bool alone = tl_page_is_alone(c->page);
     struct tl_json *head = tl_json_object();
     char customer[48];
 
@@ -89,7 +94,10 @@ static struct tl_json *head_of(const struct tl_open_case *c)
     if (name[0] != '\0')
         tl_json_set_str(head, "name", name);
     tl_json_set(head, "erased", tl_json_bool(is_erased(s)));
-    tl_json_set(head, "number", is_erased(s) ? tl_json_str("Erased case") : tl_case_number(s));
+    tl_json_set(head, "number",
+                is_erased(s) ? tl_json_str(alone ? "Erased invoice" : "Erased case")
+                             : tl_case_number(s));
+    tl_json_set(head, "cites", tl_json_bool(!alone || tl_json_get_bool(s, "consumer")));
     tl_json_set_str(head, "path", c->path);
     tl_json_set(head, "link", TL_LINK(c->path, "from", c->from));
     tl_json_set(head, "serving", tl_json_bool(c->from != NULL && strcmp(c->from, "next") == 0));

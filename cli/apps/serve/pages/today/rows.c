@@ -97,7 +97,7 @@ void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const
     tl_page_show(page, path, title);
 }
 
-static struct tl_json *who_of(const struct tl_json *row)
+static struct tl_json *who_of(struct tl_page *page, const struct tl_json *row)
 {
     const char *id = tl_json_get_str(row, "case");
     const char *name = tl_json_get_str(row, "name");
@@ -110,9 +110,10 @@ static struct tl_json *who_of(const struct tl_json *row)
     }
     tl_json_set(who, "link", tl_say("/cases/%s", id));
     tl_json_set(who, "title",
-                name[0] != '\0'     ? tl_json_str(name)
-                : number[0] != '\0' ? tl_page_account(number)
-                                    : tl_say("Case %.8s", id));
+                name[0] != '\0' ? tl_json_str(name)
+                : number[0] != '\0'
+                    ? tl_page_account(number)
+                    : tl_say("%s %.8s", tl_page_is_alone(page) ? "Invoice" : "Case", id));
     if (name[0] != '\0' && number[0] != '\0')
         tl_json_set(who, "number", tl_page_account(number));
     return who;
@@ -134,7 +135,7 @@ struct tl_json *tl_desk_rows(struct tl_page *page, const struct tl_json *rows, t
 
         if (personal)
             tl_page_saw(page, tl_json_chars(tl_json_get(row, "case")));
-        tl_json_set(to, "who", who_of(row));
+        tl_json_set(to, "who", who_of(page, row));
         fill(page, to, row);
         tl_json_add(shown, to);
     }
