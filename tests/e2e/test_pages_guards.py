@@ -21,7 +21,7 @@ STAFF = "clerk collector compliance manager admin"
 MAY_POST = (
     (r"/(sign-in|sign-out|welcome|account)", f"viewer {STAFF}"),
     (r"/settings/(staff|tokens|sending/mail)", "admin"),
-    (r"/replies/.*/accept", STAFF),
+    (r"/replies/.*/accept|/customers$", STAFF),
     (r"/settings|/setup|/money/month-end/reopen|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
     (r"/money|/forms/invoice|.*/(credit|reversal|apply|refund|due-date|void|write-off|write-off-undo)$", "clerk manager admin"),
     (r"/sending/resume|/compliance|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end)$", "compliance manager admin"),

@@ -1,5 +1,15 @@
-"""The list of customers, actions on many of them, and Today."""
+"""The list of customers, actions on many of them, Today, and amounts that are long for a phone."""
+from sending import invoice
 
 
 def steps(office):
-    office.clerk.go("/").sees("Today").check("today")
+    office.load("words", [invoice(7001, 701, "1234567.89", Customer="Willow Building Materials and Supply Company"),
+                          invoice(7002, 701, "80.00", Customer="Willow Building Materials and Supply Company"),
+                          invoice(7003, 702, "45.10", Customer="Willow Deli", Email="")])
+    office.member.tally("complaint", "INV-7001")
+    clerk = office.clerk.go("/").sees("Overdue", "2 open invoices").check("words-today")
+    clerk.menu("Customers").type("Name or contact", "willow").press("Filter").sees("$1,234,692.99 overdue")
+    clerk.choose("Choose Willow Deli").choose("Choose Willow Building").press("Continue").sees("For 2 customers").check("words-ask")
+    clerk.press("Put on hold").sees("Done for 2 customers", "2 invoices").check("words-done")
+    clerk.menu("Customers").sees("On hold", "No email", "Birch Tools").check("words-list")
+    clerk.menu("Invoices").open("Willow Building").sees("Full record").check("words-invoice")

@@ -46,6 +46,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/customers/*/contact", "/help/staff/customers#write-to-several-contacts"},
     {"/customers/*/details", "/help/staff/customers"},
     {"/customers/*", "/help/staff/cases#see-what-a-customer-owes"},
+    {"/customers*", "/help/staff/customers#work-through-the-list"},
     {"/forms/payment", "/help/guides/payments"},
     {"/overpayments*", "/help/guides/payments#refund-an-overpayment"},
     {"/reviews*", "/help/guides/other-parties"},

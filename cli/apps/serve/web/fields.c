@@ -16,9 +16,9 @@ static const char *value_of(struct tl_page *page, const struct tl_form *form,
 {
     const char *value = tl_page_value(page, field->name);
 
-    if (value == NULL && !is_post(page))
+    if (value == NULL && (form->fresh || !is_post(page)))
         value = tl_json_chars(tl_json_get(form->presets, field->name));
-    if (value == NULL && !is_post(page))
+    if (value == NULL && (form->fresh || !is_post(page)))
         value = field->preset;
     return value != NULL ? value : "";
 }

@@ -72,6 +72,7 @@ struct tl_form {
     const struct tl_json *offered; /* by field, an array of {value, label}; optional */
     const struct tl_json *presets; /* by field, a text; optional */
     const char *invalid;           /* the field that an error names, or NULL */
+    bool fresh;                    /* the POST that shows it was of another form */
 };
 /* tl_form_tree gives the caller the template's tree, with what was typed. */
 struct tl_json *tl_form_tree(struct tl_page *page, const struct tl_form *form);

@@ -20,7 +20,8 @@ static const struct {
     const char *paths; /* their first segments, between blanks */
 } menu[] = {
     {"Today", "/", "inbox", TL_CAN_VIEW, "  next work lists replies approvals sending setup "},
-    {"Cases", "/cases", "folder", TL_CAN_VIEW, " cases customers search forms "},
+    {"Customers", "/customers", "person", TL_CAN_VIEW, " customers "},
+    {"Cases", "/cases", "folder", TL_CAN_VIEW, " cases search forms "},
     {"Money", "/money", "bank", TL_CAN_BOOKKEEP, " money "},
     {"Portfolio", "/portfolio", "chart", TL_CAN_VIEW, " portfolio "},
     {"Compliance", "/compliance", "shield", TL_CAN_VIEW, " compliance "},
