@@ -53,7 +53,7 @@ def listing(m, admin, viewer):
     same((len(rows), rows[3]["name"]), (55, "'" + FORMULA), "the file")
     same({row["customer"]: int(row["past_due_minor"] or 0) for row in rows if row["currency"]},
          {row["customer"]: row["past_due_minor"] for row in m.ask("customer", "list")}, "overdue amounts beside the command's")
-    viewer.get("/customers").has("Customer of INV-2").lacks("Birch", "K1", "No email", "Continue")
+    viewer.get("/customers").has("Customer of INV-1").lacks("Birch", "K1", "No email", "Continue")
     expect(b"Birch" not in viewer.get("/customers.csv").raw, "a viewer's file has names")
     for query in ("find=Birch", "sort=name", "status=no-email"):
         viewer.get("/customers?" + query, 403)

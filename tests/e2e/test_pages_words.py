@@ -13,10 +13,10 @@ NAME, NOTE = "Case Tractors of Ledger Road", "One case of wine for the agency wa
 
 
 def read(page):
-    """All that people see or hear, but for commands."""
+    """All that people see or hear, but for commands and the markup of messages."""
     labels = [one.get(name, "") for one in page.root.all() for name in ("aria-label", "placeholder", "data-label")]
     text = " ".join([page.root.text, *labels])
-    for own in (NAME, NOTE, *(code.text for code in page.root.all("code"))):
+    for own in (NAME, NOTE, *sorted((code.text for code in page.root.all("code", "textarea")), key=len, reverse=True)):
         text = text.replace(own, "")
     return text
 

@@ -218,34 +218,51 @@ static bool take_record(void *host, const struct tl_customer_record *record)
 
 /* ---- all of it ---- */
 
+static void sort(struct counting *c, int (*order)(const void *, const void *))
+{
+    if (c->count > 0)
+        qsort(c->entry, c->count, sizeof *c->entry, order);
+}
+
+static int by_overdue(const void *a, const void *b)
+{
+    const struct tl_roll_line *x = &((const struct entry *)a)->line;
+    const struct tl_roll_line *y = &((const struct entry *)b)->line;
+
+    if (x->past_due_minor != y->past_due_minor)
+        return x->past_due_minor > y->past_due_minor ? -1 : 1;
+    if (x->net_minor != y->net_minor)
+        return x->net_minor > y->net_minor ? -1 : 1;
+    return x->rank < y->rank ? -1 : x->rank > y->rank;
+}
+
 static struct tl_json *roll_of(struct counting *c, int64_t lag)
 {
     struct tl_json *roll = tl_json_object();
     struct tl_json *totals = tl_json_array();
     char *text = tl_mem_new(c->count * LINE_CHARS + 1u, 1);
 
+    sort(c, by_name);
     for (size_t i = 0; i < c->count; i++) {
         const struct tl_receivable_sums *sums = &c->entry[i].sums;
         struct tl_roll_line *line = &c->entry[i].line;
 
+        line->rank = (uint32_t)i;
         line->net_minor = sums->owed_minor - sums->credit_minor;
         line->past_due_minor = tl_receivable_demand(sums);
         line->days_past_due = line->past_due_minor > 0 ? sums->days_past_due + (int32_t)lag : 0;
         line->open = (int32_t)sums->open;
-        tl_roll_total(totals, line);
-        line_write(text + i * LINE_CHARS, line);
+    }
+    sort(c, by_overdue);
+    for (size_t i = 0; i < c->count; i++) {
+        tl_roll_total(totals, &c->entry[i].line);
+        line_write(text + i * LINE_CHARS, &c->entry[i].line);
     }
     tl_json_set(roll, "totals", totals);
     tl_json_set_int(roll, "count", (int64_t)c->count);
     tl_json_set_str(roll, "lines", text);
     tl_mem_free(text);
     return roll;
-}
-
-static void sort(struct counting *c, int (*order)(const void *, const void *))
-{
-    if (c->count > 0)
-        qsort(c->entry, c->count, sizeof *c->entry, order);
 }
 
 enum tl_status tl_roll_count(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
@@ -265,7 +282,6 @@ enum tl_status tl_roll_count(struct tl_workspace *ws, struct tl_json **out, stru
     sort(&c, by_id);
     tl_customer_records_each(c.records, &(struct tl_customer_filter){0},
                              &(struct tl_customer_visitor){take_record, &c});
-    sort(&c, by_name);
     status = tl_casebook_status(book, why);
     if (status == TL_OK)
         status = tl_db_status(c.records->db, why);

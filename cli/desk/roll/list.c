@@ -49,8 +49,7 @@ const struct tl_shape tl_roll_shape = {
      [END] = {.in = TL_IN_JSON, .columns = end_columns}}};
 
 struct match {
-    int64_t first; /* the larger comes first */
-    int64_t second;
+    int64_t key; /* the larger comes first */
     size_t at;
 };
 
@@ -63,7 +62,7 @@ struct listing {
     struct tl_json *found;  /* likewise, of the records that match */
     struct tl_json *staff;  /* an array */
     struct tl_json *totals; /* likewise */
-    struct match *match;
+    struct match *match;    /* NULL: all lines, in their order */
     size_t count;
 };
 
@@ -142,15 +141,11 @@ static bool is_among(const struct tl_json *ids, const struct tl_roll_line *line)
     return tl_json_get(ids, id) != NULL;
 }
 
-static struct match match_of(enum tl_roll_order order, const struct tl_roll_line *line, size_t at)
+static int64_t key_of(enum tl_roll_order order, const struct tl_roll_line *line)
 {
-    if (order == TL_ROLL_BY_OVERDUE)
-        return (struct match){line->past_due_minor, line->net_minor, at};
-    if (order == TL_ROLL_BY_BALANCE)
-        return (struct match){line->net_minor, line->past_due_minor, at};
-    if (order == TL_ROLL_BY_DAYS)
-        return (struct match){line->days_past_due, line->past_due_minor, at};
-    return (struct match){.at = at};
+    return order == TL_ROLL_BY_BALANCE ? line->net_minor
+           : order == TL_ROLL_BY_DAYS  ? line->days_past_due
+                                       : -(int64_t)line->rank;
 }
 
 static int in_order(const void *a, const void *b)
@@ -158,10 +153,8 @@ static int in_order(const void *a, const void *b)
     const struct match *x = a;
     const struct match *y = b;
 
-    if (x->first != y->first)
-        return x->first > y->first ? -1 : 1;
-    if (x->second != y->second)
-        return x->second > y->second ? -1 : 1;
+    if (x->key != y->key)
+        return x->key > y->key ? -1 : 1;
     return x->at < y->at ? -1 : x->at > y->at;
 }
 
@@ -170,6 +163,13 @@ static void choose(struct listing *l, const struct tl_roll_request *r)
     const size_t lines = tl_roll_lines(r->roll);
 
     find_ids(l, r);
+    if (l->only == NULL && l->found == NULL && r->days_min == 0 && r->flags == 0 && !r->anonymous &&
+        r->order == TL_ROLL_BY_OVERDUE) {
+        l->totals = tl_json_keep(tl_json_get(r->roll, "totals"));
+        l->count = lines;
+        return;
+    }
+    l->totals = tl_json_array();
     l->match = tl_mem_new(lines + 1u, sizeof *l->match);
     for (size_t at = 0; at < lines; at++) {
         const struct tl_roll_line line = tl_roll_line_at(l->lines, at);
@@ -179,9 +179,10 @@ static void choose(struct listing *l, const struct tl_roll_request *r)
             !is_among(l->found, &line))
             continue;
         tl_roll_total(l->totals, &line);
-        l->match[l->count++] = match_of(r->order, &line, at);
+        l->match[l->count++] = (struct match){key_of(r->order, &line), at};
     }
-    qsort(l->match, l->count, sizeof *l->match, in_order);
+    if (r->order != TL_ROLL_BY_OVERDUE)
+        qsort(l->match, l->count, sizeof *l->match, in_order);
 }
 
 /* ---- describing ---- */
@@ -277,7 +278,8 @@ static enum tl_status emit(const struct listing *l, struct tl_sink *sink, struct
 
     for (uint64_t i = r->from;
          i < l->count && (r->count == 0 || i - r->from < r->count) && status == TL_OK; i++)
-        status = tl_emit_row(sink, CUSTOMERS, row_of(l, l->match[i].at), why);
+        status =
+            tl_emit_row(sink, CUSTOMERS, row_of(l, l->match != NULL ? l->match[i].at : i), why);
     for (size_t i = 0; i < tl_json_count(l->totals) && status == TL_OK; i++)
         status = tl_emit_row(sink, TOTALS, tl_json_keep(tl_json_at(l->totals, i)), why);
     if (status == TL_OK)
@@ -307,7 +309,6 @@ enum tl_status tl_roll_list(struct tl_workspace *ws, const struct tl_roll_reques
     if (status != TL_OK)
         return status;
     l.staff = staff_of(l.records);
-    l.totals = tl_json_array();
     choose(&l, request);
     status = emit(&l, sink, why);
     tl_mem_free(l.match);

@@ -1,7 +1,7 @@
 /* roll.h -- the lines of a roll (tl/customer_roll.h).
  *
- * A roll can have very many, so they are one text with two letters for each byte, in the order of
- * the customers' names.  It never leaves the process. */
+ * A roll can have very many, so they are one text with two letters for each byte, in the order
+ * TL_ROLL_BY_OVERDUE.  It never leaves the process. */
 #ifndef TL_ROLL_ROLL_H
 #define TL_ROLL_ROLL_H
 
@@ -15,6 +15,7 @@ struct tl_roll_line {
     int64_t past_due_minor;
     int32_t days_past_due;
     int32_t open;
+    uint32_t rank; /* in the order of names */
     uint16_t currency;
     uint8_t flags;
 };

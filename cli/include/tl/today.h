@@ -19,7 +19,6 @@
  *   day, closed_on     today, and the last closed business day
  *   next_close_s       only while yesterday is not over on a shared ledger: when it will be
  *   set_aside          the member's own debts that are set aside
- *   consumers          whether any debt is a consumer's
  *   collected          today's, a row for each currency: currency, collected_minor, payments
  *   plans, promises    debts on which a plan was accepted, or a promise made, today
  *   violations, contacts   the member's own, this month
@@ -39,6 +38,10 @@ TL_MUST_USE enum tl_status tl_today_survey(struct tl_workspace *ws, struct tl_js
 /* Whether the member has, or has had, any debt. */
 TL_MUST_USE enum tl_status tl_today_has_debts(struct tl_workspace *ws, bool *out,
                                               struct tl_why *why);
+
+/* Whether any of them is a consumer's.  It may read them all. */
+TL_MUST_USE enum tl_status tl_today_has_consumers(struct tl_workspace *ws, bool *out,
+                                                  struct tl_why *why);
 
 /* A part of a list in the survey. */
 struct tl_today_part {

@@ -127,6 +127,14 @@ static int32_t days_of(const struct tl_policy *policy, const struct tl_rule *rul
     return first != INT32_MAX && first > rule->days ? first : rule->days;
 }
 
+static bool needs_agency(const struct tl_rule *rule)
+{
+    return rule->action == TL_ACTION_OFFER_PLACEMENT || rule->anchor == TL_FEATURE_PLACED_ON ||
+           rule->anchor == TL_FEATURE_AGENCY_WORKED_ON ||
+           rule->anchor == TL_FEATURE_RECALL_NOTICE_ON || rule->anchor == TL_FEATURE_RECALLED_ON ||
+           rule->from_stages == tl_stage_bit(TL_STAGE_PLACED);
+}
+
 static struct tl_json *step_row(const struct tl_rule *rule, int32_t days, int32_t due_on)
 {
     struct tl_json *row = tl_json_object();
@@ -135,6 +143,7 @@ static struct tl_json *step_row(const struct tl_rule *rule, int32_t days, int32_
     tl_json_set_str(row, "what", step_words(rule));
     tl_json_set_str(row, "when", when_words(when, days, anchor_words(rule)));
     tl_json_set_str(row, "source", source_of(rule));
+    tl_json_set(row, "agency", tl_json_bool(needs_agency(rule)));
     if (is_dated(rule))
         date_set(row, "on", due_on + days);
     return row;

@@ -121,6 +121,7 @@ static struct tl_json *row_of(const struct listed *item)
     tl_json_set_str(row, "template", item->name);
     tl_json_set_str(row, "title", item->title);
     tl_json_set_str(row, "channels", channels_of(item));
+    tl_json_set(row, "consumer_law", tl_json_bool(item->needs == COLLECTOR));
     return row;
 }
 

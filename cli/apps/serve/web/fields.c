@@ -16,9 +16,9 @@ static const char *value_of(struct tl_page *page, const struct tl_form *form,
 {
     const char *value = tl_page_value(page, field->name);
 
-    if (value == NULL && (form->fresh || !is_post(page)))
+    if (value == NULL && !is_post(page))
         value = tl_json_chars(tl_json_get(form->presets, field->name));
-    if (value == NULL && (form->fresh || !is_post(page)))
+    if (value == NULL && !is_post(page))
         value = field->preset;
     return value != NULL ? value : "";
 }
@@ -85,6 +85,8 @@ static bool is_shown(struct tl_page *page, const struct tl_form *form,
 {
     char word[48];
 
+    if (field->consumer_law && !tl_page_shows_consumer_law(page))
+        return false;
     if (field->look == TL_INPUT_OFFERED)
         return tl_json_count(tl_json_get(form->offered, field->name)) > 0;
     (void)snprintf(word, sizeof word, " %s ", form->invalid != NULL ? form->invalid : "?");

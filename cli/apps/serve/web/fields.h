@@ -39,6 +39,7 @@ struct tl_form_field {
     enum tl_input_look look;
     bool required;                    /* even if the parameter is not */
     bool rare;                        /* it stands under "More options" */
+    bool consumer_law;                /* see tl_page_shows_consumer_law */
     const struct tl_param *parameter; /* tl_form_fields sets it */
 };
 #define TL_CHOICES(...) .choices = ((const char *const[]){__VA_ARGS__, NULL})
@@ -72,7 +73,6 @@ struct tl_form {
     const struct tl_json *offered; /* by field, an array of {value, label}; optional */
     const struct tl_json *presets; /* by field, a text; optional */
     const char *invalid;           /* the field that an error names, or NULL */
-    bool fresh;                    /* the POST that shows it was of another form */
 };
 /* tl_form_tree gives the caller the template's tree, with what was typed. */
 struct tl_json *tl_form_tree(struct tl_page *page, const struct tl_form *form);

@@ -7,6 +7,7 @@
 
 #include "tl/health.h"
 #include "tl/member_names.h"
+#include "tl/today.h"
 
 #include <string.h>
 
@@ -129,6 +130,27 @@ static const struct tl_json *node_state(struct tl_visit *visit)
 bool tl_page_is_alone(struct tl_page *page)
 {
     return page->visit->web->health != NULL && tl_json_get_bool(node_state(page->visit), "alone");
+}
+
+static enum tl_status find_consumers(struct tl_workspace *ws, const struct tl_json *args,
+                                     struct tl_json **out, struct tl_why *why)
+{
+    bool any = false;
+    const enum tl_status status = tl_today_has_consumers(ws, &any, why);
+
+    (void)args;
+    *out = tl_json_bool(any);
+    return status;
+}
+
+bool tl_page_shows_consumer_law(struct tl_page *page)
+{
+    static const struct tl_figures_kind kind = {.name = "consumers", .count = find_consumers};
+    bool any = true;
+
+    if (tl_page_is_alone(page))
+        (void)tl_json_truth(tl_page_figures(page, &kind, NULL), &any);
+    return any;
 }
 
 /* ---- all of it ---- */

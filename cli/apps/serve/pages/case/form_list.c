@@ -152,7 +152,7 @@ static const struct tl_form_field dispute_fields[] = {
     {"written", .label = "The dispute came in writing"},
     SCOPE,
     DATE,
-    {"regime", "Which law applies", .look = TL_INPUT_SELECT, .rare = true,
+    {"regime", "Which law applies", .look = TL_INPUT_SELECT, .rare = true, .consumer_law = true,
      TL_CHOICES("", "As usual for this debt", "contract", "The contract", "commercial",
                 "Commercial law", "fdcpa", "FDCPA", "fcba", "FCBA billing error", "fcra_direct",
                 "FCRA, from the consumer", "fcra_acdv", "FCRA, through a bureau", "appeal",

@@ -8,7 +8,7 @@
 /* ---- the actions ---- */
 
 #define HOLD_KINDS                                                                                 \
-    .preset = "manual",                                                                            \
+    .look = TL_INPUT_SELECT,                                                                       \
     TL_CHOICES("manual", "We need to look into something", "hardship", "Hardship", "litigation",   \
                "Litigation", "fraud_investigation", "Fraud investigation", "disaster", "Disaster", \
                "regulator", "A regulator asked for it")
@@ -120,8 +120,7 @@ static void ask(struct many *m, const char *invalid)
     tl_json_set(data, "form",
                 tl_form_tree(m->page, &(struct tl_form){.fields = m->fields.at,
                                                         .offered = offered,
-                                                        .invalid = invalid,
-                                                        .fresh = invalid == NULL}));
+                                                        .invalid = invalid}));
     tl_customers_keep_filters(m->page);
     tl_page_show(m->page, "customers/ask", m->action->title);
     tl_json_free(offered);

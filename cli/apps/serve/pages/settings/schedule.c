@@ -10,7 +10,7 @@
 
 /* ---- words ---- */
 
-static struct tl_json *course_words(const struct tl_json *shown)
+static struct tl_json *course_words(struct tl_page *page, const struct tl_json *shown)
 {
     const struct tl_json *steps = tl_json_get(shown, "course");
     struct tl_json *course = tl_json_object();
@@ -21,7 +21,10 @@ static struct tl_json *course_words(const struct tl_json *shown)
         struct tl_json *step = tl_json_keep(tl_json_at(steps, i));
 
         tl_json_set(step, "date", tl_say_date(tl_json_get(step, "on")));
-        tl_json_add(tl_json_get(step, "on") != NULL ? dated : other, step);
+        if (tl_json_get_bool(step, "agency") && tl_page_is_alone(page))
+            tl_json_free(step);
+        else
+            tl_json_add(tl_json_get(step, "on") != NULL ? dated : other, step);
     }
     tl_json_set(course, "due", tl_say_date(tl_json_get(shown, "due_on")));
     tl_json_set(course, "has_other", tl_json_bool(tl_json_count(other) > 0));
@@ -125,7 +128,7 @@ static enum tl_status one_set(struct tl_page *page, const char *name, bool typed
         return status;
     tl_json_set(page->data, "title", tl_json_keep(tl_json_get(schedule, "title")));
     tl_json_set(page->data, "version", tl_json_keep(tl_json_get(schedule, "version")));
-    tl_json_set(page->data, "course", course_words(schedule));
+    tl_json_set(page->data, "course", course_words(page, schedule));
     if (tl_json_get(schedule, "fixed") != NULL)
         tl_json_set(page->data, "fixed", tl_say_sentence(tl_json_get_str(schedule, "fixed")));
     else
@@ -216,7 +219,7 @@ static void preview(struct tl_page *page)
         const int64_t under = tl_json_get_int(effect, "under_minimum");
 
         tl_json_set(page->data, "hidden", hidden_of(page));
-        tl_json_set(page->data, "course", course_words(effect));
+        tl_json_set(page->data, "course", course_words(page, effect));
         tl_json_set(page->data, "effect", effect_words(tl_json_get(effect, "effect")));
         tl_json_set(page->data, "same", tl_json_keep(tl_json_get(effect, "same")));
         tl_json_set(page->data, "weeks", tl_json_keep(tl_json_get(effect, "weeks")));

@@ -129,16 +129,11 @@ static void add_hours(struct tl_json *out, const struct tl_json *rows)
     tl_json_set(out, "hours", table);
 }
 
-/* The laws that block a message are those for consumers. */
-static bool cites(struct tl_page *page, const struct tl_json *survey)
-{
-    return !tl_page_is_alone(page) || tl_json_get_bool(survey, "consumers");
-}
-
 static struct tl_json *blocked_of(struct tl_page *page, const struct tl_json *survey,
                                   size_t causes_max)
 {
     const struct tl_json *blocked = tl_json_get(survey, "blocked");
+    const bool cites = tl_json_get_int(blocked, "count") > 0 && tl_page_shows_consumer_law(page);
     const struct tl_json *causes = tl_json_get(blocked, "causes");
     struct tl_json *shown = tl_json_object();
     struct tl_json *rows = tl_json_array();
@@ -148,7 +143,7 @@ static struct tl_json *blocked_of(struct tl_page *page, const struct tl_json *su
         struct tl_json *row = tl_json_object();
 
         tl_desk_copy(row, cause, "key");
-        if (cites(page, survey))
+        if (cites)
             tl_desk_copy(row, cause, "citation");
         tl_json_set(row, "text", tl_desk_cause(tl_json_get_str(cause, "text")));
         tl_json_set(row, "count", tl_say_number(tl_json_get_int(cause, "count")));
@@ -213,7 +208,7 @@ void tl_desk_blocked(struct tl_page *page)
 
         (void)snprintf(path, sizeof path, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
         tl_json_set(page->data, "cause", tl_desk_cause(tl_json_get_str(cause, "text")));
-        if (cites(page, part.survey))
+        if (tl_page_shows_consumer_law(page))
             tl_desk_copy(page->data, cause, "citation");
         tl_json_set(page->data, "debts",
                     tl_say_count(tl_json_get_int(list, "total"), "debt", "debts"));
