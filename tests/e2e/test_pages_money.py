@@ -121,7 +121,7 @@ def checks_and_changes(server, clerk):
     node.stop()
     failed = ended(page.submit("Record this list")).has("no messages go out for now")
     for path in ("/cases", "/portfolio"):
-        clerk.get(path, 503).has("The ledger does not answer").lacks("still being counted")
+        clerk.get(path, 503).has("The system does not answer").lacks("still being counted")
     node.consortium.start()
     wait_until(lambda: clerk.get("/money", None).status == 200, 120, "the node to be back")
     clerk.get("/money").has("an upload was interrupted")

@@ -36,8 +36,7 @@ static void put_sign(struct rendering *r, char sign)
         r->place = IN_TAG;
     else if (sign == '>')
         r->place = IN_TEXT;
-    else if (sign == '"' &&
-             (ends_with(&r->html, "label=\"") || ends_with(&r->html, "placeholder=\"")))
+    else if (sign == '"' && ends_with(&r->html, "label=\""))
         r->place = IN_LABEL;
     else if (sign == 'e' && (ends_with(&r->html, "<code") || ends_with(&r->html, "</code")))
         r->in_code = ends_with(&r->html, "<code");
@@ -170,7 +169,7 @@ static char *with_amounts_marked(const char *html)
 }
 
 enum tl_status tl_page_render(const struct tl_template *template, const struct tl_json *data,
-                                bool reworded, char **out, struct tl_why *why)
+                              bool reworded, char **out, struct tl_why *why)
 {
     struct rendering r = {.reworded = reworded};
     const enum tl_status status =

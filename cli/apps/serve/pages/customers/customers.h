@@ -9,7 +9,7 @@
 
 #define TL_MANY_MAX 200u /* customers in one action, which takes a block of the ledger for each */
 
-/* ---- list.c ---- */
+/* ---- filters.c ---- */
 
 /* The request of the page's filters, without a roll.  False: it has answered. */
 bool tl_customers_request(struct tl_page *page, struct tl_roll_request *out);
@@ -20,6 +20,9 @@ struct tl_json *tl_customers_link(struct tl_page *page, const char *path, int64_
 struct tl_json *tl_customers_who(struct tl_page *page, const struct tl_json *row);
 /* Gives the template "kept": the filters as hidden fields. */
 void tl_customers_keep_filters(struct tl_page *page);
+
+/* Gives it that, and their "selects".  `choices` is of tl_roll_choices. */
+void tl_customers_add_controls(struct tl_page *page, const struct tl_json *choices);
 
 /* ---- many.c ---- */
 
