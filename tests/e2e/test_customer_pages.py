@@ -43,7 +43,7 @@ def with_invoices(clerk, client, path):
     form = clerk.get(f"/customers/{job}/details")
     form.submit("Save details", 422, parent="Nobody").has("No customer or invoice has that number")
     form.submit("Save details", parent="C-1").has("Job of C-1", "Pat Lee", "Group Cafes")
-    clerk.get(path).has("Jobs Patio $100.00")
+    clerk.get(path).has("Not in the totals above", "Patio $100.00")
     clerk.get(f"/cases/{case}/address").submit("Save details", email="new@alder.example")
     same(in_vault(client, "A-2")["email"], "new@alder.example", "the job's email after its parent's changed")
 

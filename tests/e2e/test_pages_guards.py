@@ -103,7 +103,7 @@ def rivals(admin, rival, ids):
     for path in ("/cases/", "/customers/"):
         same(admin.get(path + ids["RIVAL-1"], 404).text, admin.get(path + "ab" * 16, 404).text, "a rival's case, and none")
     for path in routes("POST", ids["RIVAL-1"]):
-        if path.startswith(("/cases/", "/customers/")):
+        if path.startswith(("/cases/", "/customers/")) and ids["RIVAL-1"] in path:
             admin.post(path, 404, amount="1.00", text="x")
     rival.get(f"/cases/{ids['RIVAL-1']}").has("Xanthe", "RIVAL-1", "quillfeather", "7,313.40")
 

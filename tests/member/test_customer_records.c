@@ -154,6 +154,7 @@ static void imported_debts_keep_other_people_apart(void **state)
     const char *rows =
         "A,CASH,Ann Able,ann@example.com,2070-06-02\nB,CASH,Bob Best,bob@example.com,2070-06-02\n"
         "C,K1,Cedar,ap@cedar.example,2070-06-02\nD,K1,Cedar,ap@cedar.example,2070-06-02\n";
+    bool ann; /* the record of CASH is hers */
 
     (void)state;
     plain_start();
@@ -162,6 +163,11 @@ static void imported_debts_keep_other_people_apart(void **state)
     tally("vault put B --add --field email=bob2@example.com");
     same(in_vault("A", "email"), "ann2@example.com");
     same(in_vault("B", "email"), "bob2@example.com");
+    ann = strcmp(text(tally("customer record CASH"), "name"), "Ann Able") == 0;
+    tally("pay %s 1.00", ann ? "A" : "B");
+    tally("erasure request %s --ground consent", ann ? "A" : "B");
+    await("copies", "erasure attest --all --json");
+    same(contacts_of("CASH"), ann ? "bob2@example.com to" : "ann2@example.com to");
 
     /* The import writes its own rows, and the record puts the correction back before it is used. */
     tally("customer change K1 --email right@cedar.example");
@@ -294,9 +300,10 @@ static void a_case_without_numbers_is_a_customer(void **state)
 
     (void)state;
     plain_start();
-    tally("submit AGREEMENT --case %s --date %s --set debt_class=commercial --set currency=840 --set "
-          "policy=us-commercial --set principal_minor=100 --set opened_on=%s --set due_on=%s",
-          id, today(), today(), today());
+    tally(
+        "submit AGREEMENT --case %s --date %s --set debt_class=commercial --set currency=840 --set "
+        "policy=us-commercial --set principal_minor=100 --set opened_on=%s --set due_on=%s",
+        id, today(), today(), today());
     tally("vault put %s --field name=Alder --field mobile=555-0100", id);
     same(fields(tally("customer record %s", id), "name contacts.0.phone"), "Alder 555-0100");
     tally("customer change %s --email ap@alder.example --phone ''", id);
@@ -353,6 +360,19 @@ static void each_contact_gets_its_emails(void **state)
     reply(find(all_emails(), "to", "boss"), "Who signed for this delivery?", NULL);
     none(pass(0, ""));
     same(list(tally("send replies"), "number"), "INV-1");
+}
+
+static void escalation_begins_with_the_schedules_last_reminder(void **state)
+{
+    (void)state;
+    sending_start(NULL);
+    settings("max_age: {list: 0}", NULL);
+    invoice(1, .email = "ap@example.com");
+    load();
+    tally("customer contact K1 --email boss@example.com --role escalation");
+    same(sorted(pass(0, ""), "to"), "ap");
+    morning(14, 10);
+    same(sorted(pass(0, ""), "to"), "ap; boss");
 }
 
 static void one_contact_stops_only_itself(void **state)
@@ -439,6 +459,7 @@ int main(void)
         MEMBER_TEST(earlier_debts_get_their_records),
         MEMBER_TEST(a_case_without_numbers_is_a_customer),
         MEMBER_TEST(each_contact_gets_its_emails),
+        MEMBER_TEST(escalation_begins_with_the_schedules_last_reminder),
         MEMBER_TEST(one_contact_stops_only_itself),
         MEMBER_TEST(a_consumer_has_one_address),
         MEMBER_TEST(jobs_share_a_reminder_at_one_mailbox)};

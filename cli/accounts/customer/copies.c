@@ -30,8 +30,9 @@ void tl_case_ids_add(struct tl_case_ids *ids, const struct tl_id *id)
 
 static bool take_standing(void *host, const struct tl_db_row *row)
 {
-    *(struct tl_debt_standing *)host = (struct tl_debt_standing){
-        true, row->cell[0].number != 0, row->cell[1].number != 0, row->cell[2].number != 0};
+    *(struct tl_debt_standing *)host =
+        (struct tl_debt_standing){true, row->cell[0].number != 0, row->cell[3].number != 0,
+                                  row->cell[1].number != 0, row->cell[2].number != 0};
     return false;
 }
 
@@ -46,7 +47,8 @@ struct tl_debt_standing tl_debt_standing_of(const struct tl_customer_work *w,
     tl_db_few(w->book->db,
               "SELECT CASE WHEN (ended = 0 AND owed_minor > 0) OR credit_minor <> 0 THEN 1 ELSE 0"
               " END AS is_open, CASE WHEN debt_class = 'consumer' THEN 0 ELSE 1 END AS business,"
-              " CASE WHEN owner = ? THEN 1 ELSE 0 END AS owned FROM case_now WHERE case_id = ? AND"
+              " CASE WHEN owner = ? THEN 1 ELSE 0 END AS owned, credit_minor FROM case_now WHERE "
+              "case_id = ? AND"
               " undone = 0 AND ? IN (owner, holder)",
               cells, 3, &(struct tl_db_visitor){take_standing, &standing});
     return standing;

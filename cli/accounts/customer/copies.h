@@ -28,7 +28,8 @@ void tl_case_ids_add(struct tl_case_ids *ids, const struct tl_id *id);
 
 struct tl_debt_standing {
     bool exists; /* and the member owns or holds it */
-    bool open;
+    bool open;   /* it has a balance or credit */
+    bool credit;
     bool business;
     bool owned;
 };

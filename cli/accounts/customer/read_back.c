@@ -333,7 +333,10 @@ static bool is_overtaken(const struct tl_customer_draft *draft, const struct deb
 static void note_copy(const struct tl_customer_work *w, const struct tl_customer_draft *draft,
                       struct debt *d)
 {
-    if (d->standing.exists && d->status != TL_ERR_DENIED) {
+    /* A credit memo that was entered by hand gets no letters, so it needs no personal data. */
+    const bool needless = d->standing.credit && d->put_leaf == 0;
+
+    if (d->standing.exists && d->status != TL_ERR_DENIED && !needless) {
         d->copy.revision = revision_of(draft, d);
         d->copy.seen = (int64_t)w->book->next;
         tl_customer_copy_put(w->records, &d->copy);

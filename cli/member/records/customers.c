@@ -360,16 +360,26 @@ void tl_customer_record_erase(struct tl_records *records, const struct tl_custom
               &cell, 1);
     tl_db_put(records->db,
               "UPDATE customer_record SET parent = '' WHERE parent <> '' AND parent = ?", &cell, 1);
+    tl_db_put(records->db,
+              "UPDATE customer_debt SET state = 1, revision = -1, seen = 0, behind = 0 WHERE"
+              " customer = ?",
+              &cell, 1);
 }
 
+/* A debt that names another person, or nobody, must not keep an erased person's record. */
 static bool is_in_use(struct tl_records *records, const struct tl_customer_id *id)
 {
-    const struct tl_cell cells[] = {tl_cell_text(id->text), tl_cell_text(id->text)};
+    static const uint8_t nothing[8u * TL_CUSTOMER_PARTS] = {0};
+    const struct tl_cell cells[] = {tl_cell_text(id->text),
+                                    tl_cell_blob(tl_bytes(nothing, sizeof nothing)),
+                                    tl_cell_int(TL_COPY_PENDING), tl_cell_text(id->text)};
 
-    return tl_db_number(records->db,
-                        "SELECT 1 FROM customer_debt WHERE customer = ? UNION ALL SELECT 1 FROM"
-                        " customer_record WHERE parent <> '' AND parent = ? LIMIT 1",
-                        cells, 2, 0) != 0;
+    return tl_db_number(
+               records->db,
+               "SELECT 1 FROM customer_debt WHERE customer = ? AND (held <> ? OR state = ?)"
+               " UNION ALL SELECT 1 FROM customer_record WHERE parent <> '' AND parent = ?"
+               " LIMIT 1",
+               cells, 4, 0) != 0;
 }
 
 void tl_customer_record_erase_unused(struct tl_records *records, const struct tl_customer_id *id)

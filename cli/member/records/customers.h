@@ -94,7 +94,7 @@ void tl_customer_records_each(struct tl_records *records, const struct tl_custom
 void tl_customer_record_put(struct tl_records *records, const struct tl_customer_record *record);
 /* Only the id stays, so that no file brings the customer back.  Its jobs lose their parent. */
 void tl_customer_record_erase(struct tl_records *records, const struct tl_customer_id *id);
-/* The same unless it has cases or jobs.  Its parent then goes in the same way. */
+/* The same unless it has jobs, or cases with its details.  Its parent then goes in the same way. */
 void tl_customer_record_erase_unused(struct tl_records *records, const struct tl_customer_id *id);
 /* After a record was stored again under a new number: its jobs go along, and the old one is deleted
  * unless it has cases. */

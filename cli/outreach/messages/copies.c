@@ -15,6 +15,60 @@
 
 #define LAST_LEVEL 3
 
+/* ---- who gets one ---- */
+
+struct schedule {
+    struct tl_outlook *outlook;
+    int64_t reminders; /* that count from the due date, and do not repeat */
+    int64_t last_day;
+};
+
+static bool take_schedule(void *host, const struct tl_db_row *row)
+{
+    struct schedule *s = host;
+    struct tl_case c;
+    const struct tl_policy *policy = tl_case_decode(&c, row->cell[0].bytes) == TL_OK
+                                         ? tl_outlook_of(s->outlook, &c).policy
+                                         : NULL;
+
+    for (size_t i = 0; policy != NULL && i < policy->rule_count; i++) {
+        const struct tl_rule *rule = &policy->rule[i];
+
+        if (rule->action != TL_ACTION_ACTION_DUE || rule->kind != TL_DUE_REMINDER ||
+            rule->anchor != TL_FEATURE_DUE_ON || rule->every_days != 0)
+            continue;
+        s->reminders++;
+        s->last_day = rule->days > s->last_day ? rule->days : s->last_day;
+    }
+    return false;
+}
+
+/* From the last reminder of the debt's schedule on.  An old debt's first reminder is not that,
+ * unless the schedule has no other. */
+static bool is_at_last_reminder(struct tl_outgoing *o, const struct tl_due *due, int64_t level)
+{
+    struct schedule s = {.outlook = o->due.outlook};
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_db_few(o->book->db, "SELECT record FROM case_now WHERE case_id = ?",
+              (const struct tl_cell[]){tl_cell_case(hex, &due->case_id)}, 1,
+              &(struct tl_db_visitor){take_schedule, &s});
+    if (s.reminders == 0)
+        return level >= LAST_LEVEL;
+    return due->days_past_due >= s.last_day && (level > 1 || s.reminders == 1);
+}
+
+static bool is_escalated(struct tl_outgoing *o, const struct tl_outgoing_row *row,
+                         const struct tl_journal_row *message)
+{
+    bool escalated = strcmp(message->step, "demand") == 0;
+
+    for (size_t i = 0; i < row->tolds && !escalated && strcmp(message->step, "reminder") == 0; i++)
+        escalated =
+            !row->told[i].coming && is_at_last_reminder(o, &row->told[i].due, message->level);
+    return escalated;
+}
+
 /* A row can have the debts of several jobs.  Only who is a contact for each may read about all. */
 static void keep_common(struct tl_contact_list *list, const struct tl_contact_list *other)
 {
@@ -44,8 +98,9 @@ enum tl_status tl_copies_find(struct tl_outgoing *o, const struct tl_outgoing_ro
                               const struct tl_journal_row *original, struct tl_contact_list *out,
                               struct tl_why *why)
 {
-    const bool escalated = original->level >= LAST_LEVEL || strcmp(original->step, "demand") == 0;
     const size_t first = row->place[0].step;
+    const bool escalated =
+        tl_outgoing_to(o, first)->person.more_contacts && is_escalated(o, row, original);
     struct tl_contact_list other;
     enum tl_status status = tl_outgoing_other_contacts(
         o, tl_outgoing_due(o, first), &tl_outgoing_to(o, first)->person, escalated, out, why);

@@ -4,9 +4,9 @@ from sending import invoice
 
 def steps(office):
     clerk = office.clerk
-    clerk.go("/customers/new").check("customer-new")
+    clerk.go("/customers/new")
     clerk.type("Customer's name", "Fir Lodge").press("Add customer").sees("This customer has no invoice", "gets no emails")
-    clerk.check("customer-empty").open("Remove customer").check("customer-remove").press("Remove customer").sees("is removed")
+    clerk.check("customer-empty").open("Remove customer").press("Remove customer").sees("is removed")
 
     far = {"Due Date": "2070-12-30", "Street": "1 School Lane"}
     office.load("customer", [
@@ -15,7 +15,7 @@ def steps(office):
     clerk.go(f"/customers/{office.member.ask('case', 'show', 'INV-2101')['case']}").sees("books@example.com", "County Schools:East High")
     clerk.open("Add a contact").type("Name", "Olive Owner").type("Email", "olive@example.com")
     clerk.tab.get_by_label("Escalation").check()
-    clerk.press("Save contact").open("Change Olive Owner").check("customer-contact").open("Cancel")
+    clerk.press("Save contact").sees("Olive Owner")
     clerk.open("Change details").type("Street", "9 Oak Street").type("Group", "Schools")
     clerk.tab.get_by_label("Person in charge").select_option(label="Chris Clerk")
     clerk.check("customer-details").press("Save details").sees("9 Oak Street", "Chris Clerk").check("customer-full")

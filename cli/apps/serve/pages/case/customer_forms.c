@@ -40,7 +40,7 @@ static const struct tl_form_field contact_fields[] = {
     {"phone", "Phone", .look = TL_INPUT_SHORT},
     {"role", "Which emails does this contact get?", .required = true,
      TL_CHOICES("to", "To: every email", "copy", "Copy: a copy of every email", "escalation",
-                "Escalation: only the last reminder and those after it")},
+                "Escalation: only the last reminder, and emails after it")},
     {.name = NULL}};
 
 static const struct tl_form_field no_fields[] = {{.name = NULL}};
