@@ -313,7 +313,7 @@ def closed(desk):
     desk.api(invoice("{A}", 10000), names)
     case = desk.client.post("/v1/payments", case="Z-1", amount_minor=10000)["entries"][0]["case"]
     for word, path, more in (("dispute", "/v1/disputes", {"reason": "goods"}), ("hold", "/v1/holds", {"kind": "hardship"})):
-        desk.staff.get(f"/cases/{case}/{word}").has("This case is closed")
+        desk.staff.get(f"/cases/{case}/{word}").has("This invoice is closed")
         said = desk.node.run(word, "Z-1", check=False).stderr, json.dumps(desk.client.send("POST", path, {"case": "Z-1", **more}).json)
         expect(all("this case is closed" in one for one in said), f"{word} on a closed case: {said}")
 

@@ -81,6 +81,7 @@ def pages_words(build, _rng):
             admin = paging.sign_in(server)
             cases = [admin.get(f"/search?q=INV-{n}") for n in range(1, 7)]
             noted = cases[0].submit("Save note", text=NOTE).has(NOTE, NAME, "Full record")
+            cases[0].follow("Record a payment").submit("Save payment", 422, amount_minor="a case").has("a case")
             refused = [admin.get(cases[3].path + "/hold"), admin.post(cases[0].path + "/payment", 422), admin.get("/nowhere", 404)]
             faults += foreign([noted, *refused, *paging.crawl(admin, *(page.path for page in cases), "/search?q=Works", each=1)])
             expect(not faults, "\n".join(faults))

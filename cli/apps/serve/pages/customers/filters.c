@@ -19,7 +19,7 @@ struct choice {
 enum { NO_GROUP = 256, NO_STAFF = 512 };
 
 static const struct choice ages[] = {
-    {"", "Any, or none", 0, false},    {"1", "Overdue", 1, false},
+    {"", "All", 0, false},    {"1", "Overdue", 1, false},
     {"31", "Over 30 days", 31, false}, {"61", "Over 60 days", 61, false},
     {"91", "Over 90 days", 91, false}, {.value = NULL}};
 static const struct choice states[] = {{"", "Any", 0, false},
@@ -30,9 +30,9 @@ static const struct choice states[] = {{"", "Any", 0, false},
                                        {"no-group", "In no group", NO_GROUP, false},
                                        {"no-staff", "Nobody in charge", NO_STAFF, false},
                                        {.value = NULL}};
-static const struct choice orders[] = {{"", "Most overdue", TL_ROLL_BY_OVERDUE, false},
-                                       {"days", "Longest overdue", TL_ROLL_BY_DAYS, false},
-                                       {"balance", "Largest balance", TL_ROLL_BY_BALANCE, false},
+static const struct choice orders[] = {{"", "Overdue", TL_ROLL_BY_OVERDUE, false},
+                                       {"days", "Days late", TL_ROLL_BY_DAYS, false},
+                                       {"balance", "Balance", TL_ROLL_BY_BALANCE, false},
                                        {"name", "Name", TL_ROLL_BY_NAME, true},
                                        {.value = NULL}};
 
@@ -193,7 +193,7 @@ void tl_customers_add_controls(struct tl_page *page, const struct tl_json *choic
     struct select select;
 
     tl_json_set(page->data, "selects", tl_json_array());
-    add_fixed(page, "days", "Overdue", ages);
+    add_fixed(page, "days", "Show", ages);
     add_fixed(page, "status", "Status", states);
     select = add_select(page, "group", "Group");
     add_option(&select, "", "Any");
@@ -208,7 +208,7 @@ void tl_customers_add_controls(struct tl_page *page, const struct tl_json *choic
         (void)snprintf(id, sizeof id, "%" PRId64, tl_json_get_int(tl_json_at(staff, i), "id"));
         add_option(&select, id, tl_json_get_str(tl_json_at(staff, i), "name"));
     }
-    add_fixed(page, "sort", "Order", orders);
+    add_fixed(page, "sort", "Sort by", orders);
     tl_customers_keep_filters(page);
 }
 
