@@ -168,11 +168,32 @@ static void round_amounts_that_fit_twice_ask(void **state)
     assert_int_equal(near.fit[0].minor, 60000);
 }
 
+static void a_payout_has_whole_days_of_card_payments(void **state)
+{
+    const unsigned card = 1u << TL_ROUTE_CARD;
+    const struct tl_known_payment known[] = {{.routes = card, .minor = 10000, .on = DAY - 3},
+                                             {.routes = card, .minor = 20000, .on = DAY - 3},
+                                             {TYPED, .minor = 500, .on = DAY - 3},
+                                             {.routes = card, .minor = 50000, .on = DAY - 2},
+                                             {.routes = card, .minor = 300, .on = DAY - 1}};
+    struct tl_payment_report payout = {.minor = 29070, .on = DAY, .nameless = true, .payout = true};
+    const struct tl_payment_verdict verdict = judged(payout, known, 5);
+
+    (void)state;
+    assert_int_equal(verdict.kind, TL_PAYMENT_SAME);
+    assert_int_equal(verdict.fit[0].minor, 30000);
+    payout.minor = 77600; /* with the last day, or without it */
+    assert_int_equal(judged(payout, known, 5).kind, TL_PAYMENT_ASK);
+    payout.minor = 19400;
+    assert_int_equal(judged(payout, known, 5).kind, TL_PAYMENT_NEW);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(one_known_payment_links_asks_or_is_another),
                                        cmocka_unit_test(a_reference_may_have_a_check_number),
                                        cmocka_unit_test(a_deposit_finds_its_checks),
+                                       cmocka_unit_test(a_payout_has_whole_days_of_card_payments),
                                        cmocka_unit_test(a_large_lockbox_finds_its_days),
                                        cmocka_unit_test(round_amounts_that_fit_twice_ask)};
 

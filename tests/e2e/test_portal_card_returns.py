@@ -2,7 +2,7 @@
 from carding import hosted, page_for, shop
 from consortium import expect
 
-DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "A2", "B1", "C1", "D1", "E1", "F1", "F2", "G1", "G2", "H1", "H2", "J1")]
+DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "A2", "B1", "C1", "D1", "E1", "F1", "F2", "G1", "G2", "H1", "H2", "J1", "L1")]
 
 
 def name_of(s, url):
@@ -45,6 +45,13 @@ def staff_and_the_processor_report_one_refund(s):
     s.node.run("customer", "refund", "J1", "150")
     s.processor.refund(payment, 15000)
     s.owes("J1", 0)
+    url = page_for(s, L1="400")  # here the credit would cover both
+    s.node.run("pay", "L1", "300")
+    payment = s.processor.pay(url, faster=True)
+    s.node.run("customer", "refund", "L1", "100")
+    s.processor.refund(payment, 10000)
+    s.owes("L1", -20000)
+    expect("taken for the one that staff recorded" in note_of(s, "L1"), note_of(s, "L1"))
 
 
 def pays_all_with_a_settlement(s):

@@ -83,6 +83,22 @@ static void a_row_follows_its_status(void **state)
     same_number(net("INV-1010"), 100000);
 }
 
+static void an_older_file_does_not_revive_a_failed_payment(void **state)
+{
+    (void)state;
+    start();
+    charges("INV-1002 900.00 0.00 Failed; INV-1001 1200.00 0.00 Paid");
+    for (int i = 0; i < 2; i++)
+        charges("INV-1002 900.00 0.00 Paid; INV-1001 1200.00 0.00 Paid");
+    same_number(collected(), 120000);
+    same(text(only(inbox()), "reason"), "another file says that it failed");
+    charges("INV-1002 900.00 0.00 Failed; INV-1001 1200.00 1200.00 Refunded");
+    same_number(net("INV-1001"), 120000);
+    same_number(collected(), 0);
+    same(list(tally("report payments --since %s --until %s", ago(30), ago(0)), "kind"),
+         "payment; refund");
+}
+
 static void short_wires(void)
 {
     const char *entry;
@@ -140,6 +156,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_stated_fee_is_ours_and_the_transfer_is_no_new_money),
         MEMBER_TEST(a_row_follows_its_status),
+        MEMBER_TEST(an_older_file_does_not_revive_a_failed_payment),
         MEMBER_TEST(a_person_gives_a_fee_or_a_rate),
     };
 

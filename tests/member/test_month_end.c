@@ -339,9 +339,32 @@ static void closed_months_stay_and_every_month_ties(void **state)
         free(h.figures[month]);
 }
 
+static void a_payment_that_moves_leaves_its_closed_month(void **state)
+{
+    const char *june = "report payments --since 2070-06-01 --until 2070-06-30 --csv";
+    const char *before;
+
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    morning("2070-06-28");
+    listed("INV-1 C1 300; INV-2 C1 900", 5, "--yes");
+    tally("pay C1 400 --ref CHK-1");
+    morning("2070-07-02");
+    tally("month close 2070-06");
+    before = tally_prints(0, "%s", june);
+    bank("1 400 ALDER CAFE INV-2");
+    same(balances(), "INV-1 300; INV-2 500");
+    same(tally_prints(0, "%s", june), before);
+    same_number(collected(), 40000);
+    same(list(tally("report roll-forward --since 2070-07-01 --until 2070-07-31"),
+              "opening payments closing"),
+         "800.00 0.00 800.00");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {MEMBER_TEST(an_open_month_takes_late_entries),
+                                       MEMBER_TEST(a_payment_that_moves_leaves_its_closed_month),
                                        MEMBER_TEST(what_comes_after_the_close_lands_on_its_own_day),
                                        MEMBER_TEST(an_undone_invoice_stays_in_its_closed_month),
                                        MEMBER_TEST(a_row_has_its_deposit_fee_and_routes),

@@ -365,6 +365,32 @@ static void records_without_sightings_migrate(void **state)
     none(inbox());
 }
 
+static void a_payment_goes_to_the_invoice_that_any_route_names(void **state)
+{
+    (void)state;
+    open_books("INV-11 C11 300; INV-21 C11 900; INV-12 C12 300; INV-22 C12 900; INV-13 C13 300; "
+               "INV-23 C13 900; INV-14 C14 300; INV-24 C14 900");
+    pay(22, "C11 401 --ref CHK-1");
+    pay(22, "C13 403 --ref CHK-3");
+    pay(22, "C14 404 --ref CHK-4");
+    for (int twice = 0; twice < 2; twice++)
+        bank("20 401 SHOP C11 INV-21; 20 402 SHOP C12 INV-22; 20 807 DEPOSIT");
+    pay(22, "C12 402 --ref CHK-2");
+    for (int twice = 0; twice < 2; twice++) {
+        assert_int_equal(by_api(request("INV-23", 40300, 21, ", \"ref\": \"erp-7\""), NULL), TL_OK);
+        pay(22, "C11 401 --ref CHK-1");
+    }
+    same(balances(), "INV-11 300; INV-12 300; INV-13 300; INV-21 499; INV-22 498; INV-23 497; "
+                     "INV-24 796");
+    same_number(collected(), 161000);
+    none(inbox());
+    tally("pay reverse C11 --ref CHK-1 --reason bounced");
+    same_number(net("INV-21"), 90000);
+    /* The deposit still has its payments. */
+    bank("20 401 SHOP C11 INV-21; 20 402 SHOP C12 INV-22; 20 807 DEPOSIT; 19 403 SHOP C13 INV-23");
+    same_number(net("INV-23"), 9400);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -386,6 +412,7 @@ int main(void)
         MEMBER_TEST(a_transfer_is_no_part_of_a_deposit),
         MEMBER_TEST(the_payer_cites_an_invoice_that_was_reissued),
         MEMBER_TEST(an_assigned_deposit_leaves_last_weeks_payment_alone),
+        MEMBER_TEST(a_payment_goes_to_the_invoice_that_any_route_names),
         MEMBER_TEST(records_without_sightings_migrate)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,6 +1,8 @@
 /* Compares a typed payment with those that its route has yet to see, and records the sighting. */
 #include "sighted.h"
 
+#include "move_payment.h"
+
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/paid_before.h"
@@ -467,6 +469,22 @@ static void put_rows(const struct tl_act_sighted *s, struct tl_sighting row)
     }
 }
 
+/* The request names an invoice for one whole payment that went to the oldest ones. */
+static void move_linked(const struct tl_act_sighted *s)
+{
+    const struct tl_paid_part *first = NULL;
+
+    for (size_t i = 0; i < s->count; i++)
+        first = first == NULL && s->linked[i] ? s->order[i] : first;
+    if (first == NULL || s->a->whole || s->a->status != TL_OK)
+        return;
+    for (size_t i = 0; i < s->count; i++)
+        if (s->linked[i] != tl_paid_parts_belong(first, s->order[i]) ||
+            (s->linked[i] && s->order[i]->known.named))
+            return;
+    tl_move_payment(s->a->ws, &first->case_id, first->name, &s->a->debt[0].c.id, 1);
+}
+
 /* It is written first: a row whose payment never came does no harm. */
 void tl_act_sighted_keep(struct tl_act_sighted *s)
 {
@@ -495,6 +513,7 @@ void tl_act_sighted_keep(struct tl_act_sighted *s)
                                      .named = !a->whole});
     a->status = tl_why_wrap(a->why, tl_records_commit(a->records->db, a->why),
                             "cannot write the member's records, so nothing was recorded");
+    move_linked(s);
 }
 
 void tl_act_sighted_free(struct tl_act_sighted *s)

@@ -28,7 +28,8 @@ void tl_act_sighted_open(struct tl_act_sighted *s, struct tl_action_session *a,
 /* tl_act_sight gives how much of the amount is new money, and adds steps for the rest.  It fails
  * with the field "same_as" or "again" where a person must say. */
 int64_t tl_act_sight(struct tl_act_sighted *s);
-/* After the planning and before the sending, tl_act_sighted_keep writes the sighting. */
+/* After the planning and before the sending, tl_act_sighted_keep writes the sighting.  It may
+ * move a linked payment to the invoice (move_payment.h). */
 void tl_act_sighted_keep(struct tl_act_sighted *s);
 void tl_act_sighted_free(struct tl_act_sighted *s);
 

@@ -1,6 +1,8 @@
 /* Ties a typed reversal or refund to what other routes have reported (ADR 98). */
 #include "act.h"
 
+#include "move_payment.h"
+
 #include "base/mem.h"
 #include "records/sightings.h"
 
@@ -80,6 +82,13 @@ static struct seeing seen(const struct tl_action_session *a, const struct tl_act
 bool tl_act_goes_by_ref(const struct tl_action_session *a, const struct tl_act_entries *payments,
                         const struct tl_act_entry *one)
 {
+    char moved[TL_ACT_REF];
+
+    (void)snprintf(moved, sizeof moved, "%.*s" TL_MOVED_SUFFIX,
+                   (int)(sizeof moved - sizeof TL_MOVED_SUFFIX), a->target->ref);
+    for (size_t i = 0; i < payments->count; i++)
+        if (strcmp(payments->item[i].name, moved) == 0)
+            return strcmp(one->name, moved) == 0;
     for (size_t i = 0; i < payments->count; i++)
         if (strcmp(payments->item[i].name, a->target->ref) == 0)
             return strcmp(one->name, a->target->ref) == 0;

@@ -53,12 +53,18 @@ static const char *const spent_steps[] = {
     " PRIMARY KEY (booked_on, currency, amount_minor));"};
 static const struct tl_records_part spent = {"bank_spent", spent_steps, 1};
 
+/* The identities of rows that a file has shown as failed, in case an older file says otherwise. */
+static const char *const failed_steps[] = {"CREATE TABLE bank_failed (id TEXT PRIMARY KEY);"};
+static const struct tl_records_part failed = {"bank_failed", failed_steps, 1};
+
 enum tl_status tl_register_need(struct tl_records *records, struct tl_why *why)
 {
     enum tl_status status = tl_records_need(records, &part, why);
 
     if (status == TL_OK)
         status = tl_records_need(records, &spent, why);
+    if (status == TL_OK)
+        status = tl_records_need(records, &failed, why);
     return status == TL_OK ? tl_sightings_need(records, why) : status;
 }
 
@@ -169,6 +175,52 @@ void tl_register_add_fee(struct tl_records *records, const struct tl_id *case_id
     row.id = entry;
     row.linked = true;
     tl_sighting_put(records->db, &row);
+}
+
+#define CHOSEN " WHERE entry = ? AND choice = 0"
+
+/* Moves the shares behind a place by one.  They pass below zero, because each place is unique. */
+static void shift(struct tl_db *db, const char *entry, int64_t after, int64_t by)
+{
+    const struct tl_cell cells[] = {tl_cell_int(by), tl_cell_text(entry), tl_cell_int(after)};
+
+    tl_db_put(db, "UPDATE bank_share SET place = -1 - (place + ?)" CHOSEN " AND place > ?", cells,
+              3);
+    tl_db_put(db, "UPDATE bank_share SET place = -1 - place" CHOSEN " AND place < 0", &cells[1], 1);
+}
+
+/* It comes first, as links do. */
+void tl_register_add_link(struct tl_records *records, const char *entry,
+                          const struct tl_id *case_id, const char *payment, int64_t minor)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, case_id), tl_cell_int(minor),
+                                    tl_cell_text(payment), tl_cell_text(entry)};
+
+    shift(records->db, entry, -1, 1);
+    tl_db_put(
+        records->db,
+        "INSERT INTO bank_share SELECT entry, 0, 0, CAST(? AS TEXT), CAST(? AS BIGINT), CAST(?"
+        " AS TEXT), reason, named, other, listed_on, fee_minor, share_currency FROM"
+        " bank_share" CHOSEN " AND place = 1",
+        cells, 4);
+}
+
+void tl_register_drop_link(struct tl_records *records, const char *entry,
+                           const struct tl_id *case_id, const char *payment)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_text(entry), tl_cell_case(hex, case_id),
+                                    tl_cell_text(payment)};
+    const int64_t place = tl_db_number(
+        records->db, "SELECT place FROM bank_share" CHOSEN " AND case_id = ? AND payment = ?",
+        cells, 3, -1);
+
+    if (place < 0)
+        return;
+    tl_db_put(records->db, "DELETE FROM bank_share" CHOSEN " AND place = ?",
+              (const struct tl_cell[]){cells[0], tl_cell_int(place)}, 2);
+    shift(records->db, entry, place, -1);
 }
 
 bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days)

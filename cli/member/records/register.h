@@ -36,4 +36,11 @@ bool tl_register_has_waiting_out(struct tl_records *records);
 /* It has a posted entry that the bank booked after the day. */
 bool tl_register_posted_after(struct tl_records *records, int32_t on);
 
+/* In a transaction, these change the recorded payments that an entry holds.  Add before you drop.
+ */
+void tl_register_add_link(struct tl_records *records, const char *entry,
+                          const struct tl_id *case_id, const char *payment, int64_t minor);
+void tl_register_drop_link(struct tl_records *records, const char *entry,
+                           const struct tl_id *case_id, const char *payment);
+
 #endif

@@ -92,6 +92,14 @@ void tl_sighting_drop(struct tl_db *db, enum tl_route route, const char *id)
               (const struct tl_cell[]){tl_cell_text(tl_route_names[route]), text_cell(id)}, 2);
 }
 
+void tl_sightings_drop_payment(struct tl_db *db, const struct tl_id *case_id, const char *payment)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_db_put(db, "DELETE FROM sighting WHERE case_id = ? AND payment = ? AND kind = 'payment'",
+              (const struct tl_cell[]){tl_cell_case(hex, case_id), text_cell(payment)}, 2);
+}
+
 static size_t place_of(const char *const *names, size_t count, const struct tl_cell *cell)
 {
     size_t at = 0;

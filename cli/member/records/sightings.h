@@ -63,6 +63,8 @@ bool tl_sightings_exist(struct tl_db *db);
 void tl_sighting_put(struct tl_db *db, const struct tl_sighting *sighting);
 /* Removes all rows of a route's id, on every case. */
 void tl_sighting_drop(struct tl_db *db, enum tl_route route, const char *id);
+/* Removes the rows of a payment on a case. */
+void tl_sightings_drop_payment(struct tl_db *db, const struct tl_id *case_id, const char *payment);
 
 /* A sighting lives until the visitor returns. */
 struct tl_sighting_visitor {

@@ -339,6 +339,39 @@ static void try_with_fee(struct search *s, bool cards)
         }
 }
 
+/* A processor keeps a share and a flat amount of each payment. */
+static bool is_payout_of(const struct search *s, size_t from, size_t to)
+{
+    const int64_t sum = s->sum[to] - s->sum[from];
+    const int64_t fee = sum - s->report->minor;
+
+    return begins_day(s, to) && fee >= 0 && fee <= sum / 20 + 50 * (int64_t)(to - from);
+}
+
+/* A payout has whole days, and the oldest that are left if those fit.  Its fee is only known if
+ * all fits agree on it. */
+static void try_payout(struct search *s)
+{
+    struct tl_payment_verdict *out = s->out;
+
+    gather(s, TL_LAG_DAYS, TL_AMOUNT_MAX, true);
+    while (s->pieces > 0 && s->piece[s->pieces - 1u].known->on > s->report->on)
+        s->pieces--;
+    for (size_t from = 0; from < s->pieces; from++) {
+        for (size_t to = from + 1u; begins_day(s, from) && to <= s->pieces; to++) {
+            if (!is_payout_of(s, from, to))
+                continue;
+            if (out->fits == 0)
+                keep_stretch(s, from, to);
+            s->others = s->others || out->fit[0].minor != s->sum[to] - s->sum[from];
+        }
+        if (from == 0 && out->fits > 0)
+            break;
+    }
+    if (out->fits > 0)
+        out->kind = s->others ? TL_PAYMENT_ASK : TL_PAYMENT_SAME;
+}
+
 void tl_payment_sums(struct tl_payment_verdict *out, const struct tl_payment_report *report,
                      const struct tl_known_payment *known, size_t count)
 {
@@ -351,6 +384,10 @@ void tl_payment_sums(struct tl_payment_verdict *out, const struct tl_payment_rep
     s.out = out;
     s.steps = 0;
     s.twins = s.others = s.whole_days = false;
+    if (report->payout) {
+        try_payout(&s);
+        return;
+    }
     try_exact(&s, TL_LAG_DAYS);
     if (out->fits == 0 && (report->nameless || !report->owed))
         try_exact(&s, TL_FAR_DAYS);

@@ -10,6 +10,7 @@
 
 #define WEEK_DAYS  7
 #define MONTH_DAYS 27 /* less than lies between two monthly payments */
+#define EARLY_DAYS 3  /* a bank may credit a debit before its settlement day */
 #define SLIP_MINOR 100
 
 enum grade { APART, DOUBTFUL, SAME };
@@ -156,11 +157,31 @@ static enum grade grade_near(const struct weighing *w, const struct tl_known_pay
     return fee > 0 || has_same_id(r, k) || is_mistyped(r->minor, k->minor) ? DOUBTFUL : APART;
 }
 
+/* Without a sign that the bank has collected it, a debtor may have sent the same amount.  One who
+ * makes up for a returned debit often quotes its reference. */
+static enum grade grade_debit(const struct tl_payment_report *r, const struct tl_known_payment *k)
+{
+    const bool batch = k->kind == TL_KNOWN_BATCH;
+    const bool spent = k->canceled || is_of(k, r->route);
+    const bool replaced = k->returned_on != 0 && k->returned_on < r->on && k->on < r->on;
+
+    if (has_same_id(r, k))
+        return is_exact(r, k) && !spent && (batch || !replaced) ? SAME : DOUBTFUL;
+    if (!is_exact(r, k) || r->on < k->on - EARLY_DAYS || r->on > k->on + WEEK_DAYS ||
+        (spent && !(batch && r->collected)))
+        return APART;
+    if (!r->collected)
+        return batch && !r->plain ? APART : DOUBTFUL;
+    return spent || replaced || k->tie == TL_TIED_ELSEWHERE ? DOUBTFUL : SAME;
+}
+
 static enum grade grade_of(const struct weighing *w, const struct tl_known_payment *k)
 {
     const struct tl_payment_report *r = w->r;
     const bool banked = r->route == TL_ROUTE_BANK;
 
+    if (k->kind >= TL_KNOWN_DEBIT)
+        return grade_debit(r, k);
     if ((is_of(k, r->route) && (!k->loose || r->nameless)) || gap_of(r, k) > TL_FAR_DAYS)
         return APART;
     if (k->kind == TL_KNOWN_PAYOUT) /* a debtor may have sent the same amount */
@@ -199,7 +220,8 @@ static int64_t rank_of(const struct tl_payment_report *r, const struct tl_known_
 
     for (size_t i = 0; i < sizeof tests / sizeof tests[0]; i++)
         rank = 2 * rank + tests[i];
-    return rank * 4 * TL_FAR_DAYS + (r->on - k->on) + TL_FAR_DAYS;
+    /* A reference finds a debit of any age. */
+    return rank * 4 * TL_FAR_DAYS + (gap_of(r, k) <= TL_FAR_DAYS ? r->on - k->on : 0) + TL_FAR_DAYS;
 }
 
 static void rank_in(struct ranked best[TL_FITS_MAX], size_t *count, struct ranked one)
@@ -259,6 +281,10 @@ void tl_same_payment(struct tl_payment_verdict *out, const struct tl_payment_rep
     bool exact;
 
     *out = (struct tl_payment_verdict){.kind = TL_PAYMENT_NEW};
+    if (report->payout) {
+        tl_payment_sums(out, report, known, count);
+        return;
+    }
     for (size_t i = 0; i < count; i++) {
         w.swapped = w.swapped || (is_of(&known[i], report->route) && report->check != 0 &&
                                   known[i].check == report->check && is_exact(report, &known[i]) &&

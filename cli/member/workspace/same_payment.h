@@ -22,7 +22,9 @@ enum tl_known_kind {
     TL_KNOWN_DECREASE, /* what a list took off a debt, which no payment explains */
     TL_KNOWN_OPEN,     /* what a named invoice still owes; only as the rest of a sum */
     TL_KNOWN_MEMBER,   /* a payment that another member received */
-    TL_KNOWN_PAYOUT    /* a card processor's, of payments that are recorded */
+    TL_KNOWN_PAYOUT,   /* a card processor's, of payments that are recorded */
+    TL_KNOWN_DEBIT,    /* that the member has sent, whether or not it is posted yet */
+    TL_KNOWN_BATCH     /* the sum of such debits */
 };
 
 /* What the report says of a known payment. */
@@ -45,6 +47,7 @@ struct tl_known_payment {
     int32_t own_on;      /* as the asking route has it, if that has seen it */
     int32_t returned_on; /* 0: it stands */
     bool named;          /* a route has named its invoices */
+    bool canceled;       /* of a debit or a whole batch: it should never have come */
     bool divided;        /* its parts are given too */
     bool loose;          /* the asking route has seen it, but only by an amount that others have */
     void *host;
@@ -61,6 +64,8 @@ struct tl_payment_report {
     bool has_id;       /* by which its route would know a repeat */
     bool nameless;     /* it names no customer, so the known payments are everybody's */
     bool plain;        /* and it has no words that may be a stranger's */
+    bool collected;    /* the bank says that it has collected it for the member */
+    bool payout;       /* it is a processor's payout: the fit is the card payments in it */
     bool owed;         /* its debts could take it as new money */
     bool settles;      /* it is just what the invoices that it names ask for */
 };

@@ -1,6 +1,7 @@
 /* The steps that every operation on the register takes. */
 #include "bank_session.h"
 
+#include "actions/move_payment.h"
 #include "autopay/started_payments.h"
 #include "base/today.h"
 #include "client/names.h"
@@ -80,6 +81,17 @@ enum tl_status tl_bank_session_begin(struct tl_bank_session *b, int32_t from_on,
     return tl_bank_session_status(b, why);
 }
 
+static void move_payments(const struct tl_bank_session *b)
+{
+    for (size_t i = 0; i < b->all.count; i++) {
+        const struct tl_item *item = b->all.item[i];
+
+        if (item->invoices > 0 && item->state == TL_ITEM_RECORDED && item->chosen.count > 0)
+            tl_move_payment(b->ws, &item->chosen.share[0].id, item->chosen.share[0].payment,
+                            item->invoice, item->invoices);
+    }
+}
+
 enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *why)
 {
     enum tl_status status = tl_bank_session_status(b, why);
@@ -103,6 +115,8 @@ enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *
     if (status == TL_OK)
         status = tl_why_wrap(why, tl_bank_session_post(b, why),
                              "the register has the entries, and the next run posts the rest");
+    if (status == TL_OK)
+        move_payments(b);
     if (status == TL_OK)
         tl_started_payments_try(b->ws, TL_ON_WAY_RECEIPT);
     if (status == TL_OK && reopens)

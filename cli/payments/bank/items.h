@@ -71,7 +71,10 @@ struct tl_item {
     bool echoed;        /* it is a report's, and a statement of this run has it too */
     bool names_invoice; /* in this run, its debts were not chosen just by their age */
     bool released;      /* it has lost the payments that it had to another entry */
-    bool dirty;         /* to be written */
+    /* In this run, it has named these for a payment that went to the oldest invoices. */
+    struct tl_id *invoice;
+    size_t invoices;
+    bool dirty; /* to be written */
 };
 
 struct tl_items {

@@ -366,30 +366,66 @@ static void hold_loosely(struct tl_items *all, struct tl_item *item)
     }
 }
 
-/* The payout's own payments are on the ledger, and it has no shares. */
+/* False: the records do not tell which card payments are in it. */
+static bool take_card_payments(struct asking *a)
+{
+    struct tl_seen *seen = a->all->seen;
+    struct tl_choice choice;
+
+    a->report.payout = a->report.nameless = true;
+    a->report.method = TL_PAY_CARD;
+    seen->knowns = 0;
+    tl_seen_gather(a->all, &a->item->line, TL_NO_DEBT, a->report.minor);
+    tl_same_payment(&seen->verdict, &a->report, seen->known, seen->knowns);
+    if (seen->verdict.kind != TL_PAYMENT_SAME)
+        return false;
+    choice = choice_of(a->all, a->item, &seen->verdict.fit[0], true);
+    return choice.count > 0 && tl_seen_take(a->all, a->item, choice);
+}
+
+/* The payout's own payments are on the ledger, so it posts nothing in any case. */
 static bool take_payout(struct asking *a)
 {
     const struct tl_seen *seen = a->all->seen;
 
-    for (size_t i = 0; i < seen->knowns && seen->known[i].kind == TL_KNOWN_PAYOUT; i++)
-        if (tl_payment_fit_has(&seen->verdict.fit[0], i)) {
-            if (!a->item->manual) {
-                a->item->candidates = 0;
-                tl_item_end(a->item, TL_ITEM_ASIDE, is_payout);
-            }
-            return true;
+    for (size_t i = 0; i < seen->knowns && seen->known[i].kind == TL_KNOWN_PAYOUT; i++) {
+        const struct tl_seen_payment *payout = seen->known[i].host;
+
+        if (!tl_payment_fit_has(&seen->verdict.fit[0], i))
+            continue;
+        if (!a->item->manual) {
+            const bool linked = !payout->netted && take_card_payments(a);
+
+            a->item->candidates = 0;
+            tl_item_end(a->item, linked ? TL_ITEM_RECORDED : TL_ITEM_ASIDE, is_payout);
         }
+        return true;
+    }
     return false;
 }
 
-/* The ledger keeps the payment where it is, but a person should know. */
-static void note_other_invoice(struct asking *a)
+/* The payment moves to the invoices that the line names, unless a route has named its own. */
+static void note_invoices(struct asking *a)
 {
     const struct tl_seen *seen = a->all->seen;
+    struct tl_item *item = a->item;
 
-    for (size_t i = 0; i < seen->knowns && a->item->state == TL_ITEM_RECORDED; i++)
-        if (tl_payment_fit_has(&seen->verdict.fit[0], i) && seen->known[i].tie == TL_TIED_ELSEWHERE)
-            a->item->chosen.reason = "the ledger has this payment already, on another invoice";
+    if (item->state != TL_ITEM_RECORDED || !a->clues->strong)
+        return;
+    for (size_t i = 0; i < seen->knowns; i++)
+        if (tl_payment_fit_has(&seen->verdict.fit[0], i) && seen->known[i].named &&
+            seen->known[i].tie == TL_TIED_ELSEWHERE)
+            item->chosen.reason = "the ledger has this payment already, on another invoice";
+    if (seen->verdict.fit[0].count > 1)
+        return;
+    item->invoice = tl_pool_new(&a->all->debts.pool, a->clues->mentions, sizeof *item->invoice);
+    for (size_t i = 0; i < seen->knowns; i++)
+        for (size_t k = 0; tl_payment_fit_has(&seen->verdict.fit[0], i) && !seen->known[i].named &&
+                           k < a->clues->mentions;
+             k++)
+            if (a->clues->mention[k].strong && a->clues->mention[k].options == 1)
+                item->invoice[item->invoices++] =
+                    a->all->debts.debt[a->clues->mention[k].option[0]].id;
 }
 
 static void suggest_fits(struct tl_items *all, struct tl_item *item, bool nameless, size_t most)
@@ -428,7 +464,7 @@ bool tl_seen_check(struct tl_items *all, struct tl_item *item, const struct tl_c
         if (choice.count > 0 && tl_seen_take(all, item, choice)) {
             if (verdict->loose && item->state == TL_ITEM_RECORDED)
                 hold_loosely(all, item);
-            note_other_invoice(&a);
+            note_invoices(&a);
             return true;
         }
     }

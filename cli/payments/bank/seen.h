@@ -15,6 +15,7 @@ struct tl_seen_payment {
     uint32_t currency;
     struct tl_share *share; /* a decrease's has no name, and a payout has none */
     size_t shares;
+    bool netted;             /* of a payout: refunds or chargebacks may have lowered it */
     const char *words[2];    /* one of which the line of a payout has */
     size_t fall;             /* of a decrease, its place on the debt */
     struct tl_item *foreign; /* that stands for it among the credits; or NULL */

@@ -4,7 +4,10 @@
 #include "seen.h"
 
 #include "base/mem.h"
+#include "cards/processor.h"
 #include "records/payouts.h"
+
+#define NETTED_DAYS 7
 
 struct payouts {
     struct tl_pool *pool;
@@ -28,6 +31,20 @@ static bool take_payout(void *host, const struct tl_db_row *row)
     return true;
 }
 
+/* The processor takes what went back out of its next payouts, where it would look like a fee. */
+static bool may_be_netted(struct tl_db *db, int32_t arrives_on)
+{
+    const struct tl_cell cells[] = {tl_cell_int(TL_FACT_REFUNDED), tl_cell_int(TL_FACT_REINSTATED),
+                                    tl_cell_int((arrives_on - NETTED_DAYS) * INT64_C(86400)),
+                                    tl_cell_int(arrives_on * INT64_C(86400))};
+
+    return tl_db_has(db, "card_fact") &&
+           tl_db_number(db,
+                        "SELECT 1 FROM card_fact WHERE kind BETWEEN ? AND ? AND at_s BETWEEN ? AND"
+                        " ? LIMIT 1",
+                        cells, 4, 0) != 0;
+}
+
 void tl_bank_session_load_seen(struct tl_bank_session *b)
 {
     struct payouts payouts = {.pool = &b->all.debts.pool};
@@ -39,8 +56,10 @@ void tl_bank_session_load_seen(struct tl_bank_session *b)
         &parts, b->ws,
         &(struct tl_paid_query){.route = TL_ROUTE_BANK, .from_on = b->from_on - TL_RETURN_DAYS});
     tl_seen_fill(&b->all, &parts, payouts.count);
-    for (size_t i = 0; i < payouts.count; i++)
+    for (size_t i = 0; i < payouts.count; i++) {
+        payouts.payment[i].netted = may_be_netted(b->records->db, payouts.payment[i].known.on);
         b->all.seen->payment[b->all.seen->count++] = payouts.payment[i];
+    }
     tl_seen_index(&b->all);
     tl_paid_parts_free(&parts);
     tl_mem_free(payouts.payment);

@@ -66,6 +66,12 @@ static void put_shares(struct tl_bank_session *b, const struct tl_item *item,
         row.linked = row.kind == TL_SIGHTED_PAYMENT ? !tl_item_owns(item, share)
                                                     : item->state == TL_ITEM_RECORDED;
         tl_sighting_put(b->records->db, &row);
+        if (strcmp(choice->reason, tl_item_was_refunded) == 0) {
+            struct tl_sighting refund = row;
+
+            refund.kind = TL_SIGHTED_REFUND;
+            tl_sighting_put(b->records->db, &refund);
+        }
         gross -= share->minor;
     }
 }

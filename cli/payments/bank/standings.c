@@ -10,6 +10,8 @@
 
 #include <string.h>
 
+const char tl_item_was_refunded[] = "a later file says that it was refunded";
+
 struct following {
     struct tl_bank_session *b;
     const struct tl_bank_file *file;
@@ -86,7 +88,8 @@ static void set_aside(struct tl_item *item, const char *reason)
     tl_item_end(item, TL_ITEM_ASIDE, reason);
 }
 
-static void take_back(const struct following *f, struct tl_item *credit, bool certain)
+static void take_back(const struct following *f, struct tl_item *credit, bool certain,
+                      bool refunded)
 {
     static const char doubt[] = "a later file says that its payment failed or was reversed";
     struct tl_inflow whole;
@@ -99,7 +102,9 @@ static void take_back(const struct following *f, struct tl_item *credit, bool ce
             set_aside(item, "the whole payment was reversed since");
     item = back_add(f, credit, 0, tl_bank_line_gross(&credit->line), doubt);
     if (certain && credit->state != TL_ITEM_RECORDED && tl_inflow_of(credit, &whole))
-        tl_inflow_take(&f->b->all, item, &whole, "a later file says that it failed or went back");
+        tl_inflow_take(&f->b->all, item, &whole,
+                       refunded ? tl_item_was_refunded
+                                : "a later file says that it failed or went back");
 }
 
 static void contest(const struct following *f, const struct tl_item *credit,
@@ -151,10 +156,46 @@ static void follow(const struct following *f, struct tl_item *item, const struct
         return;
     /* Without the bank's reference, a failed row may be another attempt on the same day. */
     if (failed || (line->standing == TL_ROW_GONE && !has_own_row(f, line)))
-        take_back(f, item, !failed || line->bank_ref[0] != '\0');
+        take_back(f, item, !failed || line->bank_ref[0] != '\0',
+                  !failed && line->refunded_minor > 0);
     else if (line->standing == TL_ROW_CONTESTED && item->decided_by[0] == '\0' &&
              !has_own_row(f, line))
         contest(f, item, line);
+}
+
+/* Without the processor's reference, another attempt on the same day would have that identity. */
+static void keep_failures(const struct following *f)
+{
+    for (size_t i = 0; i < f->file->failures; i++) {
+        const struct tl_bank_line *line = &f->file->failed[i];
+        char id[TL_ITEM_ID + 1u];
+        struct tl_hash hash;
+
+        if (line->standing != TL_ROW_FAILED || line->bank_ref[0] == '\0')
+            continue;
+        tl_bank_line_hash(&hash, f->file->statement[line->statement].account, line);
+        tl_bank_line_id(id, &f->b->records->key, &hash, 0, 0);
+        tl_db_put(f->b->records->db, "INSERT INTO bank_failed VALUES (?) ON CONFLICT DO NOTHING",
+                  (const struct tl_cell[]){tl_cell_text(id)}, 1);
+    }
+}
+
+/* No file says how old it is, and a payment that failed may have been tried again. */
+static void doubt_failed(const struct tl_bank_session *b)
+{
+    struct tl_db *db = b->records->db;
+    const bool any = tl_db_number(db, "SELECT 1 FROM bank_failed LIMIT 1", NULL, 0, 0) != 0;
+
+    for (size_t i = 0; i < b->all.count && any; i++) {
+        struct tl_item *item = b->all.item[i];
+
+        if (item->stored || item->state != TL_ITEM_WAITING || item->line.amount_minor <= 0 ||
+            tl_db_number(db, "SELECT 1 FROM bank_failed WHERE id = ?",
+                         (const struct tl_cell[]){tl_cell_text(item->id)}, 1, 0) == 0)
+            continue;
+        item->manual = true;
+        tl_item_end(item, TL_ITEM_WAITING, "another file says that it failed");
+    }
 }
 
 void tl_bank_run_standings(struct tl_bank_run *run)
@@ -169,6 +210,7 @@ void tl_bank_run_standings(struct tl_bank_run *run)
 
         if (input->held != NULL && !input->accepted)
             continue;
+        keep_failures(&f);
         for (size_t i = 0; i < file->lines + file->failures; i++)
             if (input->item[i] != NULL)
                 follow(&f, input->item[i],
@@ -178,4 +220,5 @@ void tl_bank_run_standings(struct tl_bank_run *run)
             tl_items_index(&b->all);
         }
     }
+    doubt_failed(b);
 }

@@ -78,7 +78,15 @@ static void adopt(struct finding *f, struct tl_checkout *checkout, size_t share,
                                                  .leaf = (uint64_t)f->leaf});
 }
 
-/* While the credit would cover both, they may be two refunds, and neither raises a debt. */
+static bool has_ordered(struct tl_card_session *k, const struct tl_checkout *checkout,
+                        int64_t minor)
+{
+    return tl_db_number(k->db, "SELECT 1 FROM card_refund WHERE checkout = ? AND amount_minor = ?",
+                        TL_CELLS(tl_cell_text(checkout->id), tl_cell_int(minor)), 0) != 0;
+}
+
+/* If the credit would cover both, they may be two refunds.  They are if staff have ordered the
+ * processor's here; otherwise they count as one, and a person is told. */
 void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_session *a,
                               struct tl_checkout *checkout)
 {
@@ -89,7 +97,9 @@ void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_sessio
 
     for (size_t i = 0; i < c->shares; i++)
         credit += c->share[i].credit_minor + c->share[i].spare_minor;
-    for (size_t i = 0; i < c->shares && credit < minor && a->status == TL_OK; i++) {
+    if (minor <= 0 || (credit >= minor && has_ordered(k, checkout, minor)))
+        return;
+    for (size_t i = 0; i < c->shares && a->status == TL_OK; i++) {
         struct finding f = {.k = k, .case_id = &c->share[i].case_id};
         char hex[TL_ACT_HEX];
 
@@ -103,6 +113,10 @@ void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_sessio
                   &(struct tl_db_visitor){take_refund, &f});
         if (f.leaf != 0 && tl_course_posted(c, i) >= minor) {
             adopt(&f, checkout, i, minor);
+            if (credit >= minor)
+                tl_checkout_alarm(k, checkout->id,
+                                  "its refund is taken for the one that staff recorded; if there "
+                                  "were two, record the other");
             return;
         }
     }

@@ -104,6 +104,13 @@ static size_t first_with(const struct tl_daybook_routes *seen, uint64_t key)
     return low;
 }
 
+static bool has_key(const struct tl_daybook_routes *seen, uint64_t key)
+{
+    const size_t at = first_with(seen, key);
+
+    return at < seen->count && seen->row[at].key == key;
+}
+
 static const char *routes_text(struct tl_daybook_routes *seen, unsigned routes)
 {
     size_t len = 0;
@@ -131,6 +138,10 @@ int32_t tl_daybook_routes_describe(struct tl_daybook_routes *seen, struct tl_day
     int32_t last = TL_DATE_NONE;
     int64_t fee = 0;
 
+    /* The ledger has no reason for a reversal that says so. */
+    if (kind == TL_SIGHTED_REVERSAL &&
+        has_key(seen, key_of(TL_SIGHTED_REFUND, line->case_id, line->reference)))
+        line->kind = TL_DAYBOOK_REFUND;
     for (size_t i = first_with(seen, key); i < seen->count && seen->row[i].key == key; i++) {
         const struct row *row = &seen->row[i];
 
