@@ -122,7 +122,7 @@ static void deposit(struct story *s, struct payment *p)
 
 static void reach_bank(struct story *s, struct payment *p)
 {
-    const int64_t card_fee = p->minor * 29 / 1000 + 30;
+    const int64_t card_fee = story_card_fee(p);
 
     p->banked_on = p->method == BY_CARD || p->method == BY_TERMINAL ? workday(p->on + 2) : p->on;
     if (p->method == BY_WIRE && story_chance(s, 50) && p->minor > 2500)

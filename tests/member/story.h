@@ -141,4 +141,9 @@ const char *story_number(const struct invoice *invoice, int on);
 /* What the accounting system shows at the end of a day.  It is negative after an overpayment. */
 int64_t story_open(const struct story *s, int invoice, int on);
 
+static inline int64_t story_card_fee(const struct payment *p)
+{
+    return p->minor * 29 / 1000 + 30;
+}
+
 #endif

@@ -221,6 +221,24 @@ static void pool_terminal_fees(const struct story *s, struct figures *f)
         f->fees[c] = s->customer[c].method == BY_TERMINAL ? all : f->fees[c];
 }
 
+/* The processor's fee may stay unknown, but what is known of it is no more than it kept. */
+static void allow_card_fees(const struct story *s, const struct figures *found,
+                            struct figures *truth)
+{
+    int64_t left = 0;
+
+    for (const struct payment *p = s->payment; p < s->payment + s->payments; p++)
+        left += p->method == BY_CARD ? story_card_fee(p) : 0;
+    for (int c = 0; c < CUSTOMERS; c++) {
+        const int64_t more = found->fees[c] - truth->fees[c];
+
+        if (s->customer[c].method != BY_CARD || more < 0 || more > left)
+            continue;
+        truth->fees[c] += more;
+        left -= more;
+    }
+}
+
 static void check_end(struct telling *t)
 {
     const struct story *s = &t->s;
@@ -229,6 +247,7 @@ static void check_end(struct telling *t)
 
     pool_terminal_fees(s, &found);
     pool_terminal_fees(s, &truth);
+    allow_card_fees(s, &found, &truth);
     for (int c = 0; c < CUSTOMERS; c++) {
         if (found.collected[c] != truth.collected[c])
             differs(t, c, MARK_COLLECTED, found.collected[c], truth.collected[c]);
