@@ -212,12 +212,12 @@ static enum tl_status send_one(struct copy *c, const char *to, struct tl_why *wh
     return status == TL_OK && goes ? hand_over(c, why) : status;
 }
 
-enum tl_status tl_copies_send(struct tl_pass *p, struct tl_outgoing *o,
-                              const struct tl_outgoing_row *row,
+enum tl_status tl_copies_send(struct tl_pass *p, const struct tl_outgoing_row *row,
                               const struct tl_journal_row *original,
                               const struct tl_contact_list *to, struct tl_json *facts,
                               struct tl_why *why)
 {
+    struct tl_outgoing *o = &p->outgoing[original->way];
     const struct tl_work_person *person = &tl_outgoing_to(o, row->place[0].step)->person;
     enum tl_status status = TL_OK;
 

@@ -17,8 +17,7 @@ TL_MUST_USE enum tl_status tl_copies_find(struct tl_outgoing *o, const struct tl
                                           struct tl_contact_list *out, struct tl_why *why);
 /* After the mail server has taken the original.  Each is tried once.  It changes "contact" in the
  * facts. */
-TL_MUST_USE enum tl_status tl_copies_send(struct tl_pass *p, struct tl_outgoing *o,
-                                          const struct tl_outgoing_row *row,
+TL_MUST_USE enum tl_status tl_copies_send(struct tl_pass *p, const struct tl_outgoing_row *row,
                                           const struct tl_journal_row *original,
                                           const struct tl_contact_list *to, struct tl_json *facts,
                                           struct tl_why *why);

@@ -473,7 +473,7 @@ enum tl_status tl_handoff_row(struct tl_pass *p, struct tl_outgoing *o, struct t
     if (status == TL_OK && !h.out)
         status = count_sent(&h, why);
     if (status == TL_OK && !h.out)
-        status = tl_copies_send(p, o, row, &h.message, &others, facts, why);
+        status = tl_copies_send(p, row, &h.message, &others, facts, why);
     tl_json_free(facts);
     tl_wipe(&others, sizeof others);
     tl_wipe(h.to, sizeof h.to);
