@@ -60,7 +60,8 @@ const char *recorded_as(struct telling *t, int payment, int part, enum teller te
     return names + (names[0] == ',');
 }
 
-/* A return file has other words than the statement, but the debit's id. */
+/* A return file has other words than the statement, but the debit's id.  Spending that a later
+ * receipt brings into the inbox has only a remark, in parentheses. */
 static const struct line *line_of(const struct telling *t, const struct tl_json *entry)
 {
     const char *words = tl_json_get_str(entry, "text");
@@ -68,7 +69,7 @@ static const struct line *line_of(const struct telling *t, const struct tl_json 
 
     for (const struct line *l = t->s.line; l < t->s.line + t->s.lines; l++)
         if (l->minor == minor && strcmp(date_of_day(l->on), text(entry, "date")) == 0 &&
-            strcmp(l->text, words) == 0)
+            (strcmp(l->text, words) == 0 || (minor < 0 && words[0] == '(')))
             return l;
     for (const struct line *l = t->s.line; l < t->s.line + t->s.lines; l++)
         if (l->kind == LINE_RETURN && t->names[l->payment[0]].debit != NULL &&

@@ -292,9 +292,9 @@ static void a_list_has_shown_only_some_checks_of_a_deposit(void **state)
 static void a_short_wire_waits_if_it_is_small_or_a_list_has_closed_its_invoice(void **state)
 {
     (void)state;
-    open_books("INV-1 C1 1000; INV-2 C2 184.28");
-    listed("INV-2 C2 184.28", 20, "--yes");
-    bank("22 980 WIRE IN ALDER CAFE INV-1; 18 159.28 WIRE IN BIRCH TOOLS INV-2");
+    open_books("INV-1 C1 300; INV-3 C1 700; INV-2 C2 184.28");
+    listed("INV-2 C2 184.28", 14, "--yes");
+    bank("17 980 WIRE IN ALDER CAFE INV-1 INV-3; 13 159.28 WIRE IN BIRCH TOOLS INV-2");
     same(list(inbox(), "candidates.1.fee_minor"), "2000; 2500");
     EACH (entry, inbox())
         tally("bank assign %s --candidate 2", text(entry, "entry"));
