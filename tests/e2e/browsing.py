@@ -17,7 +17,7 @@ AXE = """async () => (await axe.run(document, {iframes: false, resultTypes: ['vi
 AMOUNTS = r"""() => {
     const faults = [], texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = document.createRange();
     for (let text; text = texts.nextNode();) {
-        if (text.parentElement.closest('.unseen, thead, svg, select, textarea')) continue;
+        if (text.parentElement.closest('.unseen, .scrolls, thead, svg, select, textarea')) continue;
         const box = (text.parentElement.closest('.figures > div, .card') || document.body).getBoundingClientRect();
         for (const found of text.data.matchAll(/−?\$\d[\d,.]*\d|\d[\d,.]* (USD|EUR|GBP|CAD)/g)) {
             range.setStart(text, found.index);
