@@ -20,7 +20,7 @@ STAFF = "clerk collector compliance manager admin"
 # Who may post, from docs/staff/users.md and not from the code.  The first pattern that fits counts.
 MAY_POST = (
     (r"/(sign-in|sign-out|welcome|account)", f"viewer {STAFF}"),
-    (r"/settings/(staff|tokens|sending/mail)", "admin"),
+    (r"/settings/(staff|tokens|sending/mail|test|backups)", "admin"),
     (r"/replies/.*/accept|/customers$", STAFF),
     (r"/settings|/setup|/money/month-end/reopen|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
     (r"/money|/forms/invoice|.*/(credit|reversal|apply|refund|due-date|void|write-off|write-off-undo)$", "clerk manager admin"),

@@ -52,7 +52,7 @@ static void check_day(struct tl_pass *p)
         hold(p, "today is closed already, and the next business day is %s", day);
 }
 
-static int64_t newest(struct tl_db *db, enum tl_source source)
+int64_t tl_source_newest(struct tl_db *db, enum tl_source source)
 {
     static const char *const tables[TL_SOURCES] = {"run", "bank_period", "run"};
     static const char *const queries[TL_SOURCES] = {
@@ -71,7 +71,7 @@ static void check_age(struct tl_pass *p, enum tl_source source)
 {
     static const char *const names[TL_SOURCES] = {"list of open items", "bank file", "import"};
     const struct tl_max_age *max = &p->rules->max_age[source];
-    const int64_t day = max->days > 0 ? newest(p->records->db, source) : p->day;
+    const int64_t day = max->days > 0 ? tl_source_newest(p->records->db, source) : p->day;
     char text[11];
 
     if (day == TL_DATE_NONE && max->required)
@@ -83,7 +83,7 @@ static void check_age(struct tl_pass *p, enum tl_source source)
     if (source == TL_SOURCE_BANK)
         hold(p,
              "the bank files end on %s, more than %u days ago, so payments may be missing; upload"
-             " a newer bank file, or have the operator raise the limit for a quiet account",
+             " a newer bank file, or raise the limit for a quiet account",
              text, (unsigned)max->days);
     hold(p, "the last %s is from %s, more than %u days ago, so payments may be missing",
          names[source], text, (unsigned)max->days);

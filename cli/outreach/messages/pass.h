@@ -95,6 +95,8 @@ void tl_guards_check(struct tl_pass *p);
 /* Sets `hold` if the switch is off or the daily cap is reached, and says whether it is set. */
 bool tl_guards_hold(struct tl_pass *p);
 void tl_guards_count_unclear(struct tl_pass *p, enum tl_way way);
+/* The day of the newest file of that kind, or TL_DATE_NONE. */
+int64_t tl_source_newest(struct tl_db *db, enum tl_source source);
 
 /* allowance.c.  Why a message must wait for the mail server's limits, or NULL. */
 const char *tl_pass_lacks_room(struct tl_pass *p, enum tl_way way, enum tl_email_kind kind);

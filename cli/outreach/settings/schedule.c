@@ -115,6 +115,21 @@ static const char *others_concerned(struct tl_workspace *ws, const struct versio
                 : "this schedule belongs to the creditors whose debts follow it";
 }
 
+enum tl_status tl_schedule_newest(struct tl_workspace *ws, const char *name, struct tl_policy *out,
+                                  struct tl_why *why)
+{
+    struct versions *v = tl_mem_new(1, sizeof *v);
+    enum tl_status status;
+
+    v->name = name;
+    status = versions_read(ws, v, why);
+    if (status == TL_OK && others_concerned(ws, v) != NULL)
+        status = tl_why_set(why, TL_ERR_USAGE, "%s", others_concerned(ws, v));
+    *out = v->newest;
+    tl_mem_free(v);
+    return status;
+}
+
 static const char by_hand[] = "this schedule was written by hand and has rules that a form cannot "
                               "hold, so your operator changes it";
 

@@ -61,7 +61,7 @@ static enum tl_status check(const struct tl_processor *p, const char *signature,
 
     for (size_t i = 0; i < 2 && p->secret_file[i] != NULL && signature != NULL; i++) {
         struct tl_file_bytes secret;
-        const enum tl_status status = tl_secret_read(p->secret_file[i], &secret, why);
+        const enum tl_status status = tl_processor_secret(p, p->secret_file[i], &secret, why);
         bool is_signed;
 
         if (status != TL_OK) /* not the sender's fault, so it is to try again */

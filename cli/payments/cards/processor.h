@@ -90,6 +90,13 @@ struct tl_processor {
     char *key_file;
     char *secret_file[2]; /* of events; the second, if any, is being replaced */
     char *ca_file;        /* optional */
+    char *folder;         /* of the settings */
+    struct tl_json *held; /* secrets by the path that they stand for */
 };
+
+/* As tl_secret_read, for one of the processor's files. */
+struct tl_file_bytes;
+TL_MUST_USE enum tl_status tl_processor_secret(const struct tl_processor *p, const char *path,
+                                               struct tl_file_bytes *out, struct tl_why *why);
 
 #endif

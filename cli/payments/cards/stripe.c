@@ -136,7 +136,7 @@ static enum tl_status send_call(const struct tl_processor *p, struct call *c, st
 
     if (c->len == sizeof c->form)
         return tl_why_set(why, TL_ERR_LIMIT, "the request to the card processor is too long");
-    status = tl_secret_read(p->key_file, &key, why);
+    status = tl_processor_secret(p, p->key_file, &key, why);
     if (status != TL_OK)
         return status;
     (void)snprintf(login, sizeof login, "Authorization: Bearer %s", key.text);
@@ -166,7 +166,7 @@ static enum tl_status ask(const struct tl_processor *p, struct call *c, const ch
 static enum tl_status is_live(const struct tl_processor *p, bool *live, struct tl_why *why)
 {
     struct tl_file_bytes key;
-    enum tl_status status = tl_secret_read(p->key_file, &key, why);
+    enum tl_status status = tl_processor_secret(p, p->key_file, &key, why);
 
     if (status != TL_OK)
         return status;

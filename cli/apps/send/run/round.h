@@ -17,6 +17,7 @@ struct tl_round {
     const char *config; /* the settings' path */
     const char *dir;    /* the member's */
     const char *tally;  /* the program */
+    const char *pages;  /* the address of the staff's pages, without a slash at its end */
     int lock_fd;
     bool once;
     int32_t today; /* when the round began, in the member's time zone */

@@ -3,7 +3,9 @@
 
 #include "base/today.h"
 #include "pages/areas.h"
+#include "settings/alerts.h"
 #include "settings/rules.h"
+#include "web/stops.h"
 
 #include "tl/entry.h"
 
@@ -128,12 +130,15 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
 
     for (size_t i = 0; i < tl_json_count(problems) && i < NEEDS_SHOWN; i++) {
         const struct tl_json *problem = tl_json_at(problems, i);
+        const char *mended = tl_alerts_page_of(tl_json_get_str(problem, "job"));
         struct tl_json *row = tl_json_object();
 
         tl_desk_copy(row, problem, "failed");
         tl_json_set(row, "cards",
                     tl_json_bool(strncmp(tl_json_get_str(problem, "job"), "card ", 5) == 0));
         tl_json_set(row, "text", tl_say_sentence(tl_json_get_str(problem, "text")));
+        if ((page->can & TL_CAN_ADMIN) != 0 && strcmp(mended, "/") != 0)
+            tl_json_set_str(row, "mended", mended);
         tl_json_set(row, "at", tl_say_time(tl_json_get_int(problem, "at_s")));
         tl_json_add(shown, row);
     }
@@ -238,6 +243,7 @@ void tl_desk_today(struct tl_page *page)
     add_overdue(page);
     tl_desk_add_guesses(page);
     add_older_rules(page);
+    tl_stops_set(page, false);
     approvals = tl_desk_add_approvals(
         page, &(struct tl_today_part){.survey = survey, .count = APPROVALS_SHOWN});
     if (approvals < 0)
