@@ -89,7 +89,7 @@ def sending(acme, admin, manager, file, smtp):
     page.submit("Save mail server", 422, mailbox="127.0.0.1:1").has("Enter the password")
     page.submit("Save mail server").has("Nothing was changed")
     said = outcome(manager.get(SENDING).lacks("Password"), "Save details", phone="(518) 555-0100")
-    expect("Changed: phone number" in said and "Mia Manager" in said and "Done" in said, said)
+    expect("changed “Phone”" in said and "Mia Manager" in said and "Done" in said, said)
     expect(file.read_text() == before.replace("#  phone: (518) 555-0100", '  phone: "(518) 555-0100"'), file.read_text())
     before = file.read_text()
     outcome(manager.get(SENDING), "Set mode", mode="test", test_address="me@example.com")
@@ -195,7 +195,7 @@ def roles(server, manager):
     clerk = paging.sign_in(server, "clerk")
     for path in ("/settings", SENDING, SCHEDULE, "/settings/templates", REMINDER):
         clerk.get(path, 403)
-    for path in (f"{SENDING}/sender", f"{SENDING}/test", f"{SENDING}/mode", SCHEDULE, REMINDER):
+    for path in ("/settings/save/sender", f"{SENDING}/test", f"{SENDING}/mode", SCHEDULE, REMINDER):
         clerk.post(path, 403)
     for form in ("mail", "login", "sign-in"):
         manager.post(f"{SENDING}/{form}", 403)

@@ -21,6 +21,7 @@
 struct portal {
     struct tl_portal_settings *settings;
     struct tl_portal_watch watch;
+    bool follows;
     struct tl_http_bound bound;
     char listen[TL_HTTP_ADDRESS_TEXT]; /* after a renewal */
     struct tl_workspace_config config;
@@ -89,6 +90,19 @@ static void close_site(struct portal *p)
     p->keys = NULL;
 }
 
+/* The routine knows only the file beside the genesis file. */
+static bool follows_routine(const struct tl_call *call)
+{
+    const char *named = tl_opt_value(&call->args, "config");
+    char usual[TL_PATH_MAX];
+    char whole[2][TL_PATH_MAX];
+
+    return named == NULL || (tl_path_whole(whole[0], call->ws->config.genesis, NULL) == TL_OK &&
+                             tl_path_whole(whole[1], named, NULL) == TL_OK &&
+                             tl_path_join(usual, sizeof usual, dirname(whole[0]), SETTINGS_FILE) &&
+                             strcmp(usual, whole[1]) == 0);
+}
+
 /* So that the routine's first copy of the same file is no change. */
 static struct tl_json *file_as_copy(const struct tl_portal_settings *settings)
 {
@@ -124,7 +138,8 @@ static enum tl_status start(struct portal *p, struct tl_call *call, struct tl_wh
     if (strcmp(p->key, p->config.key) != 0) /* a reporting database belongs to one key */
         p->config.book = NULL;
     p->config.key = p->key;
-    if (!tl_opt_given(&call->args, "config"))
+    p->follows = follows_routine(call);
+    if (p->follows)
         (void)tl_portal_watch_look(&p->watch);
     if (p->watch.copy == NULL)
         p->watch.copy = file_as_copy(p->settings);
@@ -176,7 +191,6 @@ static enum tl_status renew(struct portal *p, struct tl_why *why)
 enum tl_status tl_portal_act(struct tl_call *call, struct tl_why *why)
 {
     struct portal p = {.settings = tl_mem_new(1, sizeof *p.settings)};
-    const bool follows = !tl_opt_given(&call->args, "config");
     enum tl_status status = tl_cmd_words(call, 0, 0, "");
 
     p.watch.config = &p.config;
@@ -184,7 +198,7 @@ enum tl_status tl_portal_act(struct tl_call *call, struct tl_why *why)
     if (status == TL_OK)
         status = start(&p, call, why);
     while (status == TL_OK && !tl_process_signal_came())
-        if (follows && tl_portal_watch_look(&p.watch))
+        if (p.follows && tl_portal_watch_look(&p.watch))
             status = renew(&p, why);
     close_site(&p);
     tl_portal_watch_close(&p.watch);

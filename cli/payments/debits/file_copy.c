@@ -17,9 +17,9 @@ bool tl_debit_file_is_named(const char *name)
 {
     static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-.";
 
-    return strlen(name) <= NAME_BYTES && name[strspn(name, plain)] == '\0' &&
-           (fnmatch("debits-????-??-??-*.ach", name, 0) == 0 ||
-            fnmatch("debits-????-??-??-*.xml", name, 0) == 0);
+    return strlen(name) > strlen(BEFORE_ID) && strlen(name) <= NAME_BYTES &&
+           name[strspn(name, plain)] == '\0' &&
+           (fnmatch("debits-*.ach", name, 0) == 0 || fnmatch("debits-*.xml", name, 0) == 0);
 }
 
 /* One file, or none and a failure. */

@@ -200,9 +200,9 @@ static void work_add(struct writing *w)
 static const char *page_of(const char *topic)
 {
     static const char *const pages[][2] = {
-        {"safety", "/replies"},    {"protected", "/replies"},        {"replies", "/replies"},
-        {"unmatched", "/replies"}, {"overdue", "/replies"},          {"due_today", "/replies"},
-        {"guesses", "/guesses"},   {"not_live", "/settings/sending"}};
+        {"safety", "/replies"},           {"protected", "/replies"}, {"replies", "/replies"},
+        {"overdue", "/replies"},          {"due_today", "/replies"}, {"guesses", "/guesses"},
+        {"not_live", "/settings/sending"}};
 
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++)
         if (strcmp(topic, pages[i][0]) == 0)
