@@ -11,7 +11,7 @@ from carding import Processor
 from consortium import COMMAND_SECONDS, expect, free_ports, wait_until
 from debiting import ROUTING
 from receivables import same
-from test_pages_settings import routine, settled
+from test_pages_settings import outcome, routine, settled
 
 SETTINGS = """live: false
 sender: {name: Acme, address: "12 Mill Road, Albany, NY 12207"}
@@ -23,8 +23,9 @@ KEY, SECRET = "sk_test_madeup", "whsec_madeup"
 
 def save(visitor, path, button, **values):
     """Gives the page once the routine has answered."""
-    visitor.get(path).submit(button, **values)
-    return settled(visitor, path).lacks("Failed")
+    said = outcome(visitor.get(path), button, **values)
+    expect(said.endswith("Done"), said)
+    return visitor.get(path)
 
 
 def refused(visitor, path, button, field, cause, **values):

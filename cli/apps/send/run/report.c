@@ -122,6 +122,7 @@ bool tl_staff_alert(const struct tl_round *round, const char *subject, const cha
     bool left = false;
 
     (void)snprintf(alert.subject, sizeof alert.subject, "%s", subject);
+    tl_run_command_drop(alert.text);
     if (email_all(round, &alert, &left, &why) != TL_OK)
         tl_warning("cannot send all staff the alert \"%s\": %s", subject, why.text);
     tl_mem_free(alert.text);

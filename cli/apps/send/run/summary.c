@@ -33,8 +33,11 @@ struct writing {
 static void add(struct writing *w, enum section section, const char *text, const char *page)
 {
     struct tl_json *line = tl_json_object();
+    char *plain = tl_mem_copy(text, strlen(text));
 
-    tl_json_set_str(line, "text", text);
+    tl_run_command_drop(plain);
+    tl_json_set_str(line, "text", plain);
+    tl_mem_free(plain);
     tl_json_set_str(line, "page", page);
     tl_json_add(w->lines[section], line);
 }
