@@ -72,4 +72,10 @@ def customer_pages(build, _rng):
         viewer = sign_in(server, "viewer")
         viewer.get(path).has("Group Cafes", "A-1").lacks("Alder", "Oak Street", "Pat Lee", "Patio", "Change details")
         viewer.get(f"{path}/details", 403)
+        job = clerk.get("/customers/new").submit("Add customer", name="Elm Yard:Dock")
+        parent = job.follow("Elm Yard").has("Elm Yard:Dock")
+        reader = server.client("figures", "read")
+        for page in (job, parent):
+            expect("Elm" not in str(reader.get(f"/v1{page.path}/record")), "a token without `vault` gets a name")
+            viewer.get(page.path).lacks("Elm", "Dock")
         by_the_api(server, client)

@@ -149,7 +149,8 @@ void tl_customer_page(struct tl_page *page)
     } else if (record == NULL || id != NULL) {
         show_with_cases(page, id, record);
     } else {
-        tl_json_set(page->data, "called", tl_customer_title(record));
+        tl_json_set(page->data, "called",
+                    tl_customer_title((page->can & TL_CAN_PERSONAL) != 0 ? record : NULL));
         tl_page_show(page, "case/customer", "Customer");
     }
     tl_sink_free(sink);

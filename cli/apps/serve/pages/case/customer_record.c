@@ -96,7 +96,8 @@ static struct tl_json *link_to(const char *id, struct tl_json *title)
     return item;
 }
 
-static void add_facts(struct tl_json *view, const struct tl_json *record)
+/* A customer's number may be its name, so only those who may see personal data get it from here. */
+static void add_facts(struct tl_json *view, const struct tl_json *record, bool personal)
 {
     const char *language = tl_json_get_str(record, "language");
 
@@ -104,13 +105,13 @@ static void add_facts(struct tl_json *view, const struct tl_json *record)
     tl_json_set(view, "has_address", tl_json_bool(tl_json_count(tl_json_get(view, "address")) > 0));
     /* False, because a missing name would be looked up in the rest of the page's data. */
     tl_json_set(view, "number",
-                tl_json_has_str(record, "customer", tl_json_get_str(record, "name"))
+                !personal || tl_json_has_str(record, "customer", tl_json_get_str(record, "name"))
                     ? tl_json_bool(false)
                     : tl_json_str(tl_json_get_str(record, "customer")));
     if (tl_json_get(record, "parent_id") != NULL)
         tl_json_set(view, "parent",
                     link_to(tl_json_get_str(record, "parent_id"),
-                            tl_json_str(tl_json_get(record, "parent") != NULL
+                            tl_json_str(personal && tl_json_get(record, "parent") != NULL
                                             ? tl_json_get_str(record, "parent")
                                             : "Another customer")));
     tl_json_set_str(view, "language",
@@ -122,13 +123,15 @@ static void add_facts(struct tl_json *view, const struct tl_json *record)
     tl_row_copy(view, record, "source");
 }
 
-static void add_jobs(struct tl_json *data, const struct tl_json *rows)
+static void add_jobs(struct tl_json *data, const struct tl_json *rows, bool personal)
 {
     struct tl_json *jobs = tl_json_array();
 
     for (size_t i = 0; i < tl_json_count(rows); i++) {
         const struct tl_json *row = tl_json_at(rows, i);
-        struct tl_json *job = link_to(tl_json_get_str(row, "id"), tl_customer_title(row));
+        struct tl_json *job =
+            link_to(tl_json_get_str(row, "id"),
+                    personal ? tl_customer_title(row) : tl_say("Job %zu", i + 1u));
 
         tl_json_set(job, "balance",
                     tl_say_amount(tl_json_get(row, "net_minor"), tl_json_get(row, "currency")));
@@ -141,6 +144,7 @@ static void add_jobs(struct tl_json *data, const struct tl_json *rows)
 void tl_customer_record_add(struct tl_page *page, const struct tl_json *record)
 {
     const struct tl_json *rows = tl_json_get(record, "contacts");
+    const bool personal = (page->can & TL_CAN_PERSONAL) != 0;
     const bool changes = (TL_CAN_CHANGE_CUSTOMERS & ~page->can) == 0;
     struct tl_json *contacts = tl_json_array();
     struct tl_json *view = tl_json_object();
@@ -158,7 +162,7 @@ void tl_customer_record_add(struct tl_page *page, const struct tl_json *record)
     if (changes && tl_json_get(record, "case") == NULL &&
         tl_json_count(tl_json_get(record, "jobs")) == 0)
         tl_json_set(page->data, "remove", tl_say("%s/remove", path));
-    add_facts(view, record);
-    add_jobs(page->data, tl_json_get(record, "jobs"));
+    add_facts(view, record, personal);
+    add_jobs(page->data, tl_json_get(record, "jobs"), personal);
     tl_json_set(page->data, "record", view);
 }
