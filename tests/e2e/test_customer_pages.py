@@ -75,7 +75,10 @@ def customer_pages(build, _rng):
         job = clerk.get("/customers/new").submit("Add customer", name="Elm Yard:Dock")
         parent = job.follow("Elm Yard").has("Elm Yard:Dock")
         reader = server.client("figures", "read")
+        for number, name in (("E-1", "Elm Yard"), ("E-2", "Elm Yard:Dock")):
+            client.post("/v1/invoices", number=number, amount_minor=100, due_on=today(), name=name)
+            record = reader.get(f"/v1/customers/{reader.get(f'/v1/cases/{number}')['customer']}/record")
+            expect("Elm" not in str(record), f"a token without `vault` gets a name: {record}")
         for page in (job, parent):
-            expect("Elm" not in str(reader.get(f"/v1{page.path}/record")), "a token without `vault` gets a name")
             viewer.get(page.path).lacks("Elm", "Dock")
         by_the_api(server, client)
