@@ -1,8 +1,10 @@
 """A business alone on its ledger reads of invoices, never of cases, nodes or consumer law; its own text stays as it wrote it."""
+import glob
 import re
 import signal
 
 import paging
+import serving
 from consortium import COMMAND_SECONDS, expect, wait_until
 from sending import invoice, sender
 from test_pages_today import served
@@ -72,7 +74,22 @@ def sidebar(m, admin):
     until("The system is down")
 
 
+def under_faketime(build):
+    """That library ends a wait by the monotonic clock at once."""
+    libraries = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
+    if not libraries:
+        print("faketime is not installed, so the pages were not tried under it")
+        return
+    acme = serving.Creditor(build)
+    acme.node.environment = {"LD_PRELOAD": libraries[0], "FAKETIME": "+40d", "FAKETIME_DONT_FAKE_MONOTONIC": "1", "NO_FAKE_STAT": "1"}
+    acme.environment.update(acme.node.environment)
+    with acme, serving.Server(acme.node) as server:
+        admin = paging.sign_in(server)
+        wait_until(lambda: "Up to date" in admin.get("/account").root.text, COMMAND_SECONDS, "a sound node in the sidebar")
+
+
 def pages_words(build, _rng):
+    under_faketime(build)
     with sender(build) as m:
         with served(m) as server:
             faults = foreign(paging.crawl(paging.sign_in(server), each=1))
