@@ -201,6 +201,48 @@ static void a_refund_counts_once(void **state)
     same(balances(), "INV-2 -70; INV-3 250; INV-4 90; INV-5 -20");
 }
 
+static const char *refunds(void)
+{
+    return list(where(tally("report payments --since %s", ago(60)), "kind", "refund"),
+                "invoice gross_minor");
+}
+
+static void a_refund_by_check_names_nobody_and_waits(void **state)
+{
+    (void)state;
+    begin();
+    tally("pay INV-3 329 --date %s", ago(35));
+    tally("pay INV-4 151 --date %s", ago(34));
+    bank("2 -61 CHECK 3001; 2 -62 CHECK 3002");
+    tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
+    same(refunds(), "INV-4 -6100");
+    same_number(net("INV-3"), -7900);
+}
+
+static void a_list_may_show_a_refund_first(void **state)
+{
+    static const char rest[] = "INV-3 C3 250; INV-4 C3 90";
+
+    (void)state;
+    begin();
+    tally("pay INV-1 1111 --date %s", ago(35));
+    tally("pay INV-2 773 --date %s", ago(35));
+    tally("pay INV-5 700 --date %s", ago(35));
+    listed(format("%s; PMT-1 C1 -67; PMT-2 C2 -43; PMT-3 C4 -89", rest), 30,
+           "--yes --allow-closing");
+    listed(rest, 10, "--yes --allow-closing");
+    tally_exits(6, "customer refund C1 60");
+    tally("customer refund C1 67");
+    bank("5 -67 CHECK 3001; 5 -43 ACH REFUND BIRCH TOOLS; 5 -89 CHECK 3002");
+    tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
+    same_number(
+        sum(where(tally("report payments --since %s", ago(60)), "kind", "refund"), "gross_minor"),
+        -19900);
+    same(balances(), "INV-3 250; INV-4 90");
+    tally("bank undo %s", entry_of("CHECK 3002"));
+    same(balances(), "INV-3 250; INV-4 90");
+}
+
 /* Earlier releases kept no sighting of a typed payment. */
 static void payments_of_earlier_releases_are_paired(void **state)
 {
@@ -236,6 +278,8 @@ int main(void)
         MEMBER_TEST(staff_and_the_bank_report_one_bounce),
         MEMBER_TEST(a_check_is_deposited_again),
         MEMBER_TEST(a_refund_counts_once),
+        MEMBER_TEST(a_refund_by_check_names_nobody_and_waits),
+        MEMBER_TEST(a_list_may_show_a_refund_first),
         MEMBER_TEST(payments_of_earlier_releases_are_paired)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

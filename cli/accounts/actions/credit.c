@@ -2,10 +2,12 @@
 #include "act.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 #include "book/rows.h"
 #include "book/table.h"
 #include "records/labels.h"
 #include "workspace/find_case.h"
+#include "workspace/taken_credit.h"
 
 #include <string.h>
 
@@ -168,7 +170,39 @@ static int64_t credit_left(const struct tl_act_debt *debt)
     return tl_case_net(&debt->c) < 0 ? -tl_case_net(&debt->c) - debt->share : 0;
 }
 
-/* Gives the amount to use; 0 after a failure or for a repeat. */
+/* True: a list has dropped that much credit already.  The refund then explains that list, and is
+ * dated no later. */
+static bool refund_taken_credit(struct tl_action_session *a, struct tl_act_step step)
+{
+    char day[11];
+
+    for (step.debt = 0; step.debt < a->debts && step.amount_minor > 0; step.debt++) {
+        const struct tl_case *c = &a->debt[step.debt].c;
+        const struct tl_taken_credit taken = tl_taken_credit_of(c);
+
+        if (c->owner != a->self || tl_taken_credit_for(taken, a->on) != step.amount_minor)
+            continue;
+        a->on = taken.on < a->on ? taken.on : a->on;
+        tl_date_text(day, a->on);
+        tl_inform(tl_workspace_listener(a->ws), NULL,
+                  "a list has shown this refund, so the balance stays; it is dated %s", day);
+        tl_act_add(a, step, &(struct tl_body_refund){step.amount_minor});
+        return true;
+    }
+    return false;
+}
+
+/* The first debt whose credit is just this amount; or a->debts. */
+static size_t debt_with_credit(const struct tl_action_session *a, int64_t amount)
+{
+    size_t at = 0;
+
+    while (at < a->debts && credit_left(&a->debt[at]) != amount)
+        at++;
+    return at;
+}
+
+/* Gives the amount to use; 0 after a failure, for a repeat, or if a list has shown the refund. */
 static int64_t begin_use(struct tl_action_session *a, const struct tl_credit_use_request *request,
                          struct tl_act_step step)
 {
@@ -182,6 +216,9 @@ static int64_t begin_use(struct tl_action_session *a, const struct tl_credit_use
         return 0;
     for (size_t i = 0; i < a->debts; i++)
         credit += credit_left(&a->debt[i]);
+    if (step.type == TL_ENTRY_REFUND_PAID && credit != step.amount_minor &&
+        debt_with_credit(a, step.amount_minor) == a->debts && refund_taken_credit(a, step))
+        return 0;
     if (credit == 0 || credit < step.amount_minor)
         tl_act_fail(a, TL_ERR_REFUSED, NULL, "'%s' has a credit of only %s", tl_act_target_name(a),
                     tl_act_money(money, a, credit));
@@ -201,7 +238,10 @@ enum tl_status tl_refund_credit(struct tl_workspace *ws,
     tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
     if (request->invoice_count > 0)
         tl_act_fail(&a, TL_ERR_USAGE, "invoices", "a refund names no invoices");
-    for (left = begin_use(&a, request, step); left > 0; step.debt++) {
+    left = begin_use(&a, request, step);
+    if (left > 0 && debt_with_credit(&a, left) < a.debts)
+        step.debt = debt_with_credit(&a, left);
+    for (; left > 0; step.debt++) {
         const int64_t credit = credit_left(&a.debt[step.debt]);
 
         step.amount_minor = credit < left ? credit : left;

@@ -44,6 +44,7 @@ uint32_t tl_bank_debt_find(const struct tl_bank_debts *d, const struct tl_id *id
 
 void tl_bank_debts_free(struct tl_bank_debts *d)
 {
+    tl_mem_free(d->credit);
     tl_mem_free(d->debt);
     tl_mem_free(d->index.key);
     tl_pool_free(&d->pool);
@@ -112,6 +113,17 @@ static void revive(struct tl_bank_debts *d, uint32_t place)
     party->live++;
 }
 
+static void note_credit(struct tl_bank_debts *d, uint32_t place)
+{
+    struct tl_bank_debt *debt = &d->debt[place];
+
+    if (debt->has_had_credit || (debt->credit_minor <= 0 && debt->taken.minor == 0))
+        return;
+    debt->has_had_credit = true;
+    d->credit = tl_mem_grow(d->credit, &d->credit_cap, d->credits + 1u, sizeof *d->credit);
+    d->credit[d->credits++] = place;
+}
+
 void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, int32_t on)
 {
     struct tl_bank_debt *debt = &d->debt[place];
@@ -136,6 +148,7 @@ void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, in
     }
     debt->credit_minor += minor - take(&debt->open_minor, minor);
     (void)take(&debt->past_due_minor, minor);
+    note_credit(d, place);
 }
 
 static int by_amount(const void *left, const void *right)
@@ -341,6 +354,7 @@ void tl_bank_debts_index(struct tl_bank_debts *d)
         number_keys(d, &t, i);
         (void)name_keys(d, &t, TL_KEY_NAME, debt->customer, i);
         debt->called = name_keys(d, &t, TL_KEY_NAME, debt->name, i);
+        note_credit(d, i);
     }
     group(d);
     keys_finish(d);

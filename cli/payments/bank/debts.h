@@ -8,6 +8,7 @@
 #include "index.h"
 
 #include "workspace/same_payment.h"
+#include "workspace/taken_credit.h"
 
 #include "tl/entry.h"
 
@@ -50,8 +51,10 @@ struct tl_bank_debt {
         int32_t since_on; /* of the decrease that it may be, which no payment explains; or 0 */
         int64_t minor;
     } used;
-    bool is_credit; /* a credit memo or an unapplied payment, and no invoice */
-    bool rose;      /* lists have taken back all of its decreases */
+    struct tl_taken_credit taken;
+    bool has_had_credit; /* and so is among the `credits` */
+    bool is_credit;      /* a credit memo or an unapplied payment, and no invoice */
+    bool rose;           /* lists have taken back all of its decreases */
     bool taken_over;
     bool listed;
     bool in_plan;
@@ -91,6 +94,9 @@ struct tl_bank_debts {
     struct tl_bank_party *party;
     struct tl_bank_amount *amount;
     size_t amounts;
+    uint32_t *credit; /* the debts that money out may refund */
+    size_t credits;
+    size_t credit_cap;
     struct tl_index index;
     struct tl_pool pool;
     /* Of the member's lists of open items; none without lists. */

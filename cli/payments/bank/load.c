@@ -60,6 +60,7 @@ static void take_amounts(struct tl_bank_debt *debt, const struct tl_case *c, int
     if (!tl_listing_follows(c))
         return;
     take_falls(debt, c);
+    debt->taken = tl_taken_credit_of(c);
     debt->lost_minor = c->written_off_minor;
     if (tl_case_net(c) <= 0)
         return;

@@ -138,9 +138,13 @@ void tl_money_out_index(struct tl_items *all);
 /* True: the item is a refund, and is decided.  Otherwise it may have got candidates. */
 bool tl_refund_match(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues,
                      const struct tl_return_fits *fits);
+/* A refund by check names nobody, so each credit of its amount is a candidate. */
+void tl_refund_suggest_any(struct tl_items *all, struct tl_item *item);
 bool tl_choice_is_refund(const struct tl_choice *candidate);
 /* The same for one that posts nothing. */
 bool tl_choice_is_known_refund(const struct tl_choice *candidate);
+/* The date of a refund that the item posts.  A list shows only what is dated up to its own day. */
+int32_t tl_refund_day(const struct tl_item *item);
 /* False: the candidate is out of date. */
 bool tl_refund_take(struct tl_items *all, struct tl_item *item, const struct tl_choice *candidate);
 

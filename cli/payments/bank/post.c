@@ -69,7 +69,7 @@ static void add_undo(struct sending *s, const struct tl_item *item, const struct
         add(s, share, entry,
             &(struct tl_body_undo){.about = TL_ENTRY_REFUND_PAID,
                                    .entry_ref = name,
-                                   .entry_on = item->line.booked_on,
+                                   .entry_on = tl_refund_day(item),
                                    .amount_minor = share->minor});
         return;
     }
@@ -90,7 +90,7 @@ static void add_share(struct sending *s, const struct tl_item *item, const struc
     else if (tl_item_is_refund(item))
         add(s, share,
             (struct tl_entry){.type = TL_ENTRY_REFUND_PAID,
-                              .value_date = item->line.booked_on,
+                              .value_date = tl_refund_day(item),
                               .ext_ref = tl_bytes_str(share->payment)},
             &(struct tl_body_refund){share->minor});
     else if (item->line.amount_minor < 0)

@@ -5,6 +5,7 @@
 
 static const char may_be_known[] = "this refund on the ledger; posts nothing";
 static const char may_be_new[] = "refunds this credit";
+static const char may_be_taken[] = "refunds this credit, which a list has dropped already";
 
 struct tl_refund {
     struct tl_refund *next;
@@ -68,10 +69,18 @@ bool tl_choice_is_known_refund(const struct tl_choice *candidate)
 
 bool tl_choice_is_refund(const struct tl_choice *candidate)
 {
-    return tl_choice_is_known_refund(candidate) || strcmp(candidate->reason, may_be_new) == 0;
+    return tl_choice_is_known_refund(candidate) || strcmp(candidate->reason, may_be_new) == 0 ||
+           strcmp(candidate->reason, may_be_taken) == 0;
 }
 
 /* ---- taking ---- */
+
+int32_t tl_refund_day(const struct tl_item *item)
+{
+    const int32_t listed_on = item->chosen.listed_on;
+
+    return listed_on != 0 && listed_on < item->line.booked_on ? listed_on : item->line.booked_on;
+}
 
 static bool link_refund(struct tl_items *all, struct tl_item *item, const struct tl_choice *choice)
 {
@@ -85,15 +94,22 @@ static bool link_refund(struct tl_items *all, struct tl_item *item, const struct
     return true;
 }
 
+static int64_t *credit_of(struct tl_items *all, const struct tl_choice *choice, size_t share)
+{
+    struct tl_bank_debt *debt = &all->debts.debt[choice->share[share].debt];
+
+    return choice->listed_on != 0 ? &debt->taken.minor : &debt->credit_minor;
+}
+
 static bool post_refund(struct tl_items *all, struct tl_item *item, const struct tl_choice *choice)
 {
     for (size_t i = 0; i < choice->count; i++)
-        if (all->debts.debt[choice->share[i].debt].credit_minor < choice->share[i].minor)
+        if (*credit_of(all, choice, i) < choice->share[i].minor)
             return false;
     item->chosen = *choice;
     for (size_t i = 0; i < choice->count; i++) {
         choice->share[i].payment = tl_item_payment(all, item);
-        all->debts.debt[choice->share[i].debt].credit_minor -= choice->share[i].minor;
+        *credit_of(all, choice, i) -= choice->share[i].minor;
     }
     tl_item_end(item, TL_ITEM_POSTING, "a refund of credit");
     return true;
@@ -149,6 +165,30 @@ static uint32_t party_named(const struct tl_bank_debts *d, const struct tl_clues
     return TL_NO_DEBT;
 }
 
+/* True: the debt's credit is just the line's amount, or was until a list dropped it. */
+static bool suggest_whole(struct tl_items *all, struct tl_item *item,
+                          const struct tl_bank_debt *debt, bool named)
+{
+    const int64_t minor = -tl_bank_line_gross(&item->line);
+    const bool stands = debt->credit_minor == minor;
+    struct tl_choice choice;
+
+    if (debt->currency != item->line.currency || debt->opened_on > item->line.booked_on ||
+        (!stands && tl_taken_credit_for(debt->taken, item->line.booked_on) != minor))
+        return false;
+    choice = tl_choice_new(all, 1, stands ? may_be_new : may_be_taken, named);
+    choice.listed_on = stands ? 0 : debt->taken.on;
+    tl_choice_give(&choice, all, debt, minor);
+    tl_item_suggest(item, choice);
+    return true;
+}
+
+void tl_refund_suggest_any(struct tl_items *all, struct tl_item *item)
+{
+    for (size_t i = 0; i < all->debts.credits; i++)
+        (void)suggest_whole(all, item, &all->debts.debt[all->debts.credit[i]], false);
+}
+
 /* A customer may be a supplier too, so a part of the credit needs the word.  True: it has both. */
 static bool suggest_credit(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues)
 {
@@ -161,6 +201,9 @@ static bool suggest_credit(struct tl_items *all, struct tl_item *item, const str
 
     if (party == TL_NO_DEBT)
         return false;
+    for (size_t i = 0; i < d->party[party].count; i++)
+        if (suggest_whole(all, item, tl_bank_party_debt(d, party, i), true))
+            return tl_clues_refund(clues, &item->line, tl_bank_party_debt(d, party, i));
     choice = tl_choice_new(all, d->party[party].count, may_be_new, true);
     for (size_t i = 0; i < d->party[party].count; i++) {
         const struct tl_bank_debt *debt = tl_bank_party_debt(d, party, i);

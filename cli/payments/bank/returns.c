@@ -120,6 +120,8 @@ static bool is_reported(const struct judging *j)
 
 static const char *plain_objection(const struct judging *j)
 {
+    if (j->item->candidates > 0 && !j->item->candidate[0].named)
+        return "money went out that may be a customer's refund; set it aside if you spent it";
     return j->fits.sign > TL_SIGN_AMOUNT || j->fits.count == 0
                ? "money went out to a customer: it may be a return or a refund"
                : "money went out that equals a recent receipt; set it aside if you spent it";
@@ -285,7 +287,12 @@ void tl_money_out_match(struct tl_items *all, struct tl_item *item, const struct
     const char *objection;
 
     tl_return_search(all, item, clues, &j.fits);
-    if (tl_refund_match(all, item, clues, &j.fits) || spend(&j, ruled))
+    if (tl_refund_match(all, item, clues, &j.fits))
+        return;
+    if (!ruled && item->candidates == 0 && tl_item_may_be_spending(item) && !clues->named &&
+        !clues->strong)
+        tl_refund_suggest_any(all, item);
+    if (spend(&j, ruled))
         return;
     j.holder = tl_inflows_holder(all, &item->line, TL_SOON_DAYS);
     objection = objection_to(&j);
