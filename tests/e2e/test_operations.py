@@ -165,6 +165,8 @@ class Offers:
         refused |= {"list_overpayments", "refund_overpayment"}
         recorded |= {"month", "month close", "month reopen"}  # they name no debt: test_month_end_page.py
         refused |= {"get_months", "close_month", "reopen_month"}
+        recorded |= {"invoice change"}  # it takes a file: member/test_invoice_fields.c and office/invoice.py
+        refused |= {"change_invoice"}
         # They record nothing on the ledger: test_customer_pages.py
         recorded |= {f"customer {word}" for word in ("record", "add", "change", "contact", "assign", "remove")}
         refused |= {"get_customer_record", "add_customer", "update_customer", "set_customer_contact", "assign_customers", "remove_customer"}

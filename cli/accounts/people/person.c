@@ -11,6 +11,7 @@
 #include "base/words.h"
 #include "client/requests.h"
 #include "import/own_data.h"
+#include "vault/invoice_fields.h"
 
 #include <stddef.h>
 #include <stdio.h>
@@ -342,6 +343,16 @@ static void take_values(struct tl_work_person *person, const struct values *data
                             strchr(person->email, '@') != strrchr(person->email, '@');
 }
 
+/* An import may have stored more, which must not keep a message from going out. */
+static void take_start(char *out, size_t cap, struct tl_bytes value)
+{
+    size_t len = value.len < cap ? value.len : cap - 1u;
+
+    while (len > 0 && len < value.len && (value.ptr[len] & 0xc0u) == 0x80u)
+        len--;
+    (void)take(out, cap, tl_bytes(value.ptr, len));
+}
+
 void tl_work_person_take(struct tl_work_person *person, const struct tl_personal *data)
 {
     struct tl_list list = data->fields;
@@ -354,6 +365,9 @@ void tl_work_person_take(struct tl_work_person *person, const struct tl_personal
         values.count++;
     }
     take_values(person, &values);
+    take_start(person->po_number, sizeof person->po_number, value_of(&values, TL_FIELD_PO_NUMBER));
+    take_start(person->description, sizeof person->description,
+               value_of(&values, TL_FIELD_DESCRIPTION));
     tl_wipe(values.field, values.count * sizeof values.field[0]); /* the salts */
 }
 

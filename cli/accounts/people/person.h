@@ -33,6 +33,8 @@ struct tl_work_person {
     char contact[100];  /* the main contact's name, for the greeting */
     bool more_contacts; /* the vault has others (contacts.h) */
     char original_creditor[200];
+    char po_number[65]; /* these two are the debt's own (vault/invoice_fields.h) */
+    char description[201];
     char joint[620];       /* the names of the other debtors (joint.h) */
     bool cut;              /* there was no room for all of a field */
     struct tl_hash called; /* of the name, however it is written; zero: none */

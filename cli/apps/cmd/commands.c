@@ -83,6 +83,7 @@ const struct tl_subject tl_subjects[] = {
      "money",
      {
          &tl_cmd_invoice,
+         &tl_cmd_invoice_change,
          &tl_cmd_pay,
          &tl_cmd_pay_reverse,
          &tl_cmd_credit,

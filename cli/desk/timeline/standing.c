@@ -53,10 +53,17 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("disputes", "open disputes", TREE),
     TL_COLUMN("agencies", "the ledger's agencies", TREE),
     TL_COLUMN_END};
-static const struct tl_column person_columns[] = {
-    PERSONAL("name", "name"),     PERSONAL("phone", "phone"),  PERSONAL("email", "email"),
-    PERSONAL("street", "street"), PERSONAL("street2", "unit"), PERSONAL("city", "city"),
-    PERSONAL("state", "state"),   PERSONAL("zip", "ZIP code"), TL_COLUMN_END};
+static const struct tl_column person_columns[] = {PERSONAL("name", "name"),
+                                                  PERSONAL("phone", "phone"),
+                                                  PERSONAL("email", "email"),
+                                                  PERSONAL("street", "street"),
+                                                  PERSONAL("street2", "unit"),
+                                                  PERSONAL("city", "city"),
+                                                  PERSONAL("state", "state"),
+                                                  PERSONAL("zip", "ZIP code"),
+                                                  PERSONAL("po_number", "PO number"),
+                                                  PERSONAL("description", "description"),
+                                                  TL_COLUMN_END};
 static const struct tl_column flag_columns[] = {TL_COLUMN("kind", "kind", WORD),
                                                 TL_COLUMN("key", "which", WORD),
                                                 TL_COLUMN("text", "what", TEXT), TL_COLUMN_END};
@@ -299,6 +306,8 @@ static enum tl_status add_person(struct tl_timeline *t, const struct tl_standing
     set_text(take[PERSON], "city", p.city);
     set_text(take[PERSON], "state", p.state);
     set_text(take[PERSON], "zip", p.postcode);
+    set_text(take[PERSON], "po_number", p.po_number);
+    set_text(take[PERSON], "description", p.description);
     if (status == TL_OK && !request->brief && !tl_case_ended(&t->c) && t->c.holder == t->self)
         status = tl_standing_channels(t, &p, take[CASE], take[CHANNELS], why);
     tl_wipe(&p, sizeof p);

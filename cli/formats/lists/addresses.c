@@ -28,15 +28,25 @@ static const char *const contacts[] = {
     "contact", "contact name", "contact person", "primary contact", "attention", "attn", NULL};
 static const char *const groups[] = {"group", "customer group", "customer type", NULL};
 
-static const char *cell_headed(const struct tl_cells *cells, size_t row,
-                               const char *const *headings)
+static size_t column_headed(const struct tl_cells *cells, const char *const *headings)
 {
     for (size_t c = 0; c < cells->columns; c++)
         for (size_t i = 0; headings[i] != NULL; i++)
             if ((cells->column[c].name[0] | 0x20) == headings[i][0] &&
                 tl_word_same(tl_bytes_str(cells->column[c].name), tl_bytes_str(headings[i])))
-                return tl_cell(&cells->rows[row], c);
-    return "";
+                return c;
+    return TL_NO_COLUMN;
+}
+
+static const char *cell_headed(const struct tl_cells *cells, size_t row,
+                               const char *const *headings)
+{
+    return tl_cell(&cells->rows[row], column_headed(cells, headings));
+}
+
+size_t tl_addresses_language_column(const struct tl_cells *cells)
+{
+    return column_headed(cells, languages);
 }
 
 static const char *phone_of(const struct tl_cells *cells, size_t row)
@@ -171,6 +181,7 @@ static void join(struct tl_open_reader *r, const struct tl_cells *cells)
     struct tl_index index = {0};
     size_t missing = 0;
     size_t doubtful = 0;
+    const char *first[2] = {"", ""};
 
     for (size_t i = 0; i < cells->count; i++) {
         index_add(&index, cells, i, TL_LIST_CUSTOMER_NUMBER);
@@ -178,9 +189,10 @@ static void join(struct tl_open_reader *r, const struct tl_cells *cells)
     }
     for (size_t i = 0; i < r->list->customer_count; i++) {
         size_t at = row_of(&index, cells, &r->list->customers[i]);
+        const struct tl_open_customer *customer = &r->list->customers[i];
 
-        missing += at == 0;
-        doubtful += at == SEVERAL;
+        if (at == 0 ? missing++ == 0 : at == SEVERAL && doubtful++ == 0)
+            first[at != 0] = customer->name[0] != '\0' ? customer->name : customer->number;
         if (at != 0 && at != SEVERAL)
             take_from_file(cells, at - 1u, &r->list->customers[i]);
     }
@@ -188,13 +200,13 @@ static void join(struct tl_open_reader *r, const struct tl_cells *cells)
     tl_index_free(&index);
     if (missing > 0)
         tl_warn(r->request->listener, "customers_path",
-                "the file of customers lacks %zu of the list's %zu customers", missing,
-                r->list->customer_count);
+                "the file of customers lacks %zu of the list's %zu customers, such as '%s'",
+                missing, r->list->customer_count, first[0]);
     if (doubtful > 0)
         tl_warn(r->request->listener, "customers_path",
                 "the file of customers has different addresses for %zu of the list's customers; "
-                "none of those addresses is used",
-                doubtful);
+                "none of those addresses is used; the first is '%s'",
+                doubtful, first[1]);
 }
 
 static enum tl_status columns_check(const struct tl_cells *cells, struct tl_why *why)
@@ -208,6 +220,33 @@ static enum tl_status columns_check(const struct tl_cells *cells, struct tl_why 
         return tl_why_set(why, TL_ERR_ENCODING,
                           "it has no column \"Street\", \"Email\" or \"Phone\"");
     return TL_OK;
+}
+
+/* The columns of balances and dates get roles too, but nothing reads them here. */
+static const char *unused_of(const struct tl_cells *cells)
+{
+    const size_t *of = cells->of;
+    const size_t read[] = {of[TL_LIST_CUSTOMER_NUMBER],
+                           of[TL_LIST_CUSTOMER_NAME],
+                           of[TL_LIST_EMAIL],
+                           of[TL_LIST_PHONE],
+                           of[TL_LIST_STREET],
+                           of[TL_LIST_STREET_2],
+                           of[TL_LIST_CITY],
+                           of[TL_LIST_STATE],
+                           of[TL_LIST_POSTCODE],
+                           of[TL_LIST_COUNTRY],
+                           column_headed(cells, languages),
+                           column_headed(cells, contacts),
+                           column_headed(cells, groups)};
+    bool *used = tl_texts_room(cells->texts, (cells->columns + 1u) * sizeof *used);
+
+    for (size_t c = 0; c < cells->columns; c++)
+        used[c] = tl_name_columns_have(&cells->name, c);
+    for (size_t i = 0; i < sizeof read / sizeof read[0]; i++)
+        if (read[i] != TL_NO_COLUMN)
+            used[read[i]] = true;
+    return tl_columns_left(cells, used);
 }
 
 enum tl_status tl_addresses_read(struct tl_open_reader *r)
@@ -225,8 +264,10 @@ enum tl_status tl_addresses_read(struct tl_open_reader *r)
                      ? columns_check(&cells, r->why)
                      : tl_name_refuse_unclear(cells.column[cells.name.unclear].name, r->why);
     }
-    if (status == TL_OK)
+    if (status == TL_OK) {
         join(r, &cells);
+        r->list->unused_of_customers = unused_of(&cells);
+    }
     tl_cells_free(&cells);
     return tl_why_wrap(r->why, status, "the file of customers \"%s\"", r->request->customers_path);
 }

@@ -65,7 +65,9 @@ static void item_add(struct writing *w, size_t row)
                                       opposite ? -entry->original_minor : entry->original_minor,
                                   .currency = entry->currency->number,
                                   .line = w->r->cells.rows[row].line,
-                                  .written_off_minor = entry->written_off_minor};
+                                  .written_off_minor = entry->written_off_minor,
+                                  .po_number = "",
+                                  .description = ""};
     item->key = key_of(w, entry, item);
 }
 

@@ -27,12 +27,15 @@
 
 #define TL_OPEN_LIST_CHOICES_MAX 12u
 #define TL_OPEN_LIST_FINGERPRINT 17u /* 16 hex digits */
+#define TL_PO_NUMBER_MAX         64u /* bytes */
+#define TL_DESCRIPTION_MAX       200u
 
 struct tl_open_list_request {
     const char *path;
     const char *sheet;          /* of a workbook; NULL: the one that has the table */
     const char *customers_path; /* addresses, by customer number or name; may be NULL */
     uint32_t currency;          /* ISO 4217 number, where the file states none; or 0 */
+    bool of_consumers;          /* a description may be private, so only an answer makes it count */
     const char *answers;        /* may be NULL; they win over a remembered layout */
     /* Returns the layout that was stored under this fingerprint, or NULL.  May be NULL itself. */
     const char *(*recall)(void *context, const char *fingerprint);
@@ -76,6 +79,8 @@ struct tl_open_item {
     uint32_t currency;         /* ISO 4217 number */
     size_t line;               /* of its first row */
     int64_t written_off_minor; /* in all, as far as the row says; or TL_WRITTEN_OFF_SOME */
+    const char *po_number;     /* these two are an invoice's, and are cut to their limits */
+    const char *description;
 };
 
 enum tl_open_skip {
@@ -154,7 +159,10 @@ struct tl_open_list {
     struct tl_open_totals totals;
     char fingerprint[TL_OPEN_LIST_FINGERPRINT]; /* of the column headings */
     const char *layout;                         /* to show, and to store under the fingerprint */
-    bool remembered;                            /* `recall` had a layout */
+    /* The headings of the columns that have values and are not read, with commas between them. */
+    const char *unused;
+    const char *unused_of_customers;
+    bool remembered; /* `recall` had a layout */
     struct tl_open_question question;
     struct tl_texts *texts; /* private */
 };

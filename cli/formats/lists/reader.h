@@ -210,6 +210,7 @@ const char *tl_layout_get(const struct tl_open_reader *r, const char *key);
 bool tl_layout_is(const struct tl_open_reader *r, const char *key, const char *value);
 /* Keeps what the file proves, in place of what was remembered but not of an answer. */
 void tl_layout_found(struct tl_open_reader *r, const char *key, const char *value);
+void tl_layout_found_column(struct tl_open_reader *r, const char *key, size_t column);
 /* The column that a value names, or TL_NO_COLUMN. */
 size_t tl_layout_column(const struct tl_open_reader *r, const char *value);
 /* A question is its choices, then tl_layout_ask, which returns TL_ERR_ENCODING. */
@@ -248,6 +249,16 @@ TL_MUST_USE enum tl_status tl_forms_amount(struct tl_open_reader *r, size_t row)
 /* Sets the entry's dates and original amount, and checks its currency. */
 TL_MUST_USE enum tl_status tl_forms_item(struct tl_open_reader *r, size_t row);
 
+/* ---- other_columns.c ---- */
+
+/* Keys of a layout that name a column without a role. */
+#define TL_KEY_PO_NUMBER   "po_number"
+#define TL_KEY_DESCRIPTION "description"
+/* After tl_items_write. */
+void tl_other_columns_read(struct tl_open_reader *r);
+/* As tl_open_list's `unused`; `used` has a flag for each column. */
+const char *tl_columns_left(const struct tl_cells *cells, const bool *used);
+
 /* ---- the other steps ---- */
 
 TL_MUST_USE enum tl_status tl_rows_classify(struct tl_open_reader *r);
@@ -260,6 +271,7 @@ void tl_items_write(struct tl_open_reader *r);
 const char *tl_rows_total_label(const struct tl_cells_row *row, struct tl_bytes *of);
 /* Fills the fields of the customer that are empty from the row; the address only as a whole. */
 void tl_addresses_take(const struct tl_cells *cells, size_t row, struct tl_open_customer *customer);
+size_t tl_addresses_language_column(const struct tl_cells *cells);
 TL_MUST_USE enum tl_status tl_addresses_read(struct tl_open_reader *r);
 /* The first number that is not a fax, without its label.  A cell without labels stays whole. */
 struct tl_bytes tl_phone_in(const char *cell);

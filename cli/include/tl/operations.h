@@ -34,6 +34,7 @@ struct tl_param {
     enum tl_param_kind kind;
     bool required;
     bool may_be_empty; /* of TEXT */
+    bool is_file;      /* of TEXT: it is base64, and a command or a form takes the file itself */
     int64_t min;
     int64_t max;
     const struct tl_names *words;
@@ -104,6 +105,8 @@ struct tl_json *tl_param_from_text(const struct tl_param *param, const char *tex
  * cannot be read, or has two readings. */
 TL_MUST_USE enum tl_status tl_param_from_typed(const struct tl_param *param, const char *text,
                                                struct tl_json **out, struct tl_why *why);
+/* The same for the content of a file. */
+struct tl_json *tl_param_from_file(struct tl_bytes content);
 /* tl_param_schema and tl_params_schema give the caller a JSON Schema (2020-12). */
 struct tl_json *tl_param_schema(const struct tl_param *param);
 struct tl_json *tl_params_schema(const struct tl_param *params);
@@ -148,6 +151,7 @@ extern const struct tl_operation tl_op_work, tl_op_work_next, tl_op_approvals, t
     tl_op_totals;
 extern const struct tl_operation tl_op_invoice, tl_op_export, tl_op_result, tl_op_record_receipt,
     tl_op_case_receipt, tl_op_dossier, tl_op_dossier_json, tl_op_dossier_evidence;
+extern const struct tl_operation tl_op_invoice_change, tl_op_invoice_details, tl_op_invoice_pdf;
 extern const struct tl_operation tl_op_bank_inbox, tl_op_bank_entries, tl_op_bank_assign,
     tl_op_bank_set_aside, tl_op_bank_undo;
 extern const struct tl_operation tl_op_overpayments, tl_op_overpayment_refund;

@@ -15,6 +15,7 @@
 #include "holders.h"
 #include "own_data.h"
 #include "records/labels.h"
+#include "workspace/creditor.h"
 
 #include <string.h>
 
@@ -145,6 +146,7 @@ static void forget_person(struct stored *stored)
 
         if (tl_bytes_eq(name, tl_bytes_str(TL_LABEL_NUMBER)) ||
             tl_bytes_eq(name, tl_bytes_str(TL_LABEL_CREDITOR)) ||
+            tl_bytes_eq(name, tl_bytes_str(TL_FIELD_OWNER_NAME)) ||
             (name.len > 0 && memchr(name.ptr, '.', name.len) != NULL))
             stored->text[kept++] = stored->text[i];
     }

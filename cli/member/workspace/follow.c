@@ -1,6 +1,8 @@
 /* Follows the vaults of the member's cases: learns labels there, and erases them. */
 #include "follow.h"
 
+#include "creditor.h"
+
 #include "base/mem.h"
 #include "client/early.h"
 #include "client/names.h"
@@ -101,6 +103,8 @@ static void hashes_erase(struct tl_db *db, const struct tl_id *id)
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cell = tl_cell_case(hex, id);
 
+    if (tl_db_has(db, "list_fields"))
+        tl_db_put(db, "DELETE FROM list_fields WHERE case_id = ?", &cell, 1);
     if (!tl_db_has(db, "list_single"))
         return;
     tl_db_put(db, "UPDATE list_case SET name_hash = 0, address_hash = 0 WHERE case_id = ?", &cell,
@@ -289,6 +293,7 @@ static void keep(struct tl_labeling *labeling, const struct wanted *one, struct 
                              .learned = one->owner[0] != '\0',
                              .version = person->version};
     struct tl_personal_field field;
+    struct tl_bytes owner_name = TL_BYTES_NONE;
 
     while (tl_list_next(&person->fields, &tl_personal_field_record, &field)) {
         if (tl_bytes_eq(field.name, tl_bytes_str(TL_LABEL_NUMBER)))
@@ -297,7 +302,12 @@ static void keep(struct tl_labeling *labeling, const struct wanted *one, struct 
             label.customer = field.value;
         else if (tl_bytes_eq(field.name, tl_bytes_str(TL_LABEL_CREDITOR)))
             label.creditor = field.value;
+        else if (tl_bytes_eq(field.name, tl_bytes_str(TL_FIELD_OWNER_NAME)))
+            owner_name = field.value;
     }
+    if (label.learned && owner_name.len > 0 &&
+        (label.creditor.len == 0 || tl_bytes_eq(label.creditor, label.source)))
+        label.creditor = owner_name;
     label.shared = label.number.len > 0;
     tl_label_keep(labeling, &label);
 }

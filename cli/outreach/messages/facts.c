@@ -6,6 +6,7 @@
 #include "autopay/originator.h"
 #include "base/mem.h"
 #include "client/names.h"
+#include "vault/invoice_fields.h"
 
 #include "tl/file.h"
 
@@ -145,20 +146,12 @@ static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row
     return level < LEVELS ? level : LEVELS;
 }
 
-static bool take_creditor(void *host, const struct tl_label *label)
-{
-    if (label->creditor.len > 0)
-        tl_json_set(host, "creditor", tl_json_text(label->creditor));
-    return false;
-}
-
 static void set_creditor(struct tl_outgoing *o, struct tl_json *debt, const struct tl_due *due)
 {
     struct tl_member owner;
 
-    tl_label_of(o->records, &due->case_id, &(struct tl_label_visitor){take_creditor, debt});
-    if (tl_json_get(debt, "creditor") == NULL && !due->agency)
-        set_text(debt, "creditor", tl_json_get_chars(o->wording, "name"));
+    tl_json_set(debt, "creditor", tl_outgoing_creditor(o, due));
+    /* Only in a preview by a member without a name, or in a call, which does not say it. */
     if (tl_json_get(debt, "creditor") == NULL &&
         tl_genesis_member(tl_names(o->client), due->owner, &owner))
         tl_json_set(debt, "creditor", tl_json_text(owner.id));
@@ -171,6 +164,11 @@ static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt 
 
     set_text(debt, "number", due->number);
     set_creditor(o, debt, due);
+    set_text(debt, "po_number", tl_json_get_chars(told->fields, "po_number"));
+    set_text(debt, "description", tl_json_get_chars(told->fields, "description"));
+    if (due->business && o->request.way == TL_WAY_EMAIL &&
+        tl_invoice_may_have_pdf(o->book, &due->case_id))
+        tl_json_set(debt, "pdf_case", tl_json_hex(tl_bytes(due->case_id.b, TL_ID_BYTES)));
     tl_json_set_int(debt, "currency", due->currency);
     set_day(debt, "due_on", due->due_on);
     /* The ledger counts through the last closed day, and the message is dated a day later. */

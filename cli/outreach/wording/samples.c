@@ -87,6 +87,13 @@ static void set_debts(struct tl_json *facts, const struct tl_sample *s)
     struct tl_json *debts = tl_json_array();
 
     tl_json_add(debts, debt("10417", early ? "2026-03-06" : "2026-01-15", early ? 0 : 46, 128450));
+    if (several && !tl_json_get_bool(facts, "consumer")) {
+        struct tl_json *first = tl_json_keep(tl_json_at(debts, 0));
+
+        tl_json_set_str(first, "po_number", "7731");
+        tl_json_set_str(first, "description", "Shelving and delivery");
+        tl_json_free(first);
+    }
     if (several) {
         struct tl_json *coming = debt("10533", "2026-03-09", 0, 9900);
 

@@ -76,6 +76,7 @@ enum tl_status tl_letterhead(struct tl_workspace *ws, const struct tl_letterhead
         (request->name != NULL || request->address != NULL || request->area != NULL)) {
         tl_workspace_warn_apart(ws, "your colleagues' letters will not have this");
         status = tl_wording_keep(records, texts, why);
+        ws->labeled = ws->labeled || request->name != NULL; /* placed debts get the name */
     }
     tl_json_free(texts);
     if (status != TL_OK)

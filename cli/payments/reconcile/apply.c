@@ -277,6 +277,8 @@ static enum tl_status record(struct tl_reconcile *r, struct tl_batch *batch, str
     if (status == TL_OK)
         status = tl_list_records_send(r, why);
     if (status == TL_OK)
+        status = tl_list_fields_send(r, why);
+    if (status == TL_OK)
         status = tl_run_end(&r->run, why);
     return tl_why_wrap(why, status, "run %" PRId64 " is unfinished; reconcile the file again",
                        r->run.number);

@@ -35,7 +35,7 @@ static bool is_doubtful(const struct tl_reconcile *r, const struct tl_list_debt 
     if (debt->erased || (debt->stored.name == 0 && debt->stored.address == 0))
         return false;
     return restored ? tl_list_customer_of(r, debt) != NULL && (debt->open || debt->item != NULL)
-                    : tl_list_person_is_due(r, debt);
+                    : tl_list_person_is_due(r, debt) || tl_list_fields_are_due(r, debt);
 }
 
 static enum tl_status look_at(struct tl_reconcile *r, struct tl_list_debt *const *page,

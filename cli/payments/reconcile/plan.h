@@ -86,7 +86,9 @@ struct tl_list_debt {
         int64_t revision;
         enum tl_copy_state state; /* UNREAD also if it is not filed */
         bool behind;
-    } copy;       /* of its customer's record */
+    } copy;              /* of its customer's record */
+    unsigned new_fields; /* fields.c: those that the row has anew, as bits */
+    bool fields_sent;
     bool renamed; /* its row gives it another customer number or source */
     bool erased;
     bool lost;                     /* the vault lacks what it was given, */
@@ -312,6 +314,17 @@ void tl_list_records_warn(const struct tl_reconcile *r);
 void tl_list_records_keep(struct tl_reconcile *r);
 /* Copies the records to the debts, and then calls tl_list_people_note. */
 TL_MUST_USE enum tl_status tl_list_records_send(struct tl_reconcile *r, struct tl_why *why);
+
+/* fields.c: the PO number and the description */
+/* After tl_list_records_compare. */
+TL_MUST_USE enum tl_status tl_list_fields_compare(struct tl_reconcile *r, struct tl_why *why);
+bool tl_list_fields_are_due(const struct tl_reconcile *r, const struct tl_list_debt *debt);
+/* Adds those that are due to a person who is being stored, which saves a version of the vault. */
+struct tl_people;
+void tl_list_fields_add(const struct tl_reconcile *r, struct tl_people *people,
+                        struct tl_list_debt *debt);
+/* After tl_list_records_send: stores the rest, and notes all. */
+TL_MUST_USE enum tl_status tl_list_fields_send(struct tl_reconcile *r, struct tl_why *why);
 
 /* lost_people.c */
 /* After tl_list_customers_find.  It makes the whole person due where the vault has lost the data.

@@ -286,8 +286,8 @@ void tl_list_records_warn(const struct tl_reconcile *r)
     if (debtor.count > 0)
         tl_warn(listener, NULL,
                 "customers that keep the address, email, phone or language that the debtor gave on "
-                "the portal, instead of the file's: %zu",
-                debtor.count);
+                "the portal, instead of the file's: %zu, such as '%s'",
+                debtor.count, debtor.first);
     if (staff.count > 0)
         tl_inform(listener, NULL,
                   "customers that keep a correction by staff, because their details here have not "
@@ -351,7 +351,7 @@ void tl_list_records_keep(struct tl_reconcile *r)
 
 struct turn {
     const struct tl_list_customer *customer;
-    const struct tl_list_debt *debt;
+    struct tl_list_debt *debt;
 };
 
 static int by_customer(const void *a, const void *b)
@@ -392,6 +392,7 @@ static void add_debt(const struct tl_reconcile *r, struct tl_customer_copying *c
         tl_people_renew(&c->people, &debt->id);
     if (number.value.len > 0 && !turn->customer->unlisted)
         (news.name ? tl_people_add : tl_people_repeat)(&c->people, &debt->id, &number);
+    tl_list_fields_add(r, &c->people, turn->debt);
     tl_customer_copying_add(c, d, &copy, turn->customer->unlisted ? 0 : stated);
 }
 

@@ -4,6 +4,7 @@
 #include "paper/page.h"
 
 #include "base/mem.h"
+#include "vault/invoice_fields.h"
 
 #include <string.h>
 
@@ -65,6 +66,59 @@ static bool add_invoice(struct attaching *a, struct tl_office *office, const cha
     return true;
 }
 
+static void name_pdf(char out[80], const char *number)
+{
+    (void)snprintf(out, 80, "%.70s.pdf",
+                   number[0] != '\0' && strlen(number) <= 70 ? number : "invoice");
+    for (char *at = out; (at = strpbrk(at, "/\\:*?\"<>|")) != NULL;)
+        *at = '-';
+}
+
+/* The PDF that is kept with the invoice.  A reminder goes out without one that cannot be read. */
+static bool add_stored(struct attaching *a, struct tl_office *office, const struct tl_json *debt)
+{
+    struct tl_file_bytes *invoice = &a->invoice[a->invoices];
+    struct tl_invoice_pdf pdf;
+    struct tl_why ignored = {0};
+    struct tl_id id;
+    FILE *to;
+    bool read;
+
+    if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(debt, "pdf_case")) ||
+        tl_invoice_pdf_find(office->ws, &id, &pdf, &ignored) != TL_OK || pdf.number == 0 ||
+        pdf.bytes > INVOICES_BYTES_MAX - a->bytes)
+        return false;
+    to = open_memstream(&invoice->text, &invoice->len);
+    if (to == NULL)
+        tl_mem_out();
+    read = tl_invoice_pdf_write(office->ws, &id, pdf.number, "email", to, &ignored) == TL_OK;
+    if (fclose(to) != 0 || !read) {
+        tl_file_bytes_free(invoice);
+        return false;
+    }
+    name_pdf(a->name[a->invoices], tl_json_get_str(debt, "number"));
+    a->bytes += invoice->len;
+    a->file[a->count++] = (struct tl_email_file){a->name[a->invoices++], "application/pdf",
+                                                 tl_bytes(invoice->text, invoice->len)};
+    return true;
+}
+
+/* False: an invoice is left out. */
+static bool add_invoices(struct attaching *a, struct tl_office *office, const struct tl_json *facts)
+{
+    const struct tl_json *debts = tl_json_get(facts, "debts");
+    const bool asks = strstr(tl_json_get_str(facts, "step"), "reminder") != NULL ||
+                      tl_json_has_str(facts, "step", "demand");
+    const bool from_folder =
+        office->settings.email.attach == TL_ATTACH_INVOICES && office->settings.invoices != NULL;
+
+    for (size_t i = 0; i < tl_json_count(debts) && a->invoices < INVOICES_MAX; i++)
+        if (!(asks && add_stored(a, office, tl_json_at(debts, i))) && from_folder &&
+            i < INVOICES_MAX)
+            (void)add_invoice(a, office, tl_json_get_chars(tl_json_at(debts, i), "number"));
+    return a->invoices == tl_json_count(debts);
+}
+
 /* The statement stands in for invoices that are missing, and has debts that the email has no room
  * to list. */
 static enum tl_status attach(struct tl_office *office, const struct tl_outbound *message,
@@ -78,10 +132,9 @@ static enum tl_status attach(struct tl_office *office, const struct tl_outbound 
         letter || settings->email.attach == TL_ATTACH_STATEMENT || count > LISTED_DEBTS_MAX;
     struct tl_email_file *file;
 
-    for (size_t i = 0; !letter && settings->email.attach == TL_ATTACH_INVOICES && i < count; i++)
-        if (i >= INVOICES_MAX ||
-            !add_invoice(a, office, tl_json_chars(tl_json_get(tl_json_at(debts, i), "number"))))
-            statement = true;
+    if (!letter && settings->email.attach != TL_ATTACH_NOTHING &&
+        !add_invoices(a, office, message->facts))
+        statement = true;
     if (!statement || office->composed.page == NULL)
         return TL_OK;
     file = &a->file[a->count++];

@@ -56,6 +56,8 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/money/uploads/*", "/help/staff/money#upload-a-file"},
     {"/money/double-payments*", "/help/staff/money#undo-a-match-or-an-upload"},
     {"/money/debit-files*", "/help/guides/debits#debit-on-each-banking-day"},
+    {"/money/pdfs", "/help/staff/money#add-invoice-pdfs"},
+    {"/money/dropped*", "/help/staff/money#resolve-a-dropped-file"},
     {"/money/inbox", "/help/staff/money#match-a-receipt"},
     {"/money/entries/*", "/help/staff/money#match-a-receipt"},
     {"/money/entries", "/help/staff/money#undo-a-match-or-an-upload"},

@@ -78,7 +78,7 @@ struct tl_visit {
     struct tl_json *path;
     struct tl_json *form;
     struct tl_json *lent; /* an array of what the handler has borrowed */
-    struct tl_visit_file file[TL_PAGE_FILES_MAX];
+    struct tl_visit_file file[TL_PAGE_MANY_FILES_MAX];
     size_t files;
     struct tl_hash form_hash;
     char ref[24];

@@ -234,6 +234,13 @@ static const struct tl_form_field complaint_answer_fields[] = {
 
 static const struct tl_form_field note_fields[] = {{"text", "Note", .look = TL_INPUT_LINES}, END};
 
+static const struct tl_form_field invoice_fields[] = {
+    {"po_number", "PO number", .look = TL_INPUT_SHORT},
+    {"description", "What it was for", .note = "The customer sees this."},
+    {"pdf", "The invoice as a PDF", .look = TL_INPUT_FILE, .note = "It replaces the earlier one."},
+    {"remove_pdf", .label = "Remove the earlier PDF"},
+    {.name = NULL}};
+
 static const struct tl_form_field document_fields[] = {
     {"file", "File", .look = TL_INPUT_FILE, .required = true, .note = "Up to 20 MB."},
     {"kind", "What is it?", .look = TL_INPUT_SELECT,
@@ -392,6 +399,12 @@ const struct tl_case_form tl_case_forms[] = {
      .shared = "They go with the case to an agency.", .button = "Save note",
      .done = "The note is saved.", .fields = note_fields, .operation = &tl_op_note,
      .group = TL_FORMS_CASE, .can = TL_CAN_PERSONAL},
+    {"invoice", "Change PO number, description or PDF",
+     .about = "They appear in reminders and on the portal.",
+     .shared = "They go with the case to an agency.", .button = "Save invoice details",
+     .done = "The invoice's details are saved.", .fields = invoice_fields,
+     .operation = &tl_op_invoice_change, .group = TL_FORMS_CASE,
+     .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
     {"document", "Add a document", .about = "It is stored encrypted.",
      .shared = "It goes with the case to an agency.", .button = "Add document",
      .done = "The document is on file.", .fields = document_fields, .run = tl_case_save_document,

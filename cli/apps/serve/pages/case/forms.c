@@ -275,7 +275,8 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
     struct tl_form_fields room;
     char path[96];
 
-    for (const struct tl_form_field *f = form->fields; form->run != NULL && f->name != NULL; f++)
+    for (const struct tl_form_field *f = form->fields;
+         (form->run != NULL || form->operation == &tl_op_invoice_change) && f->name != NULL; f++)
         tl_row_copy(presets, tl_json_get(c->standing, "person"), f->name);
     tl_json_set_str(presets, "scope", form->whole || is_from_customer(c) ? "customer" : "case");
     (void)snprintf(path, sizeof path, "%s/%s", c->path, form->path);
@@ -286,7 +287,9 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
     tl_json_set_str(data, "button", form->button);
     tl_json_set(data, "action", TL_LINK(path, "from", c->from));
     tl_json_set(data, "back", way_back(c));
-    tl_json_set(data, "upload", tl_json_bool(form->run == tl_case_save_document));
+    tl_json_set(data, "upload",
+                tl_json_bool(form->run == tl_case_save_document ||
+                             form->operation == &tl_op_invoice_change));
     tl_json_set(data, "form",
                 tl_form_tree(c->page,
                              &(struct tl_form){fields_of(&room, form), offered, presets, invalid}));
@@ -389,6 +392,10 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
         tl_json_set_str(args, "step", form->step);
     if (form->operation == &tl_op_pay_reverse)
         set_paid_on(c, args);
+    if (form->operation == &tl_op_invoice_change) { /* a field that was emptied is removed */
+        tl_json_set_str(args, "po_number", "");
+        tl_json_set_str(args, "description", "");
+    }
     /* A customer may owe in several currencies, and the amount is in this case's.  A
      * customer's dispute has no amount, and covers all of them. */
     if (whole && form->operation != &tl_op_dispute &&

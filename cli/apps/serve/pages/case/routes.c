@@ -154,6 +154,11 @@ static void post_document(struct tl_page *page)
     tl_case_form(page, "document");
 }
 
+static void post_invoice(struct tl_page *page)
+{
+    tl_case_form(page, "invoice");
+}
+
 /* It has a route of its own, because the log of reads names the route. */
 static void post_code(struct tl_page *page)
 {
@@ -200,6 +205,8 @@ const struct tl_page_route tl_case_routes[] = {
     {"GET", "/cases/{id}/proof/{record}", give_proof, TL_CAN_VIEW, 0},
     {"GET", "/cases/{id}/documents/{number}", give_document, TL_CAN_PERSONAL, 0},
     {"POST", "/cases/{id}/document", post_document, TL_CAN_PERSONAL, TL_PAGE_UPLOAD},
+    {"POST", "/cases/{id}/invoice", post_invoice, TL_CAN_BOOKKEEP | TL_CAN_PERSONAL,
+     TL_PAGE_UPLOAD},
     {"POST", "/cases/{id}/code", post_code, TL_CAN_PERSONAL, 0},
     {"GET", "/cases/{id}/{form}", use_form, TL_CAN_PERSONAL, 0},
     {"POST", "/cases/{id}/{form}", use_form, TL_CAN_PERSONAL, 0},
