@@ -59,6 +59,8 @@ TL_MUST_USE enum tl_status tl_cells_read(struct tl_cells *cells, const char *pat
                                          const char *sheet, struct tl_why *why);
 void tl_cells_free(struct tl_cells *cells);
 bool tl_columns_unused(const struct tl_cells *cells, size_t column);
+/* As tl_open_list's `unused`; `used` has a flag for each column. */
+const char *tl_columns_left(const struct tl_cells *cells, const bool *used);
 /* Trimmed and on one line; "" for TL_NO_COLUMN and past the end of the row. */
 const char *tl_cell(const struct tl_cells_row *row, size_t column);
 
@@ -256,8 +258,6 @@ TL_MUST_USE enum tl_status tl_forms_item(struct tl_open_reader *r, size_t row);
 #define TL_KEY_DESCRIPTION "description"
 /* After tl_items_write. */
 void tl_other_columns_read(struct tl_open_reader *r);
-/* As tl_open_list's `unused`; `used` has a flag for each column. */
-const char *tl_columns_left(const struct tl_cells *cells, const bool *used);
 
 /* ---- the other steps ---- */
 

@@ -87,13 +87,6 @@ static void set_debts(struct tl_json *facts, const struct tl_sample *s)
     struct tl_json *debts = tl_json_array();
 
     tl_json_add(debts, debt("10417", early ? "2026-03-06" : "2026-01-15", early ? 0 : 46, 128450));
-    if (several && !tl_json_get_bool(facts, "consumer")) {
-        struct tl_json *first = tl_json_keep(tl_json_at(debts, 0));
-
-        tl_json_set_str(first, "po_number", "7731");
-        tl_json_set_str(first, "description", "Shelving and delivery");
-        tl_json_free(first);
-    }
     if (several) {
         struct tl_json *coming = debt("10533", "2026-03-09", 0, 9900);
 
@@ -101,6 +94,13 @@ static void set_debts(struct tl_json *facts, const struct tl_sample *s)
         tl_json_add(debts, debt("10482", "2026-02-10", 20, 31275));
         tl_json_add(debts, coming);
         tl_json_set_int(facts, "credit_minor", 5000);
+    }
+    for (size_t i = 0; several && !tl_json_get_bool(facts, "consumer") && i < 3; i += 2) {
+        struct tl_json *one = tl_json_keep(tl_json_at(debts, i));
+
+        tl_json_set_str(one, "po_number", i == 0 ? "7731" : "7790");
+        tl_json_set_str(one, "description", i == 0 ? "Shelving and delivery" : "Brackets");
+        tl_json_free(one);
     }
     tl_json_set(facts, "debts", debts);
     tl_json_set_int(facts, "total_minor", several ? 154725 : 128450);

@@ -47,6 +47,8 @@ def failed_files(office):
 
 
 def steps(office):
+    office.member.set("max_age: {list: 0}", "run: {settle_seconds: 0}")
     own_fields(office)
     blocked_row(office)
     failed_files(office)
+    office.member.set("max_age: {list: 0}")

@@ -18,7 +18,7 @@ static const struct {
     unsigned can;
 } places[] = {{"files", "/money/dropped", "Resolve", BOOKS},
               {"send", "/sending", "Open sending", TL_CAN_VIEW},
-              {"card ", "/money/inbox", "Open the inbox", BOOKS},
+              {"card ", "/settings", "Open settings", TL_CAN_MANAGE},
               {"debits", "/money", "Open Money", BOOKS},
               {"settings", "/settings", "Open settings", TL_CAN_MANAGE},
               {"summary", "/settings", "Open settings", TL_CAN_MANAGE},
