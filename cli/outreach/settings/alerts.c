@@ -32,7 +32,7 @@ bool tl_alerts_default(struct tl_workspace *ws, char address[TL_ALERT_ADDRESS])
 const char *tl_alerts_page_of(const char *job)
 {
     static const char *const pages[][2] = {{"settings", "/settings"},
-                                           {"files", "/money"},
+                                           {"files", "/money/dropped"},
                                            {"send", "/sending"},
                                            {"debits", "/money/debit-files"},
                                            {"backup", "/settings/backups"},

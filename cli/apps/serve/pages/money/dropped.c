@@ -32,15 +32,15 @@ static void row_add(struct tl_page *page, struct tl_json *to, const struct tl_js
     tl_json_set(item, "reason", tl_say_sentence(tl_json_get_str(row, "reason")));
 }
 
-/* The command's hints are for a shell, and the page has buttons in their place. */
+/* The command's hints and paths are for a shell, and the page has buttons and names instead. */
 static void reason_add(struct tl_json *to, const char *text)
 {
-    static const char warning[] = "warning: ";
-    const char *after = strstr(text, warning);
+    const char *path = strstr(text, "/.taking/");
+    const char *after = path != NULL ? strstr(path, "': ") : NULL;
 
     if (strstr(text, " --") == NULL && strstr(text, "the command needs") == NULL)
         tl_json_set(tl_money_add(to, "reasons"), "text",
-                    tl_say_sentence(after != NULL ? after + strlen(warning) : text));
+                    tl_say_sentence(after != NULL ? after + 3 : text));
 }
 
 static void file_add(struct tl_page *page, const struct tl_json *file)

@@ -140,7 +140,7 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
         if ((page->can & TL_CAN_ADMIN) != 0 && strcmp(mended, "/") != 0)
             tl_json_set_str(row, "mended", mended);
         tl_json_set(row, "at", tl_say_time(tl_json_get_int(problem, "at_s")));
-        tl_desk_link_problem(page, row, problem);
+        tl_desk_describe_dropped(page, row, problem);
         tl_json_add(shown, row);
     }
     tl_json_set(page->data, "problems", shown);

@@ -124,7 +124,8 @@ void tl_desk_batch_file(struct tl_page *page);
 void tl_desk_batch_pull(struct tl_page *page);
 void tl_desk_batch_end(struct tl_page *page);
 
-/* problem_links.c: adds "link", "button" and "invoices" for one of the routine's problems. */
-void tl_desk_link_problem(struct tl_page *page, struct tl_json *to, const struct tl_json *problem);
+/* dropped_notices.c: adds "mended", "dropped" and "invoices" if the problem is about a file. */
+void tl_desk_describe_dropped(struct tl_page *page, struct tl_json *to,
+                              const struct tl_json *problem);
 
 #endif

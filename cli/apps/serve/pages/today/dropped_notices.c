@@ -1,4 +1,4 @@
-/* Says what each of the routine's problems is about, and where it is mended. */
+/* Says which file and which invoices a notice about the routine's folder means. */
 #include "today.h"
 
 #include "pages/areas.h"
@@ -9,21 +9,6 @@
 
 #define INVOICES_NAMED 5u
 #define BOOKS          (TL_CAN_BOOKKEEP | TL_CAN_PERSONAL)
-
-/* By the beginning of the job's name. */
-static const struct {
-    const char *job;
-    const char *link;
-    const char *button;
-    unsigned can;
-} places[] = {{"files", "/money/dropped", "Resolve", BOOKS},
-              {"send", "/sending", "Open sending", TL_CAN_VIEW},
-              {"card ", "/settings", "Open settings", TL_CAN_MANAGE},
-              {"debits", "/money", "Open Money", BOOKS},
-              {"settings", "/settings", "Open settings", TL_CAN_MANAGE},
-              {"summary", "/settings", "Open settings", TL_CAN_MANAGE},
-              {"backup", "/settings", "Open settings", TL_CAN_MANAGE},
-              {"", "/help/guides/routine", "What to do", 0}};
 
 static struct tl_json *invoices_of(const struct tl_json *file)
 {
@@ -71,16 +56,12 @@ static void describe_file(struct tl_page *page, struct tl_json *to, const struct
     tl_json_free(files);
 }
 
-void tl_desk_link_problem(struct tl_page *page, struct tl_json *to, const struct tl_json *problem)
+void tl_desk_describe_dropped(struct tl_page *page, struct tl_json *to,
+                              const struct tl_json *problem)
 {
-    const char *job = tl_json_get_str(problem, "job");
-    size_t i = 0;
-
-    while (strncmp(job, places[i].job, strlen(places[i].job)) != 0 ||
-           (places[i].can & ~page->can) != 0)
-        i++;
-    tl_json_set_str(to, "link", places[i].link);
-    tl_json_set_str(to, "button", places[i].button);
-    if (i == 0)
-        describe_file(page, to, problem);
+    if (!tl_json_has_str(problem, "job", "files") || (BOOKS & ~page->can) != 0)
+        return;
+    tl_json_set_str(to, "mended", "/money/dropped");
+    tl_json_set(to, "dropped", tl_json_bool(true));
+    describe_file(page, to, problem);
 }
