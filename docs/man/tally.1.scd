@@ -332,6 +332,11 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	The customer's details go to the vault, for all of the customer's open debts. Give the postal address, email
 	and phone together, or leave them all out for a known customer.
 
+*tally invoice change* NUMBER [options]
+	Change an invoice's PO number, description or PDF.
+
+	What you leave out stays, and an empty text is removed.
+
 *tally pay* NUMBER AMOUNT [--date DATE] [--ref REF]
 	Record a payment on an invoice or from a customer.
 
