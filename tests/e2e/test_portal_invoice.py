@@ -17,7 +17,7 @@ def portal_invoice(build, _):
         expect(api.send("PATCH", path, change).json["outcome"] == "recorded", "the change")
         expect(api.get(path, purpose="test")["po_number"] == "PO-77", "the API's PO number")
         expect(api.send("GET", path + "/pdf?purpose=test", status=200).raw == PDF, "the API's PDF")
-        server.client("billing", "read,submit").get(path, 403, purpose="test")
+        server.client("no-vault", "read,submit").get(path, 403, purpose="test")
         visitor = site.sign_in(number)
         visitor.get(visitor.debt).has("PO-77", "<b>Shelves", "Download the invoice")
         expect(visitor.get(f"{visitor.debt}/documents/1").raw == PDF, "the portal's PDF")
