@@ -103,6 +103,12 @@ static void credit_note(struct run *r, struct work *w, struct tl_movement entry)
     tl_adjusted_note(r, w, 0, over, &why);
 }
 
+static bool waives_own_fee(const struct run *r, const struct tl_body_adjustment *b)
+{
+    return tl_run_has(r, FIX_OWN_FEE) && b->reason == TL_ADJUST_WAIVER &&
+           b->bucket == TL_BUCKET_FEE && tl_bytes_eq(b->note, tl_bytes_str(TL_OWN_FEE_NOTE));
+}
+
 static void adjust(struct run *r, struct work *w, const struct tl_entry *e,
                    const struct tl_body_adjustment *b, enum tl_loss_kind loss)
 {
@@ -112,7 +118,7 @@ static void adjust(struct run *r, struct work *w, const struct tl_entry *e,
 
     if (amount < 0 && b->bucket == TL_BUCKET_PRINCIPAL)
         listed = tl_listed_would(r, w, e->value_date, amount);
-    if (amount < 0)
+    if (amount < 0 && !waives_own_fee(r, b))
         tl_listed_add(
             r, w,
             (struct tl_movement){e->value_date,

@@ -90,7 +90,8 @@ struct work {
     uint8_t disputed[TL_CASE_DISPUTES_MAX * 64u]; /* open disputes, encoded */
     uint8_t credits[TL_CREDITS_MAX * 16u];
     uint8_t listing[TL_MOVEMENTS_MAX * 16u + TL_LIST_ROWS_MAX * 56u];
-    uint8_t place[8]; /* the jurisdiction, after a move */
+    uint8_t place[8];                        /* the jurisdiction, after a move */
+    uint8_t policy_name[TL_POLICY_NAME_MAX]; /* after a move to another policy */
     uint8_t voided[TL_BUCKETS * 16u];
     uint8_t shifts[TL_DEAL_SHIFTS_MAX * 8u];
     uint8_t started[TL_STARTED_MAX * 32u];
@@ -318,6 +319,8 @@ enum fix {
     FIX_DAY_IS_OVER,   /* among several members, a day closes only when it is over */
     FIX_WORK_BOUND,    /* a case whose timers do not end is set aside */
     FIX_STARTED,       /* a deadline waits for a payment that was started in time */
+    FIX_OTHER_POLICY,  /* a case can move to another of its owner's policies */
+    FIX_OWN_FEE,       /* no list has to show the waiver of a fee that none has had */
     FIXES
 };
 

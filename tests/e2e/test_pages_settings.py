@@ -183,6 +183,10 @@ def schedule(acme, manager):
     expect(acme.node.ask("policy", "move", "--dry-run")["versions"] == [], "cases follow the old version")
     expect(dict(manager.get(SCHEDULE).form("Preview").pairs)["reminders"] == "3, 10, 20", "the form lacks the new days")
     page.submit("Preview the effect", 422, call="24").has("changed meanwhile")
+    for like, more in (("gentle", ()), ("no-reminders", ("--name", "Never", "--policy", "us-commercial"))):
+        expect(acme.node.ask("schedule", "add", like, *more)["state"] == "added", f"{like} was not added")
+    expect(acme.node.ask("schedule", "add", "gentle")["state"] == "unchanged", "it was added twice")
+    manager.get(f"{SCHEDULE}?policy=us-commercial:Never").has("No reminder goes out").submit("Preview the effect").has("nothing to save")
     by_hand = acme.home / "by-hand.yaml"
     by_hand.write_text(pathlib.Path(acme.node.dir, "policies/us-commercial.yaml").read_text().replace("version: 6", "version: 8")
                        .replace("offer_settlement: 90%", "offer_settlement: 95%"))

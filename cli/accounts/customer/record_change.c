@@ -8,6 +8,7 @@
 #include "client/person_zones.h"
 #include "result/emit.h"
 #include "workspace/follow.h"
+#include "workspace/schedule_moves.h"
 
 #include "tl/file.h"
 
@@ -456,6 +457,8 @@ enum tl_status tl_customer_change(struct tl_workspace *ws, const struct tl_custo
             tl_draft_find_parent(&c.draft, true);
         commit(&c);
     }
+    if (c.status == TL_OK && (change->group != NULL || change->parent != NULL))
+        tl_schedules_catch_up(ws);
     return finish(&c, moved, several, sink);
 }
 
@@ -503,6 +506,8 @@ enum tl_status tl_customers_assign(struct tl_workspace *ws,
         }
         c.status = tl_records_commit(c.w.records->db, why);
     }
+    if (c.status == TL_OK && request->group != NULL)
+        tl_schedules_catch_up(ws);
     tl_mem_free(found);
     return c.status == TL_OK ? emit_count(request->count, sink, why) : c.status;
 }

@@ -7,6 +7,7 @@
 #include "client/requests.h"
 #include "people/first_party.h"
 #include "records/address_token.h"
+#include "records/schedules.h"
 #include "report/report.h"
 #include "result/emit.h"
 #include "workspace/follow.h"
@@ -217,6 +218,8 @@ static const struct tl_column head[] = {
     DETAIL("country", "country"),
     DETAIL("language", "language"),
     TL_COLUMN("group", "group", TEXT),
+    TL_COLUMN("schedule", "schedule", TEXT),
+    TL_COLUMN("schedule_of", "whose schedule", WORD, .in = TL_IN_DATA),
     TL_COLUMN("staff", "login in charge", TEXT, .in = TL_IN_DATA),
     TL_COLUMN("staff_name", "in charge", TEXT),
     TL_COLUMN("parent_id", "parent's id", TEXT, .in = TL_IN_DATA),
@@ -261,6 +264,16 @@ static bool take_staff(void *row, const struct tl_db_row *found)
     return false;
 }
 
+static void set_schedule(struct tl_json *row, struct tl_records *records,
+                         const struct tl_customer_id *id)
+{
+    static const char *const whose[] = {"group", "customer", "parent", ""};
+    const struct tl_assigned followed = tl_schedule_of_customer(records, id);
+
+    tl_json_set_str(row, "schedule", followed.schedule);
+    set_text(row, "schedule_of", whose[followed.as]);
+}
+
 static void set_care(struct tl_json *row, struct tl_records *records,
                      const struct tl_customer_care *care)
 {
@@ -292,6 +305,7 @@ static struct tl_json *head_of(const struct tl_customer_draft *d, bool details)
     for (size_t i = 0; details && i < sizeof shown / sizeof shown[0]; i++)
         set_text(row, shown[i], tl_draft_text(d, shown[i]));
     set_care(row, d->records, &d->record.care);
+    set_schedule(row, d->records, &d->record.id);
     return row;
 }
 

@@ -288,6 +288,16 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_customer_assign,
          &tl_cmd_customer_remove,
      }},
+    {"schedules, fees and days off",
+     "cases",
+     {
+         &tl_cmd_schedule_list,
+         &tl_cmd_schedule_add,
+         &tl_cmd_schedule_assign,
+         &tl_cmd_fee_waive,
+         &tl_cmd_days_off,
+         &tl_cmd_days_off_set,
+     }},
     {"portfolio reports",
      "reports",
      {

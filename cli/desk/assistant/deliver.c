@@ -100,7 +100,7 @@ static enum tl_status check_leave(struct delivery *d, struct tl_why *why)
 {
     struct tl_pass *p = d->p;
     const enum tl_way way = d->message.way;
-    const struct tl_delay hours = tl_timing_hours(p, d->due, way, tl_now_s());
+    const struct tl_delay hours = tl_timing_clock(p, d->due, way, tl_now_s());
     struct tl_permission permission;
     enum tl_status status;
 

@@ -49,6 +49,7 @@ static const struct tl_sentence sentences[] = {
      "{owed_minor} owed[, {paid_minor} paid before]."},
     {"CHARGE", NULL, TL_TOPIC_MONEY, "Charge of {amount_minor} ({bucket})", "[Due on {due_on}.]"},
     {"FEE_ASSESSED", NULL, TL_TOPIC_MONEY, "{bucket} of {amount_minor} added", NULL},
+    {"ADJUSTMENT", "reason=waiver bucket=fee", TL_TOPIC_MONEY, "Fee waived: {amount_minor}", NULL},
     {"ADJUSTMENT", "reason=waiver note=write-off", TL_TOPIC_MONEY, "Written off: {amount_minor}",
      NULL},
     {"ADJUSTMENT", NULL, TL_TOPIC_MONEY, "Balance adjusted by {amount_minor}", "Reason: {reason}."},

@@ -35,6 +35,7 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("currency", "currency", CURRENCY),
     TL_COLUMN("net_minor", "balance", MONEY),
     TL_COLUMN("written_off_minor", "written off", MONEY),
+    TL_COLUMN("fee_minor", "fees owed", MONEY),
     TL_COLUMN("closed_on", "last closed day", DATE),
     TL_COLUMN("due_on", "due on", DATE),
     TL_COLUMN("days_past_due", "days past due", NUMBER),
@@ -152,6 +153,8 @@ static void set_money(const struct tl_timeline *t, struct tl_json *row)
     tl_json_set_int(row, "net_minor", tl_case_net(&t->c) + accrued(t));
     if (t->c.written_off_minor > 0 && !t->c.rest_forgiven)
         tl_json_set_int(row, "written_off_minor", t->c.written_off_minor);
+    if (t->c.fee_minor > 0 && !tl_case_ended(&t->c))
+        tl_json_set_int(row, "fee_minor", t->c.fee_minor);
     tl_report_set_date(row, "closed_on", t->book->closed_on);
     tl_report_set_date(row, "due_on", t->c.due_on);
     if (!tl_case_ended(&t->c) &&

@@ -157,6 +157,8 @@ extern const struct tl_operation tl_op_bank_inbox, tl_op_bank_entries, tl_op_ban
 extern const struct tl_operation tl_op_overpayments, tl_op_overpayment_refund;
 extern const struct tl_operation tl_op_months, tl_op_month_close, tl_op_month_reopen,
     tl_op_payments_file;
+extern const struct tl_operation tl_op_schedules, tl_op_schedule_add, tl_op_schedule_assign,
+    tl_op_days_off, tl_op_days_off_set, tl_op_fee_waive;
 extern const struct tl_operation tl_op_engagement, tl_op_engagements;
 extern const struct tl_operation tl_op_replies, tl_op_suggestion_accept, tl_op_reply_undo,
     tl_op_guessed_acts, tl_op_guessed_acts_undo, tl_op_guessed_acts_keep;

@@ -15,6 +15,7 @@
 #include "workspace/customer_holds.h"
 #include "workspace/inside.h"
 #include "workspace/map.h"
+#include "workspace/schedule_moves.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -277,6 +278,8 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     struct tl_import_result result;
     enum tl_status status = tl_workspace_client(job->ws, &plan.client, why);
 
+    if (status == TL_OK && plan.close_days)
+        status = tl_schedules_follow(job->ws, NULL, why);
     if (status == TL_OK)
         status = run_prepare(job, why);
     if (status == TL_OK)
@@ -303,6 +306,7 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     if (status == TL_OK) {
         if (plan.before_people == NULL) /* the first hold may have come meanwhile */
             tl_customer_holds_extend(job->ws);
+        tl_schedules_catch_up(job->ws);
         status = emit(job, &result, sink, why);
     } else {
         status = stopped(status, job->request->file, result.submitted.entries, why);

@@ -364,6 +364,9 @@ void tl_customer_record_erase(struct tl_records *records, const struct tl_custom
               "UPDATE customer_debt SET state = 1, revision = -1, seen = 0, behind = 0 WHERE"
               " customer = ?",
               &cell, 1);
+    if (tl_db_has(records->db, "schedule_follower")) /* schedules.h */
+        tl_db_put(records->db, "DELETE FROM schedule_follower WHERE kind = 1 AND who = ?", &cell,
+                  1);
 }
 
 /* A debt that names another person, or nobody, must not keep an erased person's record. */
@@ -401,6 +404,11 @@ void tl_customer_record_leave(struct tl_records *records, const struct tl_custom
 
     tl_db_put(records->db,
               "UPDATE customer_record SET parent = ? WHERE parent <> '' AND parent = ?", cells, 2);
+    if (tl_db_has(records->db, "schedule_follower"))
+        tl_db_put(records->db,
+                  "INSERT INTO schedule_follower SELECT kind, CAST(? AS TEXT), schedule FROM"
+                  " schedule_follower WHERE kind = 1 AND who = ? ON CONFLICT DO NOTHING",
+                  cells, 2);
     if (!tl_customer_has_debts(records, id))
         tl_db_put(records->db, "DELETE FROM customer_record WHERE id = ?", &cells[1], 1);
 }

@@ -123,6 +123,20 @@ static int64_t last_level(struct tl_outgoing *o, const struct tl_due *due)
         (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_int(due->due_on)}, 2, 0);
 }
 
+/* How many reminders the debt's own steps have asked for.  It is also named in those of others. */
+static int64_t own_reminders(struct tl_outgoing *o, const struct tl_due *due)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    char day[11];
+
+    tl_date_text(day, due->due_on != TL_DATE_NONE ? due->due_on : due->opened_on);
+    return tl_db_number(
+        o->book->db,
+        "SELECT count(DISTINCT date) FROM action WHERE case_id = ? AND kind ="
+        " 'reminder' AND date > ?",
+        (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_text(day)}, 2, 0);
+}
+
 /* Every debt that it asks for counts, so a new invoice does not soften the tone about an old one.
  * A step before the due date repeats the last tone: the late debts' own steps raise it. */
 static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row)
@@ -131,6 +145,8 @@ static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row
     const int64_t raise = first->kind != TL_DUE_PREDUE_REMINDER || first->late;
     int64_t level = 1;
 
+    if (first->gentle)
+        return level;
     if (first->debtor != 0)
         return joint_level(o, first);
     for (size_t i = 0; i < row->tolds && level < LEVELS; i++) {
@@ -139,7 +155,11 @@ static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row
 
         if (reminders > 0 && earlier(o, due, "demand") > 0)
             return LEVELS;
-        level = reminders + raise > level ? reminders + raise : level;
+        if (reminders + raise > level) {
+            const int64_t own = own_reminders(o, due);
+
+            level = own >= reminders + raise ? reminders + raise : own > level ? own : level;
+        }
         if (!raise && !row->told[i].coming && last_level(o, due) > level)
             level = last_level(o, due);
     }

@@ -122,7 +122,8 @@ static uint64_t people_due(const struct tl_pass *p)
     return people;
 }
 
-/* The usual volume is that of the busiest recent day, so a month's peak is not unusual. */
+/* The usual volume is that of the busiest recent day, so a month's peak is not unusual.  Nor is
+ * what holidays and days off have kept back. */
 static void check_volume(struct tl_pass *p)
 {
     const struct tl_cell days[] = {tl_cell_int(p->day - USUAL_DAYS), tl_cell_int(p->day)};
@@ -139,7 +140,7 @@ static void check_volume(struct tl_pass *p)
                                    " message WHERE day >= ? AND day < ? AND" TL_COUNTS
                                    " GROUP BY day) AS days",
                                    days, 2, 0);
-    if (usual > 0 && volume > usual * p->rules->surge)
+    if (usual > 0 && volume > usual * (p->rules->surge + tl_timing_days_missed(p)))
         hold(p,
              "about %" PRIu64 " messages are due today, and the busiest of the last %d days had"
              " %" PRIu64,

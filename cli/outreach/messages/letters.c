@@ -5,8 +5,10 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "book/money_waits.h"
+#include "book/policies.h"
 #include "book/table.h"
 #include "people/first_party.h"
+#include "settings/schedule_form.h"
 #include "workspace/inside.h"
 
 #include <string.h>
@@ -129,6 +131,32 @@ static uint64_t waivers_of(struct tl_casebook *book, const struct tl_cell *case_
     return WAIVERS_MASK & (uint64_t)tl_db_number(book->db, sql, case_id, 1, 0);
 }
 
+struct gentleness {
+    struct tl_casebook *book;
+    bool gentle;
+};
+
+static bool take_gentle(void *host, const struct tl_db_row *row)
+{
+    struct gentleness *g = host;
+    struct tl_case c;
+    const struct tl_policy *policy = tl_case_decode(&c, row->cell[0].bytes) == TL_OK
+                                         ? tl_book_policy_fetch(g->book, &c.policy)
+                                         : NULL;
+
+    g->gentle = policy != NULL && tl_schedule_is_gentle(policy);
+    return false;
+}
+
+static bool is_gentle(struct tl_casebook *book, const struct tl_cell *case_id)
+{
+    struct gentleness g = {book, false};
+
+    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0", case_id, 1,
+              &(struct tl_db_visitor){take_gentle, &g});
+    return g.gentle;
+}
+
 /* The debt that the letter is about also stands for its customer. */
 static void add_beside(struct standing *s, struct tl_records *records,
                        const struct tl_journal_row *letter, const struct tl_cell *case_id)
@@ -220,6 +248,9 @@ static bool compare_debt(void *host, const struct tl_db_row *row)
     if (c->news == NULL &&
         now.waivers != ((uint64_t)row->cell[3].number >> WAIVERS_AT & WAIVERS_MASK))
         c->news = "a step was waived";
+    if (c->news == NULL && strcmp(c->letter->step, "demand") == 0 &&
+        is_gentle(c->book, &row->cell[0]))
+        c->news = "the customer's schedule no longer has a demand";
     if (c->news == NULL && now.changes != (uint64_t)row->cell[3].number >> CHANGES_AT)
         c->news = "the name, the address or other personal data changed";
     c->replied = c->replied || tl_debt_has_reply(c->records, &row->cell[0]);

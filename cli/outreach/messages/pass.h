@@ -53,6 +53,7 @@ struct tl_pass {
     int32_t day; /* the open business day */
     struct tl_queued *queue;
     size_t queued;
+    const struct tl_policy *calendar; /* the first step's, for its holidays; or NULL */
     struct tl_outgoing outgoing[TL_ALL_WAYS];
     char hold[TL_REASON_TEXT]; /* why nothing more goes out */
     bool awaits_day; /* `hold` is only that yesterday is not over yet, which needs nobody */
@@ -107,6 +108,11 @@ TL_MUST_USE enum tl_status tl_pages_send(struct tl_pass *p, struct tl_why *why);
 /* timing.c.  Each gives a wait without a reason if the message may go. */
 struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *due, enum tl_way way,
                                 int64_t now_s);
+/* The same without holidays and days off, for an answer to someone who has just written. */
+struct tl_delay tl_timing_clock(const struct tl_pass *p, const struct tl_due *due, enum tl_way way,
+                                int64_t now_s);
+/* The sending days just before today that were holidays or days off. */
+uint32_t tl_timing_days_missed(const struct tl_pass *p);
 struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing_row *row,
                                const struct tl_journal_row *message);
 struct tl_delay tl_timing_follow_up(const struct tl_outgoing *o, const struct tl_outgoing_row *row);

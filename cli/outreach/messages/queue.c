@@ -4,6 +4,7 @@
 #include "base/fnv.h"
 #include "base/mem.h"
 #include "base/today.h"
+#include "book/policies.h"
 #include "book/table.h"
 #include "workspace/inside.h"
 
@@ -85,6 +86,8 @@ static bool take_step(void *host, const struct tl_db_row *row)
         add_key(l, tl_bytes(ties.key[i].b, TL_HASH_BYTES));
     add_key(l, row->cell[1].kind == TL_CELL_TEXT ? without_job(row->cell[1].bytes)
                                                  : row->cell[2].bytes);
+    if (p->calendar == NULL)
+        p->calendar = tl_book_policy_fetch(l->book, &c.policy);
     step.case_id = c.id;
     step.stamp = (int64_t)((c.last_leaf ^ p->request->stamp) & INT64_MAX);
     p->queue = tl_mem_grow(p->queue, &l->cap, p->queued + 1u, sizeof *p->queue);

@@ -9,6 +9,7 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 #include "workspace/outgoing_guard.h"
+#include "workspace/schedule_moves.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -101,6 +102,8 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
         status = p->request->helper->read(p, why);
     if (status == TL_OK && !p->request->dry_run)
         tl_customers_refresh(p->ws);
+    if (status == TL_OK && !p->request->dry_run)
+        status = tl_schedules_follow(p->ws, NULL, why);
     if (status == TL_OK && !p->request->dry_run)
         status = tl_letters_review(p->ws, p->records, why);
     if (status == TL_OK)

@@ -16,7 +16,7 @@
 
 const char *const *tl_setting_keys(enum tl_setting setting)
 {
-    static const char *const keys[][16] = {
+    static const char *const keys[][24] = {
         [TL_SETTING_FORM] = {NULL},
         [TL_SETTING_MAIL] = {"from", "smtp", "user", "password", "mailbox", "mailbox_user",
                              "mailbox_password"},
@@ -25,7 +25,7 @@ const char *const *tl_setting_keys(enum tl_setting setting)
         [TL_SETTING_SCHEDULE] = {"policy", "version", "remind_before_due", "reminders", "call",
                                  "demand", "demand_deadline", "follow_up_every", "minimum_balance",
                                  "handoff", "handoff_minimum", "agencies", "commission",
-                                 "charge_off"},
+                                 "charge_off", "fee_kind", "fee", "fee_grace", "new_name"},
         [TL_SETTING_TEST_EMAIL] = {"to"},
         [TL_SETTING_COUNT] = {NULL},
         [TL_SETTING_LOGIN] = {"login", "account", "client_id", "tenant", "client_password"},

@@ -6,12 +6,14 @@
 #include "tl/contact_cap.h"
 #include "tl/facets.h"
 #include "tl/policy.h"
+#include "tl/reg_f.h"
 
 #include "base/filed_number.h"
 #include "base/mem.h"
 #include "book/money_waits.h"
 #include "book/table.h"
 #include "records/labels.h"
+#include "settings/schedule_form.h"
 
 #include <string.h>
 
@@ -239,6 +241,17 @@ static void take_consents(const struct loading *l, struct tl_due *due, const str
                        (due->takes_voice || debtor->d.revoked_on == TL_DATE_NONE);
 }
 
+static void take_policy(const struct loading *l, struct tl_due *due, const struct tl_case *c)
+{
+    const struct tl_policy *policy =
+        l->list->outlook != NULL ? tl_outlook_of(l->list->outlook, c).policy : NULL;
+
+    if (policy == NULL)
+        return;
+    due->gentle = !due->agency && tl_schedule_is_gentle(policy);
+    due->holiday = tl_holiday_on(policy->holiday, policy->holiday_count, l->closed_on + 1, true);
+}
+
 static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_row *row)
 {
     struct tl_case c;
@@ -278,6 +291,7 @@ static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_
                   (!l->facets->used || l->facets->f.validation_on == TL_DATE_NONE);
     take_law(l, due, &c, &row->cell[2]);
     take_cap(l, due, &c);
+    take_policy(l, due, &c);
     return true;
 }
 

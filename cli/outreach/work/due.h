@@ -84,6 +84,8 @@ struct tl_due {
     int64_t credit_minor;         /* the customer's, on this case */
     uint8_t owner;                /* member index */
     uint32_t demand_days;         /* by its policy; 0: that sets none */
+    bool gentle;                  /* on a schedule without a demand; both need the outlook */
+    bool holiday;                 /* the open day is one, by its policy */
     int16_t place[TL_PLACES_MAX]; /* clocks where the debtor may be (tl/zones.h) */
     uint32_t places;
     int32_t quiet_from_min; /* of the day, when he is not to be called; none when both are equal */

@@ -10,6 +10,7 @@
 #include "result/emit.h"
 #include "workspace/inside.h"
 #include "workspace/outgoing_guard.h"
+#include "workspace/schedule_moves.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -70,6 +71,8 @@ static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, stru
         status = tl_workspace_may_send(ws, why);
     if (status == TL_OK && !o->preview)
         tl_customers_refresh(ws);
+    if (status == TL_OK && !o->preview)
+        status = tl_schedules_follow(ws, NULL, why);
     if (status == TL_OK)
         status = tl_outgoing_open(o, ws, why);
     if (status != TL_OK)

@@ -11,6 +11,7 @@
 #include "result/result_hash.h"
 #include "workspace/customer_holds.h"
 #include "workspace/follow.h"
+#include "workspace/schedule_moves.h"
 
 #include "tl/loss.h"
 
@@ -312,6 +313,7 @@ enum tl_status tl_reconcile_apply(struct tl_reconcile *plan, struct tl_why *why)
     tl_inform(tl_workspace_listener(plan->ws), NULL,
               "recorded as run %" PRId64 ": %" PRIu64 " entries, %" PRIu64 " names and addresses",
               plan->run.number, plan->entries, plan->people);
+    tl_schedules_catch_up(plan->ws);
     tl_bank_follow_list(plan->ws, plan->run.list_on);
     return verdict(plan);
 }

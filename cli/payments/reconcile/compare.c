@@ -2,6 +2,7 @@
 #include "plan.h"
 
 #include "base/words.h"
+#include "book/table.h"
 #include "workspace/same_payment.h"
 
 #include "tl/loss.h"
@@ -56,7 +57,21 @@ static bool is_other_invoice(const struct tl_reconcile *r, const struct tl_list_
                          tl_bytes_str(tl_list_customer_key(&r->list.customers[item->customer])));
 }
 
-static const char *protection_of(const struct tl_case *c)
+/* The owner switched them on, knowing that the lists lack them. */
+static bool has_only_late_fees(const struct tl_reconcile *r, const struct tl_case *c)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    return c->fees > 0 && c->interest_charged_minor == 0 && c->segments.count == 0 &&
+           tl_listing_sums(c).own_minor > 0 &&
+           tl_listing_sums(c).own_minor <= c->fee_charged_minor &&
+           tl_db_number(r->book->db,
+                        "SELECT 1 FROM leaf WHERE case_id = ? AND rule LIKE 'commercial.late-fee-%'"
+                        " LIMIT 1",
+                        (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1, 0) != 0;
+}
+
+static const char *protection_of(const struct tl_reconcile *r, const struct tl_case *c)
 {
     if (c->placement != TL_PLACEMENT_NONE)
         return "placed";
@@ -64,7 +79,7 @@ static const char *protection_of(const struct tl_case *c)
         return "disputed";
     if (c->legal == TL_LEGAL_FILED || c->legal == TL_LEGAL_JUDGED)
         return "in court";
-    return tl_listing_sums(c).own_minor != 0 ? "own charges" : NULL;
+    return tl_listing_sums(c).own_minor != 0 && !has_only_late_fees(r, c) ? "own charges" : NULL;
 }
 
 static enum tl_change_kind kind_of(const struct tl_list_debt *debt,
@@ -80,7 +95,8 @@ static enum tl_change_kind kind_of(const struct tl_list_debt *debt,
                                                                         : TL_CHANGE_GONE;
 }
 
-static struct tl_difference difference_by(const struct tl_list_debt *debt, const struct tl_case *c,
+static struct tl_difference difference_by(const struct tl_reconcile *r,
+                                          const struct tl_list_debt *debt, const struct tl_case *c,
                                           const struct tl_listing_plan *plan)
 {
     struct tl_difference d = debt->difference;
@@ -99,7 +115,7 @@ static struct tl_difference difference_by(const struct tl_list_debt *debt, const
     d.change_minor = plan->change_minor;
     d.due_moves = plan->due_moves;
     if (d.kind < TL_CHANGE_CAUGHT_UP)
-        d.protection = protection_of(c);
+        d.protection = protection_of(r, c);
     return d;
 }
 
@@ -144,7 +160,7 @@ static void mark_ahead(struct tl_reconcile *r, struct tl_list_debt *debt, const 
             row.complete_on = lagged;
             plan = tl_listing_plan(c, r->run.list_on, row);
         }
-        mark.shown = difference_by(debt, c, &plan);
+        mark.shown = difference_by(r, debt, c, &plan);
         mark.shown.reopens = plan.change_minor > change;
         tl_list_mark_add(r, mark);
         mark.after_on = mark.on;
@@ -230,7 +246,7 @@ static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     if (d->later_by == 0 && !is_other_invoice(r, debt, c))
         mark(r, debt, c);
     plan = tl_listing_plan(c, r->run.list_on + d->later_by, row);
-    *d = difference_by(debt, c, &plan);
+    *d = difference_by(r, debt, c, &plan);
     tl_list_write_off_find(r, debt, c, &plan);
     d->unbooked_minor = unbooked_after(c, &plan);
     d->reopens = plan.body.complete_on != TL_DATE_NONE && plan.change_minor > 0;
@@ -294,7 +310,7 @@ static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const str
     if (d->kind >= TL_CHANGE_CAUGHT_UP)
         return;
     d->foreign = is_other_invoice(r, debt, c);
-    d->protection = d->foreign ? "another customer and date" : protection_of(c);
+    d->protection = d->foreign ? "another customer and date" : protection_of(r, c);
 }
 
 static void compare(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)

@@ -5,6 +5,7 @@
 #include "base/words.h"
 #include "records/labels.h"
 #include "records/links.h"
+#include "records/schedules.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -131,7 +132,8 @@ static void take_facts(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     debt->exists = !c->undone && c->owner == r->self;
     debt->open = debt->exists && tl_listing_follows(c) && tl_case_net(c) != 0;
     debt->has_terms = c->debt_class == r->debt_class &&
-                      tl_bytes_eq(c->policy_name, tl_bytes_str(r->terms.policy));
+                      tl_bytes_eq(tl_policy_family(c->policy_name),
+                                  tl_policy_family(tl_bytes_str(r->terms.policy)));
     debt->is_credit = c->principal_charged_minor == 0 && c->due_on == TL_DATE_NONE;
     debt->currency = c->currency;
     debt->opened_leaf = c->opened_leaf;

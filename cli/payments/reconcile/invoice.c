@@ -14,6 +14,7 @@
 #include "vault/invoice_fields.h"
 #include "workspace/follow.h"
 #include "workspace/locks.h"
+#include "workspace/schedule_moves.h"
 
 #include <string.h>
 
@@ -248,6 +249,8 @@ static bool record(struct invoicing *v)
         a->status = fields_store(v, a->why);
     if (a->status == TL_OK && opened)
         warn_of_address(v);
+    if (a->status == TL_OK && opened)
+        tl_schedules_catch_up(a->ws);
     return opened;
 }
 

@@ -17,6 +17,8 @@
 
 /* A waiver of principal with this note is a write-off. */
 #define TL_WRITE_OFF_NOTE "write-off"
+/* A waiver of a fee with this note is no movement (tl/listing.h): the lists never had the fee. */
+#define TL_OWN_FEE_NOTE "unlisted fee"
 
 /* Rules of BALANCE_ADJUSTED: a write-off is smaller or larger than its entry said; the debt rises
  * by what a payment recovers, or falls again with that payment's reversal. */

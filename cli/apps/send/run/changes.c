@@ -303,6 +303,7 @@ static void move_see(void *host, const char *list, const struct tl_json *row)
 static enum tl_status cases_move(struct changing *c, const char *policy, struct tl_why *why)
 {
     struct tl_run_words words = tl_run_words_of("policy move --yes");
+    const char *whose = strchr(policy, ':') != NULL ? "of its customers " : "";
     struct moves m = {.moved = 0};
     struct tl_run_result *result;
     enum tl_status status = TL_OK;
@@ -317,10 +318,10 @@ static enum tl_status cases_move(struct changing *c, const char *policy, struct 
     }
     tl_result_free(result);
     if (m.moved == 0)
-        tl_run_append(c->outcome, "New debts now follow it.");
+        tl_run_append(c->outcome, "New debts %snow follow it.", whose);
     else
-        tl_run_append(c->outcome, "New debts and %" PRId64 " open debt%s now follow it.", m.moved,
-                      tl_run_plural(m.moved));
+        tl_run_append(c->outcome, "New debts %sand %" PRId64 " open debt%s now follow it.", whose,
+                      m.moved, tl_run_plural(m.moved));
     if (m.denied > 0)
         tl_run_append(c->outcome, " The old schedule stays for %" PRId64 ": %s.", m.denied,
                       m.reason);
@@ -341,7 +342,7 @@ static enum tl_status schedule_change(struct changing *c, const struct tl_settin
     if (status == TL_OK && !published)
         status = tl_why_wrap(why, tl_policy_send(ws->client, policy, &counts, why),
                              "the ledger did not accept the schedule");
-    if (status == TL_OK)
+    if (status == TL_OK && policy->version > 1) /* no debt follows a first version yet */
         status = tl_why_wrap(why, cases_move(c, policy->name, why),
                              "new debts follow the new schedule, but open debts were not moved");
     tl_mem_free(policy);

@@ -49,6 +49,11 @@ static const struct tl_route routes[] = {
     ROUTE(POST, "/v1/customers/{customer}/contacts", customers, tl_op_customer_contact, 0),
     ROUTE(POST, "/v1/customer-assignments", customers, tl_op_customers_assign, 0),
     ROUTE(POST, "/v1/customer-removals", customers, tl_op_customer_remove, 0),
+    ROUTE(GET, "/v1/schedules", customers, tl_op_schedules, 0),
+    ROUTE(POST, "/v1/schedules", customers, tl_op_schedule_add, 0),
+    ROUTE(POST, "/v1/schedule-assignments", customers, tl_op_schedule_assign, 0),
+    ROUTE(GET, "/v1/days-off", customers, tl_op_days_off, 0),
+    ROUTE(POST, "/v1/days-off", customers, tl_op_days_off_set, 0),
 
     ROUTE(GET, "/v1/cases", cases, tl_op_cases, PAGED),
     ROUTE(GET, "/v1/cases/{case}", cases, tl_op_case, 0),
@@ -69,6 +74,7 @@ static const struct tl_route routes[] = {
     ROUTE(POST, "/v1/voids", money, tl_op_void, 0),
     ROUTE(POST, "/v1/write-offs", money, tl_op_write_off, 0),
     ROUTE(POST, "/v1/write-off-undos", money, tl_op_write_off_undo, 0),
+    ROUTE(POST, "/v1/fee-waivers", money, tl_op_fee_waive, 0),
 
     ROUTE(POST, "/v1/due-dates", terms, tl_op_due_date, 0),
     ROUTE(POST, "/v1/promises", terms, tl_op_promise, 0),

@@ -83,6 +83,8 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/settings/save/*", "/help/staff/settings"},
     {"/settings/test/*", "/help/staff/settings"},
     {"/settings/schedule", "/help/staff/settings#change-the-schedule"},
+    {"/settings/schedule/*", "/help/staff/settings#give-customers-their-own-schedule"},
+    {"/settings/days-off", "/help/staff/settings#take-days-off"},
     {"/settings/templates*", "/help/staff/settings#change-a-messages-wording"},
     {"/settings/rules", "/help/staff/settings#adopt-newer-rules"},
     {"/settings/members", "/help/staff/settings#name-the-members"},

@@ -164,5 +164,13 @@ void tl_customer_record_add(struct tl_page *page, const struct tl_json *record)
         tl_json_set(page->data, "remove", tl_say("%s/remove", path));
     add_facts(view, record, personal);
     add_jobs(page->data, tl_json_get(record, "jobs"), personal);
+    tl_row_copy(view, record, "schedule");
+    if (tl_json_has_str(record, "schedule_of", "group") ||
+        tl_json_has_str(record, "schedule_of", "parent"))
+        tl_json_set(view, "schedule_of", tl_json_keep(tl_json_get(record, "schedule_of")));
+    if ((page->can & TL_CAN_MANAGE) != 0)
+        tl_json_set(
+            view, "change_schedule",
+            TL_LINK("/settings/schedule/assign", "customer", tl_json_get_str(record, "id")));
     tl_json_set(page->data, "record", view);
 }

@@ -115,6 +115,9 @@ static const struct tl_form_field write_off_fields[] = {
     RARE_DATE("Written off on"),
     END};
 
+static const struct tl_form_field waiver_fields[] = {
+    {"amount_minor", "Amount", .note = "Leave it empty for all fees that are owed."}, END};
+
 static const struct tl_form_field write_off_undo_fields[] = {END};
 
 static const struct tl_form_field apply_fields[] = {
@@ -335,6 +338,11 @@ const struct tl_case_form tl_case_forms[] = {
      .button = "Save due date", .done = "The due date is changed.", .fields = due_date_fields,
      .operation = &tl_op_due_date, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
      .is = TL_IS_OPEN | TL_IS_OWNED},
+    {"waive-fee", "Waive the fee",
+     .about = "The fee is no longer owed. A monthly fee is charged again on its next date.",
+     .button = "Waive fee", .done = "The fee is waived.", .fields = waiver_fields,
+     .operation = &tl_op_fee_waive, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
+     .is = TL_IS_OWNED | TL_IS_CHARGED_A_FEE},
     {"write-off", "Write off",
      .about = "The amount becomes a loss, and nobody is asked for it again.", .button = "Write off",
      .done = "The write-off is recorded.", .fields = write_off_fields,

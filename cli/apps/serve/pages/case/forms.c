@@ -34,6 +34,7 @@ static const char *obstacle_of(const struct tl_case_form *form, const struct tl_
         {TL_IS_CONSUMERS, tl_json_get_bool(s, "consumer"), "This is only for a consumer's debt."},
         {TL_IS_PAID_ON, tl_json_count(tl_json_get(s, "payments")) > 0, "This case has no payment."},
         {TL_IS_IN_CREDIT, tl_json_get_int(s, "net_minor") < 0, "This case has no credit."},
+        {TL_IS_CHARGED_A_FEE, tl_json_get_int(s, "fee_minor") > 0, "No fee is owed."},
         {TL_IS_WRITTEN_OFF, tl_json_get_int(s, "written_off_minor") > 0, "Nothing is written off."},
         {TL_IS_ONE_OF_SEVERAL, tl_json_get_int(s, "cases") > 1, "The customer has no other case."},
         {TL_IS_DISPUTED, has_flag(s, "dispute"), "No dispute is open."},

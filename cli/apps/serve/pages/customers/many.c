@@ -3,6 +3,8 @@
 
 #include "web/fields.h"
 
+#include "tl/settings.h"
+
 #include <string.h>
 
 /* ---- the actions ---- */
@@ -22,6 +24,8 @@ static const struct tl_form_field group_fields[] = {
     {.name = NULL}};
 static const struct tl_form_field staff_fields[] = {
     {"new_staff", "Person in charge", .param = "staff", .look = TL_INPUT_OFFERED}, {.name = NULL}};
+static const struct tl_form_field schedule_fields[] = {
+    {"new_schedule", "Schedule", .param = "schedule", .look = TL_INPUT_OFFERED}, {.name = NULL}};
 
 static const struct action {
     const char *key;
@@ -39,6 +43,8 @@ static const struct action {
                 &tl_op_hold_release, release_fields, NULL, TL_CAN_DECIDE},
                {"group", "Set the group", "A customer is in one group at a time.", "Saved",
                 &tl_op_customers_assign, group_fields, "group", TL_CAN_COLLECT},
+               {"schedule", "Set the schedule", "Their open and later invoices follow it.", "Saved",
+                &tl_op_schedule_assign, schedule_fields, NULL, TL_CAN_MANAGE},
                {"staff", "Set the person in charge", "It replaces the person who is in charge now.",
                 "Saved", &tl_op_customers_assign, staff_fields, "staff", TL_CAN_COLLECT}};
 #define ACTIONS (sizeof actions / sizeof actions[0])
@@ -86,6 +92,27 @@ static void choose_fields(struct many *m)
     (void)tl_form_fields(&m->fields, m->action->operation, m->action->fields, without);
 }
 
+static struct tl_json *schedule_choices(struct tl_page *page)
+{
+    struct tl_json *choices = tl_json_array();
+    struct tl_json *seen = tl_json_object();
+    struct tl_json *all = NULL;
+    struct tl_why why = {0};
+
+    if (tl_schedules_list(page->ws, &all, &why) != TL_OK)
+        tl_page_warn(page, "%s", why.text);
+    for (size_t i = 0; i < tl_json_count(all); i++) {
+        const char *name = tl_json_get_str(tl_json_at(all, i), "schedule");
+
+        if (tl_json_get(seen, name) == NULL)
+            add_choice(choices, name, name);
+        tl_json_set(seen, name, tl_json_bool(true));
+    }
+    tl_json_free(all);
+    tl_json_free(seen);
+    return choices;
+}
+
 static struct tl_json *offered_of(struct tl_page *page)
 {
     struct tl_json *offered = tl_json_object();
@@ -114,6 +141,8 @@ static void ask(struct many *m, const char *invalid)
 
     for (size_t i = 0; i < tl_json_count(m->rows); i++)
         tl_json_add(chosen, tl_customers_who(m->page, tl_json_at(m->rows, i)));
+    if (m->action->operation == &tl_op_schedule_assign)
+        tl_json_set(offered, "new_schedule", schedule_choices(m->page));
     tl_json_set(data, "chosen", chosen);
     tl_json_set_str(data, "action", m->action->key);
     tl_json_set_str(data, "about", m->action->about);

@@ -59,6 +59,14 @@ void tl_mode_post(struct tl_page *page);
 
 void tl_schedule_page(struct tl_page *page);
 void tl_schedule_post(struct tl_page *page);
+/* Shows a preview (tl/settings.h).  Its form posts the values that `keys` names to `action`. */
+void tl_effect_show(struct tl_page *page, const struct tl_json *effect, const char *action,
+                    const char *const *keys);
+void tl_followers_page(struct tl_page *page);
+void tl_assign_page(struct tl_page *page);
+void tl_assign_post(struct tl_page *page);
+void tl_days_off_page(struct tl_page *page);
+void tl_days_off_post(struct tl_page *page);
 
 void tl_templates_page(struct tl_page *page);
 void tl_template_page(struct tl_page *page);
