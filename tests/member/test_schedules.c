@@ -1,8 +1,6 @@
 /* Schedules for groups and customers, late fees, and days without messages. */
 #include "sending.h"
 
-#include <stdlib.h>
-
 #define QUIET "max_age: {list: 0}\nletters: {folder: letters, format: csv, mailed: confirm}\n"
 #define STANDARD_STEPS                                                                             \
     "remind_before_due: 7\nreminders: [5, 15]\ncall: none\ndemand: 35\ndemand_deadline: 14\n"      \
@@ -59,8 +57,6 @@ static const char *work(void)
 
 static void debts_follow_their_customer_by_every_route(void **state)
 {
-    long run;
-
     (void)state;
     start();
     for (int n = 1; n <= 4; n++)
@@ -87,9 +83,8 @@ static void debts_follow_their_customer_by_every_route(void **state)
     /* A list whose new invoice has moved can still be undone. */
     invoice(7, .customer = 1);
     load();
-    run = strtol(strstr(said(), "as run ") + strlen("as run "), NULL, 10);
     has(schedules(), "INV-7:Gentle");
-    tally("import undo %ld --yes", run);
+    tally("reconcile undo 3 --yes");
     lacks(schedules(), "INV-7");
 
     has(text(tally_exits(ANY_EXIT, "schedule assign Firm K1"), ""), "no schedule 'Firm'");
@@ -238,7 +233,7 @@ static void messages_wait_for_holidays_and_days_off(void **state)
     tally("days-off set 2070-06-23 2070-06-27");
     same(list(at(tally("days-off set 2070-06-26 --remove"), "days_off"), "from_on until_on"),
          "2070-06-23 2070-06-25; 2070-06-27 2070-06-27");
-    has(text(tally_exits(ANY_EXIT, "days-off set 2069-06-23"), ""), "is over");
+    has(text(tally_exits(ANY_EXIT, "days-off set 2069-06-23"), ""), "in the past");
     morning(17, 10); /* Juneteenth */
     none(pass(0, ""));
     has(why_unsent(1), "holiday");

@@ -149,7 +149,7 @@ static enum tl_status range_check(const int32_t range[2], struct tl_why *why)
     if (range[1] < range[0])
         return tl_why_field(why, TL_ERR_USAGE, "until", "the last day is before the first");
     if (range[1] < tl_today())
-        return tl_why_field(why, TL_ERR_USAGE, "from", "that day is over; check the year");
+        return tl_why_field(why, TL_ERR_USAGE, "from", "that date is in the past; check the year");
     if (range[1] - range[0] >= YEAR_DAYS || range[1] > tl_today() + AHEAD_DAYS)
         return tl_why_field(why, TL_ERR_USAGE, "until",
                             "days off last at most a year, and end within five; check the year");
