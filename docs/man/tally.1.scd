@@ -1157,6 +1157,37 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	A file of customers does not bring it back, but a new invoice does.
 
+## SCHEDULES, FEES AND DAYS OFF
+
+*tally schedule list*
+	List the schedules, and who follows which.
+
+*tally schedule add* LIKE [--name NAME]
+	Add a schedule for groups or customers.
+
+	LIKE is gentle, no-reminders or standard. A gentle schedule never has a demand or an agency. The daily routine
+	publishes it, and the Settings page changes its days.
+
+*tally schedule assign* SCHEDULE [CUSTOMER...] [--group GROUP]
+	Give a group or customers a schedule.
+
+	Open and later invoices follow it, without repeating a step. A customer's own schedule goes before its
+	group's. An empty SCHEDULE removes it.
+
+*tally fee waive* INVOICE [AMOUNT]
+	Waive an invoice's fees.
+
+	A monthly fee is charged again on its next date.
+
+*tally days-off*
+	List the coming days off and holidays.
+
+*tally days-off set* FROM [UNTIL] [--remove]
+	Add or remove days without automatic messages.
+
+	What falls due goes out on the next business day. Notices that the law dates, and answers to replies, do not
+	wait.
+
 ## PORTFOLIO REPORTS
 
 *tally report* NAME [--ledger PATH] [--height N] [--since DATE] [--until DATE]

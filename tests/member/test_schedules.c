@@ -84,8 +84,17 @@ static void debts_follow_their_customer_by_every_route(void **state)
     invoice(7, .customer = 1);
     load();
     has(schedules(), "INV-7:Gentle");
-    tally("reconcile undo 3 --yes");
-    lacks(schedules(), "INV-7");
+    same_number(number(tally("reconcile undo 3 --yes"), "reversed"), 1);
+    tally("import %s --map %s",
+          write_file("debts.csv", format("invoice,customer,day\nINV-8,K1,%s\n", today())),
+          write_file(
+              "debts.yaml",
+              "{format: 1, name: debts, case: {column: invoice}, date: {column: day},\n"
+              " ref: \"{invoice}\", event: row, money: minor, calendar: none,\n"
+              " vault: {customer_number: {column: customer}},\n"
+              " events: {row: [{entry: AGREEMENT, body: {policy: us-commercial, currency:"
+              " 840,\n debt_class: commercial, principal_minor: 900, due_on: 2070-06-20}}]}}"));
+    has(schedules(), "INV-8:Gentle");
 
     has(text(tally_exits(ANY_EXIT, "schedule assign Firm K1"), ""), "no schedule 'Firm'");
     has(text(tally_exits(ANY_EXIT, "schedule assign Gentle --group Bars"), ""), "in that group");
