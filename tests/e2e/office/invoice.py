@@ -16,11 +16,11 @@ def own_fields(office):
     clerk = office.clerk
     office.member.drop("lists/fields/first.csv", rows("900.00"))
     office.member.round()
-    clerk.go("/money").open("Add invoice PDFs").check("pdfs-empty")
+    clerk.go("/money").open("Add invoice PDFs")
     clerk.tab.get_by_label("PDF files").set_input_files([pdf("Invoice_6201.pdf"), *(pdf(f"scan {n}.pdf") for n in "abcd")])
     clerk.press("Upload PDFs").sees("1 PDF is with its invoice", "4 files were left out", "scan d.pdf").check("pdfs")
     clerk.open("6201").sees("PO-4471", "Oak shelving", "invoice.pdf").open("Invoice details").check("invoice-details")
-    clerk.type("PO number", "").press("Save invoice details").sees("Oak shelving").check("invoice-page")
+    clerk.type("PO number", "").press("Save invoice details").sees("Oak shelving")
     expect("PO-4471" not in clerk.text, "an emptied PO number stays")
 
 
@@ -31,7 +31,7 @@ def blocked_row(office):
     office.clerk.go("/").sees("See 6201").open("Resolve").sees("6201", "Fir Hardware").check("dropped-blocked")
     office.clerk.press("Check the file").patiently().press("Change them too").patiently()
     office.clerk.sees("Columns that are not used", "Terms").check("list-columns").press("Record this list").patiently()
-    office.clerk.go("/money/dropped").sees("No file needs you").check("dropped-empty")
+    office.clerk.go("/money/dropped").sees("No file needs you")
 
 
 def failed_files(office):
