@@ -50,7 +50,7 @@ static enum tl_status texts_read(struct tl_workspace *ws, const struct tl_id *id
 enum tl_status tl_invoice_details(struct tl_workspace *ws, const struct tl_case_name *name,
                                   const char *purpose, struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_invoice_pdf pdf;
+    struct tl_invoice_pdf pdf = {0};
     struct tl_json *row;
     struct tl_id id;
     enum tl_status status =
@@ -74,7 +74,7 @@ enum tl_status tl_invoice_details(struct tl_workspace *ws, const struct tl_case_
 enum tl_status tl_invoice_pdf(struct tl_workspace *ws, const struct tl_case_name *name,
                               const char *purpose, FILE *to, struct tl_why *why)
 {
-    struct tl_invoice_pdf pdf;
+    struct tl_invoice_pdf pdf = {0};
     struct tl_id id;
     const enum tl_status status = find(ws, name, &id, &pdf, why);
 
