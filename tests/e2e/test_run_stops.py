@@ -18,7 +18,7 @@ def alerts(m, day, hour=10):
     m.go(day, hour)
     m.round()
     mine = [one for one in m.server.messages[before:] if one.recipients == [OWNER]]
-    for text in map(text_of, mine):
+    for text in (text_of(one).replace("\r", "") for one in mine):
         expect("tally " not in text, f"an email names a command: {text}")
         expect(all("http://" in line or line == "nothing" for line in re.findall(r"(?m)^- (.*(?:\n  .*)*)", text)), f"a line has no link: {text}")
     return [(one.parsed["Subject"], " ".join(text_of(one).split())) for one in mine if "Collections at" not in one.parsed["Subject"]]

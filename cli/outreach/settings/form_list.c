@@ -127,7 +127,8 @@ static const struct tl_setting_field provider[] = {
 
 static const struct tl_setting_field alerts[] = {
     {"run.staff", TL_ENTER_ADDRESSES, "Who gets them", .list = true,
-     .note = "Up to 16 email addresses. If it is empty, the first admin gets them."},
+     .note = "Up to 16 email addresses. If it is empty, the first admin who signs in with one "
+             "gets them."},
     {"run.summary_hour", TL_ENTER_NUMBER, "Hour of the summary", .preset = "9", RANGE(0, 23),
      .note = HOUR},
     {.key = NULL}};

@@ -106,6 +106,9 @@ static void forms_keep(const struct tl_round *round, const struct tl_yaml *porta
         values = form_copy(form, &round->settings->fields.doc, portal);
         if (strcmp(form->name, "sender") == 0)
             letterhead_add(values, round);
+        if (strcmp(form->name, "alerts") == 0)
+            tl_json_set(values, "_nobody",
+                        tl_json_bool(round->plan->staff_named && round->plan->staff_count == 0));
         tl_json_set(copy, form->name, values);
     }
     tl_settings_copy_keep(round->records, TL_COPY_FORMS, copy);

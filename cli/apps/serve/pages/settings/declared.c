@@ -60,7 +60,10 @@ static bool alerts_set(struct tl_page *page, const struct tl_json *shown)
     const char *staff = tl_json_get_str(values, "staff");
 
     tl_json_set_str(alerts, "to",
-                    staff[0] == '\0' && tl_alerts_default(page->ws, address) ? address : staff);
+                    staff[0] == '\0' && !tl_json_get_bool(values, "_nobody") &&
+                            tl_alerts_default(page->ws, address)
+                        ? address
+                        : staff);
     tl_json_set(alerts, "by_email", tl_json_bool(!tl_json_has_str(shown, "from", "")));
     tl_json_set(page->data, "alerts", alerts);
     tl_json_free(values);
