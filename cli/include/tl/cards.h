@@ -23,14 +23,13 @@ struct tl_yaml_node;
 /* Any number of threads may share one. */
 struct tl_processor;
 
-/* tl_processor_read reads the map `cards` under `root` (docs/reference/settings.md), and checks
- * that its secrets can be read.  NULL: there is no such map, or `fields` has the failure. */
-struct tl_processor *tl_processor_read(struct tl_fields *fields, const struct tl_yaml_node *root);
-/* The same without that check, for a caller that holds some secrets, or cannot read them. */
+/* tl_processor_parse reads the map `cards` under `root` (docs/reference/settings.md), and no
+ * secret. NULL: there is no such map, or `fields` has the failure. */
 struct tl_processor *tl_processor_parse(struct tl_fields *fields, const struct tl_yaml_node *root);
 /* tl_processor_hold copies a secret, which then stands for the file of that name beside the
  * settings.  Call it before other threads have the processor. */
 void tl_processor_hold(struct tl_processor *processor, const char *name, const char *secret);
+/* tl_processor_check fails unless all its secrets can be read. */
 TL_MUST_USE enum tl_status tl_processor_check(const struct tl_processor *p, struct tl_why *why);
 /* It fails if the key is unreadable or malformed, and asks no server. */
 TL_MUST_USE enum tl_status tl_processor_is_live(const struct tl_processor *processor, bool *live,

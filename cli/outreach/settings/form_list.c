@@ -271,7 +271,7 @@ const struct tl_setting_form tl_setting_forms[] = {
     {"times", "limits", "When messages go out", times, .button = "Save times"},
     {"ages", "limits", "When sending stops", ages, .button = "Save days",
      .about = "Without fresh files, customers who have paid could get a reminder. So sending "
-              "stops, and you are told two working days before. 0 never stops it."},
+              "stops, and you get a warning two working days before. 0 never stops it."},
     {"limits", "limits", "How many", limits, .button = "Save limits"},
     {"email", "channels", "Email", email, .button = "Save email settings", .admin = true,
      .needs = "email.from", .lacking = "First connect a mail server, under Sending."},

@@ -142,18 +142,6 @@ struct tl_processor *tl_processor_parse(struct tl_fields *fields, const struct t
     return NULL;
 }
 
-struct tl_processor *tl_processor_read(struct tl_fields *fields, const struct tl_yaml_node *root)
-{
-    struct tl_processor *p = tl_processor_parse(fields, root);
-    struct tl_why why = {0};
-
-    if (p == NULL || tl_processor_check(p, &why) == TL_OK)
-        return p;
-    tl_fields_fail(fields, tl_yaml_get(root, "cards"), "%s", why.text);
-    tl_processor_free(p);
-    return NULL;
-}
-
 const char *tl_processor_pages(const struct tl_processor *processor)
 {
     return processor->pages;

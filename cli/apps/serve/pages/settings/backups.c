@@ -5,23 +5,6 @@
 
 #define HERE "/settings/backups"
 
-bool tl_backups_set(struct tl_page *page)
-{
-    struct tl_json *shown = NULL;
-    struct tl_why why = {0};
-    const enum tl_status status = tl_backups_show(page->ws, &shown, &why);
-
-    if (status != TL_OK)
-        return tl_page_fail(page, status, &why);
-    if (tl_json_get(shown, "made_s") != NULL)
-        tl_json_set(shown, "made", tl_say_time(tl_json_get_int(shown, "made_s")));
-    if (tl_json_get(shown, "trouble") != NULL)
-        tl_json_set(shown, "trouble", tl_say_sentence(tl_json_get_str(shown, "trouble")));
-    tl_json_set(page->data, "backups", shown);
-    return tl_last_change_set(page, "last_backup", TL_SETTING_TASK,
-                              tl_json_get_bool(shown, "on") ? "backup" : "backup-key");
-}
-
 /* Nothing is stored: the key counts only once the person shows that they have kept the file. */
 void tl_backup_key_post(struct tl_page *page)
 {
@@ -58,7 +41,7 @@ void tl_backup_now_post(struct tl_page *page)
         tl_declared_show(page, "backups");
 }
 
-void tl_backup_download(struct tl_page *page)
+static void download(struct tl_page *page)
 {
     struct tl_json *shown = NULL;
     struct tl_why why = {0};
@@ -74,4 +57,12 @@ void tl_backup_download(struct tl_page *page)
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);
     tl_json_free(shown);
+}
+
+void tl_backups_page(struct tl_page *page)
+{
+    if (tl_page_value(page, "download") != NULL)
+        download(page);
+    else
+        tl_declared_show(page, "backups");
 }

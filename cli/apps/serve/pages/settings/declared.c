@@ -2,11 +2,11 @@
 #include "shared.h"
 
 #include "settings/alerts.h"
+#include "settings/backups.h"
 
 #include <string.h>
 
-#define TOP       "/settings/"
-#define LIST_TEXT 400u
+#define TOP "/settings/"
 
 static const struct area {
     const char *name;
@@ -23,7 +23,7 @@ static const struct area {
     {"backups", "Backups", "One encrypted file has your ledger, customers and settings."},
     {NULL, NULL, NULL}};
 
-/* ---- the page of a plan menu names its schedule ---- */
+/* ---- what some pages show besides their forms ---- */
 
 /* False: it failed, and the page says so. */
 static bool policies_set(struct tl_page *page)
@@ -70,6 +70,23 @@ static bool alerts_set(struct tl_page *page, const struct tl_json *shown)
     return status == TL_OK || tl_page_fail(page, status, &why);
 }
 
+static bool backups_set(struct tl_page *page)
+{
+    struct tl_json *shown = NULL;
+    struct tl_why why = {0};
+    const enum tl_status status = tl_backups_show(page->ws, &shown, &why);
+
+    if (status != TL_OK)
+        return tl_page_fail(page, status, &why);
+    if (tl_json_get(shown, "made_s") != NULL)
+        tl_json_set(shown, "made", tl_say_time(tl_json_get_int(shown, "made_s")));
+    if (tl_json_get(shown, "trouble") != NULL)
+        tl_json_set(shown, "trouble", tl_say_sentence(tl_json_get_str(shown, "trouble")));
+    tl_json_set(page->data, "backups", shown);
+    return tl_last_change_set(page, "last_backup", TL_SETTING_TASK,
+                              tl_json_get_bool(shown, "on") ? "backup" : "backup-key");
+}
+
 static bool extras_set(struct tl_page *page, const char *name, const struct tl_json *shown)
 {
     if (strcmp(name, "plans") == 0)
@@ -77,7 +94,7 @@ static bool extras_set(struct tl_page *page, const char *name, const struct tl_j
     if (strcmp(name, "alerts") == 0)
         return alerts_set(page, shown);
     if (strcmp(name, "backups") == 0)
-        return tl_backups_set(page);
+        return backups_set(page);
     if (strcmp(name, "limits") == 0)
         tl_stops_set(page, true);
     tl_json_set(page->data, "at_debits", tl_json_bool(strcmp(name, "debits") == 0));
@@ -110,30 +127,10 @@ void tl_declared_page(struct tl_page *page)
 
     path = path != NULL ? path + strlen(TOP) : "";
     (void)snprintf(name, sizeof name, "%.*s", (int)strcspn(path, "?"), path);
-    if (strcmp(name, "backups") == 0 && tl_page_value(page, "download") != NULL)
-        tl_backup_download(page);
-    else
-        tl_declared_show(page, name);
+    tl_declared_show(page, name);
 }
 
 /* ---- saving ---- */
-
-struct tl_json *tl_declared_typed(struct tl_page *page, const struct tl_setting_field *field)
-{
-    const char *name = tl_setting_field_name(field);
-    const struct tl_json *ticked = tl_page_values(page, name);
-    char list[LIST_TEXT] = "";
-
-    if (field->kind == TL_ENTER_SECRET && tl_page_value(page, name) == NULL &&
-        strcmp(tl_page_exact(page, "remove"), name) == 0)
-        return tl_json_str(TL_SECRET_GONE);
-    if (field->kind != TL_ENTER_CHOICES)
-        return tl_json_str(tl_page_exact(page, name));
-    for (size_t i = 0; i < tl_json_count(ticked); i++)
-        (void)snprintf(list + strlen(list), sizeof list - strlen(list), "%s%s", i > 0 ? ", " : "",
-                       tl_json_chars(tl_json_at(ticked, i)));
-    return tl_json_str(list);
-}
 
 static void go_back(struct tl_page *page, const char *name)
 {
@@ -167,14 +164,6 @@ void tl_declared_post(struct tl_page *page)
         go_back(page, form->page);
     else
         tl_declared_show(page, form->page);
-}
-
-bool tl_task_tell(struct tl_page *page, const char *task, const char *value, const char *done)
-{
-    struct tl_json *values = tl_json_object();
-
-    tl_json_set_str(values, "value", value);
-    return tl_change_tell_of(page, TL_SETTING_TASK, task, values, done);
 }
 
 void tl_test_post(struct tl_page *page)

@@ -3,12 +3,31 @@
 
 #include <string.h>
 
+#define LIST_TEXT 400u
+
 struct showing {
     struct tl_page *page;
     const struct tl_setting_form *form;
     const struct tl_json *values;
     bool sent; /* it was refused, so it shows what was typed */
 };
+
+struct tl_json *tl_declared_typed(struct tl_page *page, const struct tl_setting_field *field)
+{
+    const char *name = tl_setting_field_name(field);
+    const struct tl_json *ticked = tl_page_values(page, name);
+    char list[LIST_TEXT] = "";
+
+    if (field->kind == TL_ENTER_SECRET && tl_page_value(page, name) == NULL &&
+        strcmp(tl_page_exact(page, "remove"), name) == 0)
+        return tl_json_str(TL_SECRET_GONE);
+    if (field->kind != TL_ENTER_CHOICES)
+        return tl_json_str(tl_page_exact(page, name));
+    for (size_t i = 0; i < tl_json_count(ticked); i++)
+        (void)snprintf(list + strlen(list), sizeof list - strlen(list), "%s%s", i > 0 ? ", " : "",
+                       tl_json_chars(tl_json_at(ticked, i)));
+    return tl_json_str(list);
+}
 
 static void choice_add(struct tl_json *choices, const char *value, const char *label, bool chosen)
 {

@@ -116,3 +116,11 @@ bool tl_change_tell_of(struct tl_page *page, enum tl_setting setting, const char
     tl_json_free(change);
     return true;
 }
+
+bool tl_task_tell(struct tl_page *page, const char *task, const char *value, const char *done)
+{
+    struct tl_json *values = tl_json_object();
+
+    tl_json_set_str(values, "value", value);
+    return tl_change_tell_of(page, TL_SETTING_TASK, task, values, done);
+}

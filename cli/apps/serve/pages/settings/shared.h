@@ -41,11 +41,10 @@ void tl_declared_page(struct tl_page *page);
 void tl_declared_post(struct tl_page *page);
 void tl_test_post(struct tl_page *page);
 
-bool tl_backups_set(struct tl_page *page);
+void tl_backups_page(struct tl_page *page);
 void tl_backup_key_post(struct tl_page *page);
 void tl_backup_start_post(struct tl_page *page);
 void tl_backup_now_post(struct tl_page *page);
-void tl_backup_download(struct tl_page *page);
 
 void tl_debit_files_page(struct tl_page *page);
 void tl_debit_file_sent_post(struct tl_page *page);
