@@ -74,7 +74,7 @@ static const struct tl_setting_field email[] = {
     {"email.reply_to", TL_ENTER_TEXT, "Address for replies",
      .note = "Only if it is not the sending address. It must reach your incoming server."},
     {"email.attach", TL_ENTER_CHOICE, "Attachment", .preset = "statement",
-     CHOICES("statement", "A statement", "invoices", "The invoices", "nothing", "Nothing")},
+     CHOICES("statement", "A statement", "nothing", "Nothing")},
     {"email.per_day", TL_ENTER_NUMBER, "Your provider’s limit for 24 hours", RANGE(0, 100000000),
      .rare = true, .note = "Those of Microsoft and Google are known. 0 is no limit."},
     {"email.per_minute", TL_ENTER_NUMBER, "Your provider’s limit for a minute", RANGE(0, 1000000),

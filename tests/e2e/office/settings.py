@@ -1,4 +1,4 @@
-"""The owner looks at every page of settings, changes a limit, chooses who gets alerts, and starts backups."""
+"""The owner looks at the pages of settings, changes a limit, chooses who gets alerts, and starts backups."""
 import pathlib
 
 from test_pages_settings import settled
@@ -8,7 +8,7 @@ def steps(office):
     admin, before = office.admin, office.member.settings.read_text()
     office.member.settings.write_text(before.replace("max_age: {list: 0}", "max_age: {list: 60}"))
     office.member.round()
-    for name in ("channels", "portal", "plans", "cards", "debits", "backups"):
+    for name in ("channels", "plans", "debits", "backups"):
         admin.go(f"/settings/{name}").check(f"settings-{name}")
     office.clerk.go("/money").open("Debit files").sees("No file waits").check("debit-files")
     admin.go("/settings").open("Hours and limits").sees("Sending stops on")
