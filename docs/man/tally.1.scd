@@ -922,6 +922,50 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally send start*
 	Let messages go out again after a stop or a fault.
 
+## THE OUTBOX
+
+*tally outbox*
+	List the messages of today and the next 7 days.
+
+	The other outbox commands take a message's id from --json, or the number of a debt that it is about.
+
+*tally outbox show* MESSAGE
+	Show a message as it will look.
+
+*tally outbox edit* MESSAGE TEXT [--subject TEXT]
+	Change the words of one message.
+
+	The text replaces the greeting and the first paragraphs. If an amount changes before the message goes out, it
+	waits for you.
+
+*tally outbox approve* MESSAGE
+	Approve a message as it is now.
+
+*tally outbox now* MESSAGE
+	Send a message without waiting for its time.
+
+	The law, the caps, opt-outs and the need for approval still apply.
+
+*tally outbox skip* MESSAGE
+	Skip a message, or delete one of your own.
+
+*tally outbox reset* MESSAGE
+	Take back an edit, approval or planned skip.
+
+*tally outbox write* INVOICE|CUSTOMER TEXT [--subject TEXT]
+	Write an email of your own to a customer.
+
+*tally outbox answer* REPLY TEXT
+	Answer a reply in its email thread.
+
+*tally outbox approval* none|demands|all
+	Choose which messages wait for approval.
+
+*tally skip* CASE
+	Skip a debt's reminder, demand, offer or call.
+
+	It skips what is due, or else the next one. Later steps come in their time, also after a skipped demand.
+
 ## WHAT MESSAGES LEAVE FOR STAFF
 
 *tally send replies*

@@ -43,6 +43,8 @@ LINKED_FROM = {
 NOT_TIMED = {
     "/cases.csv": "a download of every case", "/portfolio/cases.csv": "a download of every case behind a figure",
     "/customers.csv": "a download of every customer", "/money/dropped/{key}/file": "a download of one file",
+    "/outbox/{id}": "like the sender, it reads every step that is due", "/outbox/{id}/look": "the same",
+    "/outbox/write/{case}": "it reads one customer's documents", "/replies/{id}/files/{file}": "a download of one file",
     "/portfolio/invoices.csv": "a download of every open invoice", "/welcome/{secret}": "it reads one staff account"}
 # Letters go on any day and at any hour in the customer's time zone.  It is noon in this one.
 SENDER = """live: true

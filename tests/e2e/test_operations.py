@@ -174,6 +174,10 @@ class Offers:
         # They need further policies or a fee: tests/member/test_schedules.c and test_pages_settings.py
         recorded |= {"schedule list", "schedule add", "schedule assign", "days-off", "days-off set", "fee waive"}
         refused |= {"list_schedules", "add_schedule", "assign_schedule", "list_days_off", "set_days_off"}
+        # They need a sender: member/test_outbox.c and office/outbox.py
+        outbox = {command for command in self.commands if command.split()[0] in ("outbox", "skip")}
+        recorded |= outbox
+        refused |= {self.commands[command] for command in outbox}
         same(self.commands.keys() - recorded, set(), "commands without a step that they record")
         same(set(self.commands.values()) - refused, set(), "operations without a step that they refuse")
 

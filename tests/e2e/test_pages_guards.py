@@ -21,6 +21,8 @@ STAFF = "clerk collector compliance manager admin"
 MAY_POST = (
     (r"/(sign-in|sign-out|welcome|account)", f"viewer {STAFF}"),
     (r"/settings/(staff|tokens|sending/mail|test|backups)", "admin"),
+    (r"/outbox/(approval|.*/approve)$", "manager admin"),
+    (r"/outbox|/cases/.*/skip$", "clerk collector manager admin"),
     (r"/replies/.*/accept|/customers$", STAFF),
     (r"/settings|/setup|/money/(month-end/reopen|dropped/.*/replace)|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
     (r"/money|/forms/invoice|.*/(invoice|credit|reversal|apply|refund|due-date|void|write-off|write-off-undo)$", "clerk manager admin"),

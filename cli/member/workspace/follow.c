@@ -10,6 +10,7 @@
 #include "records/books.h"
 #include "records/customers.h"
 #include "records/debtors.h"
+#include "records/drafts.h"
 #include "records/exported.h"
 #include "records/label_index.h"
 #include "records/labels.h"
@@ -129,6 +130,7 @@ static void erase(struct tl_labeling *labeling, const struct tl_id *id)
     tl_exported_erase(labeling->records, id);
     tl_register_erase(labeling->records, id);
     tl_message_tables_erase(labeling->records, id);
+    tl_drafts_erase(labeling->records, id);
     tl_debtor_tables_erase(labeling->records, id);
     tl_search_tables_erase(labeling->records, id);
     replies_erase(labeling->records->db);

@@ -217,7 +217,7 @@ enum tl_status tl_copies_send(struct tl_pass *p, const struct tl_outgoing_row *r
                               const struct tl_contact_list *to, struct tl_json *facts,
                               struct tl_why *why)
 {
-    struct tl_outgoing *o = &p->outgoing[original->way];
+    struct tl_outgoing *o = p->own != NULL ? p->own_export : &p->outgoing[original->way];
     const struct tl_work_person *person = &tl_outgoing_to(o, row->place[0].step)->person;
     enum tl_status status = TL_OK;
 

@@ -1,5 +1,5 @@
 /* Gathers what a message says (tl/messages.h) from a row of an export. */
-#include "pass.h"
+#include "drafts.h"
 
 #include "autopay/account.h"
 #include "autopay/failures.h"
@@ -93,7 +93,8 @@ static int64_t earlier(struct tl_outgoing *o, const struct tl_due *due, const ch
     return tl_db_number(
         o->book->db,
         "SELECT count(DISTINCT t.date) FROM answer t WHERE t.case_id = ? AND t.kind = ?"
-        " AND t.date > ? AND NOT EXISTS (SELECT 1 FROM returned b WHERE b.case_id = t.case_id"
+        " AND coalesce(t.ref, '') NOT LIKE '" TL_SKIP_REF
+        "%' AND t.date > ? AND NOT EXISTS (SELECT 1 FROM returned b WHERE b.case_id = t.case_id"
         " AND b.way = t.way AND b.leaf > t.leaf AND (b.ref IS NULL OR b.ref = t.ref))",
         (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_text(kind),
                                  tl_cell_text(day)},

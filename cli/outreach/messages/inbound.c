@@ -11,6 +11,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "debtor/secrets.h"
+#include "records/message_files.h"
 #include "records/restores.h"
 #include "records/waiting_stops.h"
 #include "workspace/inside.h"
@@ -152,9 +153,16 @@ struct tl_json *tl_words_received(const char *address, const char *subject, cons
     return words;
 }
 
+/* Copies for further customers do without them. */
+static size_t count_files(const struct receiving *r)
+{
+    return r->kind == TL_INBOUND_REPLY && r->customers == NULL ? r->in->file_count : 0;
+}
+
 static struct tl_json *words_of(const struct receiving *r, bool from_debtor)
 {
     const struct tl_inbound *in = r->in;
+    struct tl_json *names = tl_json_array();
     struct tl_json *words =
         tl_words_received(in->address, in->subject, in->text != NULL ? in->text : in->detail);
 
@@ -164,6 +172,11 @@ static struct tl_json *words_of(const struct receiving *r, bool from_debtor)
         tl_json_set(words, "new_topic", tl_json_bool(true));
     if (in->thread != NULL)
         tl_json_set_str(words, "thread", in->thread);
+    if (in->references != NULL)
+        tl_json_set_str(words, "references", in->references);
+    for (size_t i = 0; i < count_files(r); i++)
+        tl_json_add(names, tl_json_str(in->files[i].name));
+    tl_json_set(words, "files", names);
     return words;
 }
 
@@ -220,6 +233,8 @@ static bool keep(struct receiving *r)
         "INSERT INTO inbound VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING", cells,
         sizeof cells / sizeof cells[0]);
 
+    for (size_t i = 0; i < count_files(r) && added == 1; i++)
+        tl_message_file_put(r->records, r->id.text, i, r->in->files[i].bytes);
     tl_mem_free((void *)sealed.ptr);
     tl_json_free(words);
     return added == 1;

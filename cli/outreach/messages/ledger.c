@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "book/answer_ref.h"
 #include "import/import.h"
 #include "work/results.h"
 #include "workspace/inside.h"
@@ -127,7 +128,9 @@ uint32_t tl_answer_marks(const char *step)
     if (strcmp(step, TL_STEP_ACKNOWLEDGMENT) == 0)
         return TL_MARK_DISCLOSED | TL_MARK_OPT_OUT | TL_MARKS_ACKNOWLEDGES;
     return TL_MARK_DISCLOSED | TL_MARK_OPT_OUT |
-           (strcmp(step, TL_STEP_ANSWER) == 0 ? TL_MARK_REPLY : 0u);
+           (strcmp(step, TL_STEP_ANSWER) == 0 || strcmp(step, TL_STEP_OWN_ANSWER) == 0
+                ? TL_MARK_REPLY
+                : 0u);
 }
 
 /* An answer completes no step, so it has no row among the exports, and its bounce reopens none. */
@@ -175,8 +178,9 @@ static enum tl_status record_answers(struct tl_workspace *ws, struct tl_journal_
     TL_JOURNAL_SELECT "state <> recorded AND state IN ('" TL_SENT "', '" TL_BOUNCED                \
                       "', '" TL_UNDELIVERED "') AND"
 
-/* A copy has no reference, so it adds no entry. */
-#define WITHOUT_STEP " (step = '" TL_STEP_COPY "' OR" TL_IS_ANSWER ")"
+/* A copy has no reference, so it adds no entry.  An early reminder has that of an answer. */
+#define WITHOUT_STEP                                                                               \
+    " (step = '" TL_STEP_COPY "' OR reference LIKE '" TL_ANSWER_REF "%' OR" TL_IS_ANSWER ")"
 
 static enum tl_status record_all(struct tl_workspace *ws, bool answers, uint64_t *flagged,
                                  struct tl_why *why)

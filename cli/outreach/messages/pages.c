@@ -161,6 +161,15 @@ static void take_steps(struct page *g, const struct tl_outgoing *o, int64_t bega
     }
 }
 
+static enum tl_status take_row(struct tl_pass *p, struct tl_outgoing *o,
+                               struct tl_outgoing_row *row, struct tl_why *why)
+{
+    const struct tl_send_helper *helper = p->request->helper;
+
+    return helper != NULL && helper->row != NULL ? helper->row(p, o, row, why)
+                                                 : tl_handoff_row(p, o, row, why);
+}
+
 static enum tl_status try_way(struct page *g, enum tl_way way, enum stage stage, struct tl_why *why)
 {
     struct tl_pass *p = g->p;
@@ -190,7 +199,7 @@ static enum tl_status try_way(struct page *g, enum tl_way way, enum stage stage,
     }
     for (size_t i = 0; i < o->rows && status == TL_OK; i++)
         if (o->row[i].json != NULL)
-            status = tl_handoff_row(p, o, &o->row[i], why);
+            status = take_row(p, o, &o->row[i], why);
     if (status == TL_OK)
         take_steps(g, o, began_s);
     tl_outgoing_clear(o);

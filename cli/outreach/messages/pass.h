@@ -6,6 +6,7 @@
  *   timing.c   whether this person may get a message now
  *   facts.c    what the message says
  *   handoff.c  the last check, the intention on disk, and the carrier
+ *   drafts.h   what staff have decided in the outbox
  *   faults.h   channels that are held for a fault of ours
  *   letters.c  whether a letter is still right while its batch waits
  *   ledger.c   the results on the ledger
@@ -43,6 +44,7 @@ struct tl_pass_faults {
     char refusal[TL_MESSAGE_DETAIL]; /* the cause of the last that is ours */
 };
 
+struct tl_stored_draft;
 struct tl_pass {
     struct tl_workspace *ws;
     const struct tl_send_request *request;
@@ -69,12 +71,19 @@ struct tl_pass {
     uint32_t refusals[TL_ALL_WAYS]; /* passing ones, in a row */
     struct tl_pass_faults faults[TL_ALL_WAYS];
     struct tl_allowance allowance;
+    bool has_hurried;                  /* staff want some message today (drafts.h) */
+    const struct tl_stored_draft *own; /* while its row is handed over */
+    struct tl_outgoing *own_export;    /* that has that row */
+    const struct tl_json *statement;   /* and the facts of its statement */
 };
 
 /* `read` follows the recording of new replies, and `answer` precedes the day's steps. */
 struct tl_send_helper {
     enum tl_status (*read)(struct tl_pass *p, struct tl_why *why);
     enum tl_status (*answer)(struct tl_pass *p, struct tl_why *why);
+    /* Optional: it takes the place of tl_handoff_row and of the carrier. */
+    enum tl_status (*row)(struct tl_pass *p, struct tl_outgoing *o, struct tl_outgoing_row *row,
+                          struct tl_why *why);
 };
 
 /* queue.c.  Steps are ordered by person. */
@@ -173,9 +182,13 @@ TL_MUST_USE enum tl_status tl_ledger_record(struct tl_workspace *ws, uint64_t *f
 #define TL_STEP_CONFIRMATION   "confirmation"
 #define TL_STEP_ANSWER_WAITS   "answer_waits"
 #define TL_STEP_NEW_LINK       "new_link"
+/* And those that staff wrote themselves. */
+#define TL_STEP_OWN        "own_message"
+#define TL_STEP_OWN_ANSWER "own_answer"
 #define TL_IS_ANSWER                                                                               \
     " step IN ('" TL_STEP_ANSWER "', '" TL_STEP_CONFIRMATION "', '" TL_STEP_ANSWER_WAITS           \
-    "', '" TL_STEP_NEW_LINK "', '" TL_STEP_ACKNOWLEDGMENT "')"
+    "', '" TL_STEP_NEW_LINK "', '" TL_STEP_ACKNOWLEDGMENT "', '" TL_STEP_OWN                       \
+    "', '" TL_STEP_OWN_ANSWER "')"
 uint32_t tl_answer_marks(const char *step);
 
 #endif

@@ -1,4 +1,5 @@
 /* Runs one pass (pass.h), and reports it. */
+#include "drafts.h"
 #include "faults.h"
 
 #include "base/mem.h"
@@ -55,8 +56,9 @@ static enum tl_status check(const struct tl_send_request *request, struct tl_why
     for (uint32_t i = 0; known && i < rules->reminder_count; i++)
         known =
             (unsigned)rules->reminders[i] < TL_ALL_WAYS && !tl_way_is_spoken(rules->reminders[i]);
-    if (!known || request->carrier.write == NULL || request->carrier.hand == NULL ||
-        rules->from_min >= rules->to_min)
+    if (request->helper == NULL || request->helper->row == NULL)
+        known = known && request->carrier.write != NULL && request->carrier.hand != NULL;
+    if (!known || rules->from_min >= rules->to_min)
         return tl_why_field(why, TL_ERR_USAGE, "rules", "the mode, channels or hours are invalid");
     if (request->dry_run && (request->mode != TL_SEND_LIST || request->accept_volume))
         return tl_why_field(why, TL_ERR_USAGE, "dry_run", "a dry run can only list");
@@ -106,6 +108,8 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
         status = tl_schedules_follow(p->ws, NULL, why);
     if (status == TL_OK && !p->request->dry_run)
         status = tl_letters_review(p->ws, p->records, why);
+    if (status == TL_OK)
+        status = tl_drafts_begin(p, why);
     if (status == TL_OK)
         status = tl_queue_load(p, why);
     if (status != TL_OK)
@@ -220,6 +224,8 @@ static enum tl_status run(struct tl_pass *p, struct tl_why *why)
         status = tl_emit_begin(p->sink, &tl_send_shape, why);
     if (status == TL_OK && p->request->helper != NULL)
         status = p->request->helper->answer(p, why);
+    if (status == TL_OK)
+        status = tl_own_messages_send(p, why);
     if (status == TL_OK)
         status = tl_pages_send(p, why);
     if (status != TL_OK) {

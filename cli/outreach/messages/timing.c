@@ -1,5 +1,5 @@
 /* Decides whether a person may get a message at this time. */
-#include "pass.h"
+#include "drafts.h"
 
 #include "base/today.h"
 #include "records/days_off.h"
@@ -56,6 +56,8 @@ static bool is_timed(const struct tl_due *due)
 struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *due, enum tl_way way,
                                 int64_t now_s)
 {
+    if (tl_step_is_hurried(p, due))
+        return (struct tl_delay){.reason = NULL};
     if (!is_timed(due) && due->holiday)
         return (struct tl_delay){.reason = "no messages go out on a holiday"};
     if (!is_timed(due) && tl_is_day_off(p->records, p->day)) /* staff may take it back today */
@@ -178,29 +180,41 @@ static const char *too_often(const struct tl_outgoing_row *row, const struct wee
                : NULL;
 }
 
+static struct tl_delay weekly_wait(const struct tl_pass *p, struct week week)
+{
+    const bool full = p->rules->weekly_cap > 0 && week.count >= p->rules->weekly_cap;
+
+    return (struct tl_delay){.reason = full ? "the person's weekly cap is reached" : NULL};
+}
+
+/* An answer is the person's own wish, so no cap holds it. */
 struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing_row *row,
                                const struct tl_journal_row *message)
 {
     const struct tl_due *due = &row->told[0].due;
     const bool reminds = tl_queue_is_reminder(due->kind) && due->news == TL_PLAN_NO_NEWS;
     struct week week;
+    bool rests;
 
+    if (p->own != NULL && p->own->kind == TL_DRAFT_OWN && p->own->reply[0] == '\0')
+        return weekly_wait(p, week_of(p, row, message));
     if (is_timed(due))
         return (struct tl_delay){.reason = NULL};
     if (has_reply(p, row))
         return (struct tl_delay){.reason = TL_REPLY_WAITS};
     week = week_of(p, row, message);
-    if (tl_json_get(p->served, message->customer.text) != NULL ||
-        tl_json_get(p->served, message->person.text) != NULL || week.last_day >= p->day)
+    rests = !tl_step_is_hurried(p, due);
+    if (rests && (tl_json_get(p->served, message->customer.text) != NULL ||
+                  tl_json_get(p->served, message->person.text) != NULL || week.last_day >= p->day))
         return (struct tl_delay){.reason = "the person gets another message today"};
     /* The steps of two debts can be a day apart, and each message asks for both. */
-    if (reminds && week.last_day >= p->day - REST_DAYS)
+    if (rests && reminds && week.last_day >= p->day - REST_DAYS)
         return (struct tl_delay){.reason = "the person had a message in the last 3 days"};
     if (reminds && is_under_demand(p, row, message))
         return (struct tl_delay){.reason = "the deadline of a demand to the person has not passed"};
-    if (p->rules->weekly_cap > 0 && week.count >= p->rules->weekly_cap)
-        return (struct tl_delay){.reason = "the person's weekly cap is reached"};
-    return (struct tl_delay){.reason = reminds ? too_often(row, &week) : NULL};
+    if (weekly_wait(p, week).reason != NULL)
+        return weekly_wait(p, week);
+    return (struct tl_delay){.reason = rests && reminds ? too_often(row, &week) : NULL};
 }
 
 /* When the pause after "says paid" ends, a call by staff is due, and so is whatever the pause held
@@ -236,7 +250,7 @@ int64_t tl_timing_best(const struct tl_pass *p, const struct tl_due *due,
     int64_t best_s = time_at(p->day, hour_min < last_min ? hour_min : last_min,
                              tl_due_moment(due, now_s).offset_min);
 
-    if (replied_s == 0 || message->way == TL_WAY_LETTERS)
+    if (replied_s == 0 || message->way == TL_WAY_LETTERS || tl_step_is_hurried(p, due))
         return 0;
     /* Another of the person's clocks may be past the hours by then. */
     while (best_s > now_s && tl_timing_hours(p, due, message->way, best_s + 1800).reason != NULL)

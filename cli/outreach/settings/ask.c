@@ -37,8 +37,7 @@ static enum tl_status check(const struct tl_checking *c, struct tl_why *why)
     return tl_sending_check(c, why);
 }
 
-/* Without the bell, the routine finds the change in its next round. */
-static void ring(const struct tl_workspace *ws)
+void tl_changes_ring(const struct tl_workspace *ws)
 {
     char path[TL_PATH_MAX];
     FILE *bell = ws->place.folder[0] != '\0' &&
@@ -69,7 +68,7 @@ static enum tl_status store(struct tl_workspace *ws, struct tl_records *records,
             why);
     if (status == TL_OK && change.what[0] != '\0') {
         status = tl_change_add(ws, &change, request, why);
-        ring(ws);
+        tl_changes_ring(ws);
     }
     tl_json_free(change.values);
     tl_json_free(typed);

@@ -62,5 +62,7 @@ void tl_settings_copy_keep(struct tl_records *records, const char *name,
 
 /* A file of this name in the folder of the records ends the routine's pause. */
 #define TL_CHANGES_BELL "changes-wait"
+/* Makes the routine begin its next round now, if it can hear the bell. */
+void tl_changes_ring(const struct tl_workspace *ws);
 
 #endif

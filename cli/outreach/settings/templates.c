@@ -37,6 +37,7 @@ static const struct listed {
     {"text_reminder", "Reminder by text", SHORT, TL_FORM_TEXT_REMINDER, ANY},
     {"call_business", "Recorded call to a business", SHORT, TL_FORM_CALL_BUSINESS, ANY},
     {"call_consumer", "Recorded call to a consumer", SHORT, TL_FORM_CALL_CONSUMER, COLLECTOR},
+    {"own_message", "End of your own emails", PARTS, TL_FORM_OWN, ANY},
     {"opening", "Greeting", PARTS, TL_FORM_REMINDER_1, ANY},
     {"debts", "List of debts", PARTS, TL_FORM_REMINDER_1, ANY},
     {"how_to_pay", "How to pay", PARTS, TL_FORM_REMINDER_1, ANY},

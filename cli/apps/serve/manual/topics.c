@@ -15,6 +15,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/replies/*", "/help/staff/replies#answer-a-reply"},
     {"/replies", "/help/staff/replies"},
     {"/approvals*", "/help/staff/today#approve-or-refuse"},
+    {"/outbox*", "/help/staff/outbox"},
     {"/sending/letters/*", "/help/staff/today#mail-a-batch-of-letters"},
     {"/sending/messages/*", "/help/staff/today#settle-an-unclear-message"},
     {"/sending/blocked/*", "/help/guides/sending#who-gets-what-and-when"},

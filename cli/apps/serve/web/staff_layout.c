@@ -19,16 +19,16 @@ static const struct {
     const char *icon;
     unsigned needs_any;
     const char *paths; /* their first segments, between blanks */
-} menu[] = {
-    {"Today", "/", "inbox", TL_CAN_VIEW, "  next work lists replies approvals sending setup "},
-    {"Customers", "/customers", "person", TL_CAN_VIEW, " customers "},
-    {"Cases", "/cases", "folder", TL_CAN_VIEW, " cases search forms "},
-    {"Money", "/money", "bank", TL_CAN_BOOKKEEP, " money "},
-    {"Portfolio", "/portfolio", "chart", TL_CAN_VIEW, " portfolio "},
-    {"Compliance", "/compliance", "shield", TL_CAN_VIEW, " compliance "},
-    {"Settings", "/settings", "sliders", TL_CAN_MANAGE | TL_CAN_ADMIN, " settings "},
-    {"Node", "/node", "server", TL_CAN_VIEW, " node "},
-    {"Help", NULL, "help", TL_CAN_VIEW, " help "}};
+} menu[] = {{"Today", "/", "inbox", TL_CAN_VIEW,
+             "  next work lists replies approvals outbox sending setup "},
+            {"Customers", "/customers", "person", TL_CAN_VIEW, " customers "},
+            {"Cases", "/cases", "folder", TL_CAN_VIEW, " cases search forms "},
+            {"Money", "/money", "bank", TL_CAN_BOOKKEEP, " money "},
+            {"Portfolio", "/portfolio", "chart", TL_CAN_VIEW, " portfolio "},
+            {"Compliance", "/compliance", "shield", TL_CAN_VIEW, " compliance "},
+            {"Settings", "/settings", "sliders", TL_CAN_MANAGE | TL_CAN_ADMIN, " settings "},
+            {"Node", "/node", "server", TL_CAN_VIEW, " node "},
+            {"Help", NULL, "help", TL_CAN_VIEW, " help "}};
 
 static const char *help_for(const struct tl_page *page)
 {

@@ -134,6 +134,8 @@ static const struct tl_form_field refund_fields[] = {
     SCOPE,
     END};
 
+static const struct tl_form_field skip_fields[] = {END};
+
 static const struct tl_form_field due_date_fields[] = {
     {"due_on", .label = "New due date"}, RARE_DATE("Agreed on"), END};
 
@@ -403,6 +405,12 @@ const struct tl_case_form tl_case_forms[] = {
      .done = "The answer is recorded.", .fields = complaint_answer_fields,
      .operation = &tl_op_complaint_answer, .group = TL_FORMS_PROTECT, .can = TL_CAN_DECIDE,
      .is = TL_IS_COMPLAINED_OF},
+    {"skip", "Skip the next step",
+     .about = "The reminder, demand, offer or call that is due, or else the next one, is left out. "
+              "Later steps come in their time, also after a skipped demand.",
+     .button = "Skip it", .done = "The step is skipped.", .fields = skip_fields,
+     .operation = &tl_op_step_skip, .group = TL_FORMS_COLLECT, .can = TL_CAN_COLLECT,
+     .is = TL_IS_OPEN},
     {"note", "Add a note", .about = "Notes are kept with the personal data.",
      .shared = "They go with the case to an agency.", .button = "Save note",
      .done = "The note is saved.", .fields = note_fields, .operation = &tl_op_note,

@@ -99,6 +99,8 @@ static struct tl_json *head_of(const struct tl_open_case *c)
                              : tl_case_number(s));
     tl_json_set(head, "cites", tl_json_bool(!alone || tl_json_get_bool(s, "consumer")));
     tl_json_set_str(head, "path", c->path);
+    if (!is_erased(s))
+        tl_json_set(head, "write", tl_say("/outbox/write/%s", c->id));
     tl_json_set(head, "link", TL_LINK(c->path, "from", c->from));
     tl_json_set(head, "serving", tl_json_bool(c->from != NULL && strcmp(c->from, "next") == 0));
     tl_json_set(head, "tags", tags_of(s));

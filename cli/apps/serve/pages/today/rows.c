@@ -5,6 +5,7 @@
 
 #include "tl/case_names.h"
 #include "tl/law.h"
+#include "tl/outbox.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -141,6 +142,16 @@ struct tl_json *tl_desk_rows(struct tl_page *page, const struct tl_json *rows, t
     }
     tl_json_free(named);
     return shown;
+}
+
+/* The form is of use without them. */
+void tl_desk_add_documents(struct tl_page *page, const char *case_id)
+{
+    struct tl_why ignored = {0};
+    struct tl_json *documents;
+
+    if (case_id[0] != '\0' && tl_outbox_documents(page->ws, case_id, &documents, &ignored) == TL_OK)
+        tl_json_set(page->data, "documents", documents);
 }
 
 static int64_t page_number(struct tl_page *page)

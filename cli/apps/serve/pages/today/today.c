@@ -242,6 +242,8 @@ void tl_desk_today(struct tl_page *page)
         !tl_desk_add_reviews(page) || !tl_desk_add_overpayments(page))
         return;
     add_overdue(page);
+    if (!tl_desk_add_outbox(page))
+        return;
     tl_desk_add_guesses(page);
     add_older_rules(page);
     tl_stops_set(page, false);
