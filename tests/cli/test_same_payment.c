@@ -96,7 +96,8 @@ static void a_reference_may_have_a_check_number(void **state)
     assert_int_equal(tl_check_number_of("Check #0077", TL_PAY_OTHER), 77);
     assert_int_equal(tl_check_number_of("2041", TL_PAY_CHECK), 2041);
     assert_int_equal(tl_check_number_of("2041", TL_PAY_TRANSFER), 0);
-    assert_int_equal(tl_check_number_of("CHK-2041b", TL_PAY_CHECK), 0);
+    assert_int_equal(tl_check_number_of("CHK-2041b", TL_PAY_CHECK), 2041);
+    assert_int_equal(tl_check_number_of("CHK-2041xy", TL_PAY_CHECK), 0);
     assert_int_equal(tl_check_number_of("", TL_PAY_CHECK), 0);
 }
 

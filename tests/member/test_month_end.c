@@ -15,9 +15,9 @@ static void invoice(const char *name, const char *customer, int64_t minor, const
                     const char *day)
 {
     perform(&tl_op_invoice,
-            "{'number': '%s', 'customer': '%s', 'name': 'Shop', 'email': 'ap@example.com', "
+            "{'number': '%s', 'customer': '%s', 'name': '%s Shop', 'email': 'ap@example.com', "
             "'amount_minor': %" PRId64 ", 'currency': '%s', 'date': '%s', 'due_on': '%s'}",
-            name, customer, minor, currency, day, days_after(day, 30));
+            name, customer, customer, minor, currency, day, days_after(day, 30));
 }
 
 static void morning(const char *day)
@@ -78,7 +78,7 @@ static void an_open_month_takes_late_entries(void **state)
     (void)state;
     start();
     morning("2070-07-03");
-    bank("10 411.17 ORIG CO NAME:SHOP DESCR:A1");
+    bank("10 411.17 ORIG CO NAME:ASH SHOP DESCR:A1");
     tally("pay B1 222.92 --date 2070-06-25 --method check --ref CHK-1");
     tally("pay reverse B1 --ref CHK-1 --reason error");
     tally("pay B1 222.29 --date 2070-06-25 --method check --ref CHK-1b");
@@ -126,8 +126,12 @@ static void what_comes_after_the_close_lands_on_its_own_day(void **state)
          "2070-07-04 2070-06-20 fee 0.00 1.50 -; 2070-07-04 2070-06-28 payment 7.00 0.00 -; "
          "2070-07-06 2070-07-06 return -300.00 0.00 -; 2070-07-08 2070-06-06 match 0.00 0.00 d1");
     same(tally_prints(0, "report payments --since 2070-07-04 --until 2070-07-04 --for quickbooks"),
-         "Date,Description,Amount\r\n07/04/2070,fee B1 Beech dated 2070-06-20 ref CHK-2,-1.50\r\n"
-         "07/04/2070,payment A1 Ash dated 2070-06-28 ref CHK-5,7.00\r\n");
+         "Date,Description,Amount\r\n07/04/2070,fee B1 Beech Shop dated 2070-06-20 ref "
+         "CHK-2,-1.50\r\n"
+         "07/04/2070,payment A1 Ash Shop dated 2070-06-28 ref CHK-5,7.00\r\n");
+    same(list(tally("report collected"), "month payments collected_minor reversed_minor"),
+         "2070-06 4 47000 0; 2070-07 -1 -39300 30000");
+    same(list(tally("report collected " JULY), "collected_minor"), "-39300");
     ties(JUNE, "2070-06-30");
     ties(JULY, "2070-07-31");
     same(text(tally("report roll-forward " JUNE), "0.closing"), "1030.00");
@@ -204,9 +208,9 @@ static void a_file_has_one_currency_and_keeps_text_as_text(void **state)
     has(said(), "USD", "EUR", "--currency");
     same(tally_prints(0, "report payments --for xero --currency EUR --day-first"),
          "*Date,*Amount,Payee,Description,Reference,Check Number\r\n"
-         "02/06/2070,90.00,\"'=Søn Café\",payment E1 ref 1042,E1,1042\r\n");
+         "02/06/2070,90.00,\"'=Søn Café Shop\",payment E1 ref 1042,E1,1042\r\n");
     has(tally_prints(0, "report payments --for quickbooks --currency EUR"),
-        "06/02/2070,payment E1 =Son Cafe ref 1042,90.00");
+        "06/02/2070,payment E1 =Son Cafe Shop ref 1042,90.00");
     tally_prints(2, "report payments --for xero --currency EUR --part 2");
     tally_prints(2, "report payments --for sage");
     tally_prints(2, "report aging --for xero");
@@ -298,6 +302,12 @@ static void check(const struct history *h)
         same_number(-sum(tally("report payments %s", period_of(month)), "gross_minor"),
                     sum(rolled, "payments_minor") + sum(rolled, "returns_minor") +
                         sum(rolled, "refunds_minor"));
+        if (month <= h->closed) {
+            const struct tl_json *got = tally("report collected %s", period_of(month));
+
+            same_number(sum(got, "collected_minor") - sum(got, "refunded_minor"),
+                        sum(tally("report payments %s", period_of(month)), "gross_minor"));
+        }
         if (month <= h->closed)
             same(figures_of(month), h->figures[month]);
     }
@@ -354,6 +364,7 @@ static void a_payment_that_moves_leaves_its_closed_month(void **state)
     before = tally_prints(0, "%s", june);
     bank("1 400 ALDER CAFE INV-2");
     same(balances(), "INV-1 300; INV-2 500");
+    lacks(tally_prints(0, "report payments --for xero"), ",C1,");
     same(tally_prints(0, "%s", june), before);
     same_number(collected(), 40000);
     same(list(tally("report roll-forward --since 2070-07-01 --until 2070-07-31"),

@@ -391,9 +391,74 @@ static void a_payment_goes_to_the_invoice_that_any_route_names(void **state)
     same_number(net("INV-23"), 9400);
 }
 
+static void a_converted_receipt_may_be_a_typed_payment(void **state)
+{
+    const char *csv = "Date,Description,Amount,Currency\n";
+
+    (void)state;
+    open_books(BOOKS);
+    EACH (row, table("INV-1 1000; INV-2 482.50; INV-3 309.75; INV-4 660", "invoice paid")) {
+        pay(21, format("%s %s --method transfer --ref W%s", text(row, "invoice"), text(row, "paid"),
+                       text(row, "paid")));
+        append(csv, "%s,SEPA %s,500.00,EUR\n", ago(20), text(row, "invoice"));
+    }
+    bank_file(csv);
+    tally("bank assign %s INV-1 --rate 2", waiting_entry("SEPA INV-1"));
+    has(text(tally_exits(6, "bank assign %s INV-2 --rate 0.99", waiting_entry("SEPA INV-2")), ""),
+        "W482.50");
+    tally("bank assign %s INV-2 --rate 0.99 --same-as W482.50", waiting_entry("SEPA INV-2"));
+    tally("bank assign %s --same-as W309.75", waiting_entry("SEPA INV-3"));
+    tally_exits(2, "bank assign %s --same-as W660 --rate 2", waiting_entry("SEPA INV-4"));
+    tally("bank assign %s --same-as W660 --rate 1.31", waiting_entry("SEPA INV-4"));
+    none(inbox());
+    same_number(collected(), 245225);
+    same_number(stored("SELECT sum(received_minor) FROM sighting"), 200000);
+    same_number(stored("SELECT sum(fee_minor) FROM sighting"), 500);
+}
+
+static void a_check_on_the_wrong_invoice_is_typed_again(void **state)
+{
+    const char *again = format("INV-2 500 --ref CHK-9b --method check --date %s", ago(30));
+
+    (void)state;
+    open_books("INV-1 C1 610; INV-2 C1 745");
+    pay(30, "INV-1 500 --ref CHK-9 --method check");
+    bank("29 500 DEPOSIT");
+    listed("INV-1 C1 110; INV-2 C1 745", 26, "--yes");
+    tally("pay reverse INV-1 --ref CHK-9 --reason error");
+    has(text(tally_exits(6, "pay %s", again), ""), "in your books");
+    has(text(tally_exits(6, "pay %s --in-list", again), ""), "in your books");
+    listed("INV-1 C1 610; INV-2 C1 245", 5, "--yes");
+    tally("pay %s --in-list", again);
+    bank("29 500 DEPOSIT");
+    same(balances(), "INV-1 610; INV-2 245");
+    same(list(tally("report payments"), "invoice routes"), "INV-2 bank staff");
+    same_number(collected(), 50000);
+    bank("2 -500 RETURNED ITEM CHECK 9");
+    same(balances(), "INV-1 610; INV-2 745");
+}
+
+static void a_mistyped_check_is_pointed_out_and_keeps_its_number(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(25, "INV-1 601 --ref CHK-11 --method check");
+    pay(25, "INV-4 433 --ref CHK-77 --method check");
+    bank("24 1043 DEPOSIT");
+    has(text(only(inbox()), ""), "601.00 USD", "610.00 USD");
+    tally("pay reverse INV-1 --ref CHK-11 --reason error");
+    pay(25, "INV-1 610 --ref CHK-11b --method check");
+    bank("17 -610 RETURNED ITEM CHECK 11");
+    none(inbox());
+    same_number(collected(), 43300);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        MEMBER_TEST(a_mistyped_check_is_pointed_out_and_keeps_its_number),
+        MEMBER_TEST(a_check_on_the_wrong_invoice_is_typed_again),
+        MEMBER_TEST(a_converted_receipt_may_be_a_typed_payment),
         MEMBER_TEST(three_routes_in_each_order),
         MEMBER_TEST(a_link_is_said_and_can_be_undone),
         MEMBER_TEST(a_doubt_has_candidates_until_it_is_answered),

@@ -124,6 +124,27 @@ static void check_not_moved(struct tl_action_session *others, const struct tl_ac
     tl_mem_free(entries.item);
 }
 
+/* The decrease is what a reversed payment of this amount has left behind.  Taking it would repeat
+ * the mistake, and leaving it would count the money twice until the next list. */
+static void check_not_misplaced(struct tl_action_session *others, size_t debt, const char *named,
+                                const struct tl_act_step *step, enum tl_pay_listed listed)
+{
+    const struct tl_act_entries entries = tl_act_entries(others, step->type);
+
+    for (size_t i = 0; i < entries.count; i++) {
+        const struct tl_act_entry *one = &entries.item[i];
+
+        if (one->debt == debt && one->reversed && one->amount_minor == step->amount_minor &&
+            fall_of(&others->debt[debt], one->on).minor >= one->amount_minor)
+            tl_act_fail(others, TL_ERR_CONFLICT, listed == TL_PAY_LISTED_YES ? NULL : "listed",
+                        "nothing was recorded, because your books still have the reversed %s '%s' "
+                        "on '%s'; if this is that one, move it to '%s' in your books, load a new "
+                        "list, and then record it",
+                        step->what, one->name, others->debt[debt].number, named);
+    }
+    tl_mem_free(entries.item);
+}
+
 /* The accounting system may have put the money on another row of the invoice's customer.  That row
  * then takes the invoice's place. */
 static bool look_elsewhere(struct tl_action_session *a, const struct tl_act_step *step,
@@ -150,9 +171,17 @@ static bool look_elsewhere(struct tl_action_session *a, const struct tl_act_step
     found = suspect.fit >= FIT_AMOUNT;
     if (listed == TL_PAY_LISTED_YES && (found || fall_of(&a->debt[0], TL_DATE_MIN).minor == 0))
         check_not_moved(&others, step);
+    if (found && strcmp(others.debt[suspect.debt].number, a->debt[0].number) != 0)
+        check_not_misplaced(&others, suspect.debt, a->debt[0].number, step, listed);
+    found = found && others.status == TL_OK;
     if (found) {
         const struct tl_act_debt named = a->debt[0];
 
+        if (listed == TL_PAY_LISTED_YES &&
+            strcmp(others.debt[suspect.debt].number, named.number) != 0)
+            tl_warn(tl_workspace_listener(a->ws), NULL,
+                    "your books have this %s on '%s', so it goes there, and not to '%s'",
+                    step->what, others.debt[suspect.debt].number, named.number);
         a->debt[0] = others.debt[suspect.debt];
         others.debt[suspect.debt] = named;
         tl_act_name(a, "listed", step->amount_minor);

@@ -1,6 +1,8 @@
 /* Records a payment, and reverses one. */
 #include "sighted.h"
 
+#include "retyped.h"
+
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/names.h"
@@ -96,8 +98,11 @@ enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *requ
             plan(&a, request, step);
         tl_act_sighted_keep(&sighted);
     }
+    tl_act_send(&a);
+    tl_act_follow_retyped(&a, sighted.report.minor, sighted.report.check);
     tl_act_sighted_free(&sighted);
-    return tl_act_end(&a, sink);
+    tl_act_report(&a, sink);
+    return tl_act_free(&a);
 }
 
 /* ---- reversing ---- */

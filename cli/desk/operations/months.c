@@ -1,6 +1,7 @@
 /* Describes closed months, and the files for an accounting system. */
 #include "input.h"
 
+#include "tl/case_names.h"
 #include "tl/months.h"
 
 static const struct tl_param month_params[] = {
@@ -42,12 +43,14 @@ static const struct tl_param file_params[] = {
 static enum tl_status file(struct tl_workspace *ws, const struct tl_arguments *in, FILE *to,
                            struct tl_why *why)
 {
-    const struct tl_payments_file_request request = {.accounting = tl_in_word(in, "for"),
-                                                     .since = tl_in_day(in, "since"),
-                                                     .until = tl_in_day(in, "until"),
-                                                     .currency = tl_in_text(in, "currency"),
-                                                     .part = (uint32_t)tl_in_number(in, "part"),
-                                                     .day_first = tl_in_flag(in, "day_first")};
+    const struct tl_payments_file_request request = {
+        .accounting = tl_in_word(in, "for"),
+        .since = tl_in_day(in, "since"),
+        .until = tl_in_day(in, "until"),
+        .currency = tl_in_text(in, "currency"),
+        .part = (uint32_t)tl_in_number(in, "part"),
+        .day_first = tl_in_flag(in, "day_first"),
+        .add_names = tl_in(in, TL_PURPOSE) != NULL ? tl_case_names_add : NULL};
 
     return tl_payments_file(ws, &request, to, why);
 }

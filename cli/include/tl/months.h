@@ -33,6 +33,9 @@ struct tl_payments_file_request {
     const char *currency; /* such as "USD"; needed if the period has several */
     uint32_t part;        /* from 1; needed if the lines do not fit one file */
     bool day_first;       /* 31/03/2026, not 03/31/2026 */
+    /* tl_case_names_add, if the reader may see names.  NULL: the payee is the customer's number. */
+    enum tl_status (*add_names)(struct tl_workspace *ws, struct tl_json *rows, const char *purpose,
+                                struct tl_why *why);
 };
 /* tl_payments_file writes the period's money as the CSV bank statement that the accounting system
  * imports.  It writes nothing if it refuses.  TL_ERR_USAGE names the field "currency" or "part". */

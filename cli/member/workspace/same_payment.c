@@ -154,6 +154,8 @@ static enum grade grade_near(const struct weighing *w, const struct tl_known_pay
         return SAME;
     if (k->routes == 0 && r->route != TL_ROUTE_BANK && !has_same_id(r, k))
         return APART;
+    if (r->converted && tl_rates_may_differ(r->minor, k->minor))
+        return DOUBTFUL;
     return fee > 0 || has_same_id(r, k) || is_mistyped(r->minor, k->minor) ? DOUBTFUL : APART;
 }
 
@@ -321,6 +323,7 @@ uint64_t tl_check_number_of(const char *reference, enum tl_pay_method method)
 {
     static const char *const words[] = {"check", "cheque", "chk", "chq", "ck"};
     const char *digits = method == TL_PAY_CHECK ? reference : NULL;
+    const char *rest;
     size_t len;
 
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
@@ -330,5 +333,10 @@ uint64_t tl_check_number_of(const char *reference, enum tl_pay_method method)
         return 0;
     digits += strspn(digits, " -#.:_/");
     len = strspn(digits, "0123456789");
-    return len > 0 && len <= 15 && digits[len] == '\0' ? strtoull(digits, NULL, 10) : 0;
+    /* A check that was typed again has a letter more, and one that was moved has a word. */
+    rest = digits + len;
+    rest += (*rest | 0x20) >= 'a' && (*rest | 0x20) <= 'z';
+    if (strcmp(rest, "-moved") == 0)
+        rest = "";
+    return len > 0 && len <= 15 && *rest == '\0' ? strtoull(digits, NULL, 10) : 0;
 }

@@ -65,6 +65,7 @@ struct tl_payment_report {
     bool nameless;     /* it names no customer, so the known payments are everybody's */
     bool plain;        /* and it has no words that may be a stranger's */
     bool collected;    /* the bank says that it has collected it for the member */
+    bool converted;    /* from another currency, and others may have used another rate */
     bool payout;       /* it is a processor's payout: the fit is the card payments in it */
     bool owed;         /* its debts could take it as new money */
     bool settles;      /* it is just what the invoices that it names ask for */
@@ -113,7 +114,14 @@ static inline bool tl_list_may_show(int32_t list_on, int32_t on, bool far)
     return list_on >= on - (far ? TL_FAR_DAYS : TL_LAG_DAYS) && list_on <= on + TL_FAR_DAYS;
 }
 
-/* The number in a reference such as "CHK-2041", or in plain digits on a check.  0: it has none. */
+/* Two people's rates for one receipt may give these amounts. */
+static inline bool tl_rates_may_differ(int64_t a, int64_t b)
+{
+    return a - b <= a / 20 && b - a <= b / 20;
+}
+
+/* The number in a reference such as "CHK-2041" or "CHK-2041b", or in plain digits on a check.  0:
+ * it has none. */
 uint64_t tl_check_number_of(const char *reference, enum tl_pay_method method);
 
 #endif

@@ -424,8 +424,8 @@ static const char *why_held(const struct admitting *a)
         return file->held;
     a->input->new_account = account != NULL;
     if (account != NULL)
-        (void)snprintf(text, sizeof text, "the account ending in %s is new to the register",
-                       account + (strlen(account) > 4 ? strlen(account) - 4u : 0));
+        (void)snprintf(text, sizeof text, "the account %s is new to the register",
+                       tl_bank_account_words((char[TL_ACCOUNT_WORDS]){0}, tl_bytes_str(account)));
     for (size_t i = 0; i < a->count && text[0] == '\0'; i++) {
         const struct tl_item *item = a->entry[i].item;
 

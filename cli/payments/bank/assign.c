@@ -27,6 +27,8 @@ struct assigning {
     struct target *target;
     size_t debts; /* of all targets */
     struct tl_terms terms;
+    struct tl_bank_line worth; /* the entry's line, in the currency of the terms */
+    bool all_known;            /* the targets only repeat the named payments */
 };
 
 /* ---- targets ---- */
@@ -160,8 +162,12 @@ static void check_rest(struct assigning *a, int64_t left)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "nothing is left to set aside");
 }
 
-static void terms_find(struct assigning *a)
+static void terms_find(struct assigning *a, const struct tl_choice *known)
 {
+    const bool targets = a->request->target_count > 0;
+    const uint32_t currency = targets            ? a->target[0].currency
+                              : known->count > 0 ? known->currency
+                                                 : a->d.key.currency;
     int64_t stated = 0;
     bool all_stated = true;
 
@@ -174,11 +180,18 @@ static void terms_find(struct assigning *a)
         all_stated = all_stated && a->target[i].minor > 0;
         stated += a->target[i].minor;
     }
+    if (known->count > 0 && known->currency != currency)
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL,
+                         "the named payments and the debts are in different currencies");
+    if (!targets)
+        stated = tl_choice_sum(known);
     if (a->d.status == TL_OK)
-        a->terms =
-            tl_terms_of(&a->d, a->request,
-                        a->request->target_count > 0 ? a->target[0].currency : a->d.key.currency,
-                        all_stated ? stated : 0);
+        a->terms = tl_terms_of(&a->d, a->request, currency, all_stated ? stated : 0);
+    if (a->d.status != TL_OK || currency == a->worth.currency)
+        return;
+    a->worth.currency = currency;
+    a->worth.fee_minor = a->terms.fee_minor;
+    a->worth.amount_minor = a->terms.gross_minor - a->terms.fee_minor;
 }
 
 /* A currency also keeps a fee of 0 from being taken for the line's. */
@@ -371,21 +384,45 @@ static bool names_invoices(const struct assigning *a)
     return true;
 }
 
+static bool has_share_of(const struct target *target, const struct tl_choice *known)
+{
+    for (size_t i = 0; i < target->count; i++)
+        for (size_t k = 0; k < known->count; k++)
+            if (memcmp(target->id[i].b, known->share[k].id.b, TL_ID_BYTES) == 0)
+                return true;
+    return false;
+}
+
+/* A converted entry never equals its payments, and what a rate leaves over is no new money. */
+static bool is_all_known(const struct assigning *a, const struct tl_choice *known)
+{
+    if (known->count == 0 || a->worth.currency == a->d.key.currency)
+        return false;
+    for (size_t i = 0; i < a->request->target_count; i++)
+        if (!has_share_of(&a->target[i], known))
+            return false;
+    return a->request->target_count == 0 ||
+           tl_rates_may_differ(tl_choice_sum(known), a->terms.gross_minor);
+}
+
 /* What the targets take and the ledger lacks.  An entry that was undone has lost its link. */
 static struct tl_choice new_money(struct assigning *a, struct tl_choice *known)
 {
     struct tl_choice choice = tl_choice_new(&a->d.b.all, 0, "a person's choice", true);
 
-    if (a->request->target_count == 0 && !tl_terms_given(a->request))
+    if (a->request->target_count == 0 && !tl_terms_given(a->request) &&
+        known->currency == a->d.key.currency)
         return choice;
-    terms_find(a);
-    if (known->count > 0 && a->terms.currency != a->d.key.currency)
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "a recorded payment cannot be converted");
+    terms_find(a, known);
+    a->all_known = is_all_known(a, known);
+    if (a->all_known) {
+        terms_apply(a, &choice);
+        return choice;
+    }
     if (a->d.status == TL_OK)
         choice = divide(a, tl_choice_sum(known));
-    if (a->d.status == TL_OK && !a->request->again && !a->d.item->manual &&
-        a->terms.currency == a->d.key.currency)
-        tl_seen_sort_out(&a->d, &choice, known, names_invoices(a));
+    if (a->d.status == TL_OK && !a->request->again && !a->d.item->manual)
+        tl_seen_sort_out(&a->d, &a->worth, &choice, known, names_invoices(a));
     return choice;
 }
 
@@ -396,6 +433,7 @@ static void assign_credit(struct assigning *a)
     struct tl_choice known;
     struct tl_choice choice;
 
+    a->worth = a->d.item->line;
     tl_bank_session_load_seen(&a->d.b);
     a->d.item->names_invoice = names_invoices(a);
     if (candidate != NULL && tl_seen_is_known(candidate)) {
@@ -412,7 +450,10 @@ static void assign_credit(struct assigning *a)
         return;
     warn_of_lists(a, &choice);
     if (known.count > 0) {
-        tl_seen_assign(&a->d, known, choice, a->request);
+        struct tl_bank_assign_request request = *a->request;
+
+        request.target_count = a->all_known ? 0 : request.target_count;
+        tl_seen_assign(&a->d, &a->worth, known, choice, &request);
         return;
     }
     tl_item_post(all, a->d.item, choice);

@@ -111,6 +111,9 @@ bool tl_bank_session_was_accepted(struct tl_bank_session *b, const struct tl_ban
 bool tl_bank_account_same(const char *a, const char *b);
 /* An account of the file that is new to a register that has others; or NULL. */
 const char *tl_bank_session_new_account(struct tl_bank_session *b, const struct tl_bank_file *file);
+/* "ending in 1234" for a number, and a name in quotes.  It gives `out`. */
+#define TL_ACCOUNT_WORDS 96u
+const char *tl_bank_account_words(char out[TL_ACCOUNT_WORDS], struct tl_bytes account);
 void tl_bank_session_keep_periods(struct tl_bank_session *b, const struct tl_bank_input *input);
 void tl_bank_session_warn_of_gaps(struct tl_bank_session *b);
 

@@ -3,6 +3,7 @@
 
 #include "money_out.h"
 #include "seen.h"
+#include "slips.h"
 #include "tokens.h"
 
 #include "base/mem.h"
@@ -58,6 +59,7 @@ static void match_credit(struct tl_items *all, struct tl_item *item, const struc
     } else if (!tl_redeposit_post(all, item, clues)) {
         tl_ladder_climb(all, item, clues);
         tl_seen_hint(all, item);
+        tl_slip_hint(all, item, clues);
     }
 }
 

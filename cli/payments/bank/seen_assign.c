@@ -63,15 +63,18 @@ static void add_named(struct tl_deciding *d, const char *name, struct tl_choice 
     for (size_t i = 0; i < all->seen->count; i++) {
         const struct tl_seen_payment *p = &all->seen->payment[i];
 
-        if (p->shares == 0 || p->currency != line->currency || name[0] == '\0' ||
-            !is_called(all, p, name) || tl_seen_find(all, line, p->share) != p ||
-            is_among(known, p))
+        if (p->shares == 0 || name[0] == '\0' || !is_called(all, p, name) ||
+            tl_seen_find(all, line, p->share) != p || is_among(known, p))
             continue;
         if (first != NULL && first->party != p->party)
             tl_deciding_fail(d, TL_ERR_USAGE, "same_as",
                              "several customers have a payment '%.64s'; put its invoice or "
                              "customer and a colon before it",
                              name);
+        if (known->count > 0 && known->currency != p->currency)
+            tl_deciding_fail(d, TL_ERR_USAGE, "same_as",
+                             "the payments are in different currencies");
+        known->currency = p->currency;
         first = p;
         append(all, known, p->share, p->shares);
     }
@@ -114,8 +117,8 @@ static bool has_nearer_holder(const struct tl_seen_payment *p, int32_t on)
            abs(p->holder->line.booked_on - p->known.on) + HOLDER_LEAD_DAYS <= abs(on - p->known.on);
 }
 
-static void ask(struct tl_deciding *d, const struct tl_choice *part, const struct tl_choice *known,
-                bool invoices)
+static void ask(struct tl_deciding *d, const struct tl_bank_line *worth,
+                const struct tl_choice *part, const struct tl_choice *known, bool invoices)
 {
     struct tl_items *all = &d->b.all;
     struct tl_seen *seen = all->seen;
@@ -123,7 +126,8 @@ static void ask(struct tl_deciding *d, const struct tl_choice *part, const struc
                                        .minor = tl_choice_sum(part),
                                        .check = tl_clues_check_number(&d->item->line),
                                        .on = d->item->line.booked_on,
-                                       .has_id = true};
+                                       .has_id = true,
+                                       .converted = worth->currency != d->item->line.currency};
     int64_t asked = 0;
     size_t kept = 0;
 
@@ -132,7 +136,7 @@ static void ask(struct tl_deciding *d, const struct tl_choice *part, const struc
     report.owed = asked >= report.minor;
     report.settles = asked == report.minor;
     seen->knowns = 0;
-    tl_seen_gather(all, &d->item->line, all->debts.debt[part->share[0].debt].party, report.minor);
+    tl_seen_gather(all, worth, all->debts.debt[part->share[0].debt].party, report.minor);
     for (size_t i = 0; i < seen->knowns; i++) {
         const struct tl_seen_payment *p = seen->known[i].host;
 
@@ -162,14 +166,15 @@ static void doubt(struct tl_deciding *d, const struct tl_seen_payment *p)
 }
 
 /* True: the part is known, and `known` has it now.  A doubt counts only if it is the `last` try. */
-static bool is_known(struct tl_deciding *d, const struct tl_choice *part, struct tl_choice *known,
-                     bool invoices, bool last)
+static bool is_known(struct tl_deciding *d, const struct tl_bank_line *worth,
+                     const struct tl_choice *part, struct tl_choice *known, bool invoices,
+                     bool last)
 {
     const struct tl_seen *seen = d->b.all.seen;
     const struct tl_payment_fit *fit = &seen->verdict.fit[0];
     bool same;
 
-    ask(d, part, known, invoices);
+    ask(d, worth, part, known, invoices);
     same = seen->verdict.kind == TL_PAYMENT_SAME && fit->minor == tl_choice_sum(part);
     for (size_t i = 0; i < seen->knowns && seen->verdict.kind != TL_PAYMENT_NEW; i++) {
         const struct tl_seen_payment *p = seen->known[i].host;
@@ -185,8 +190,8 @@ static bool is_known(struct tl_deciding *d, const struct tl_choice *part, struct
 }
 
 /* A customer's shares may be one payment, or one each. */
-void tl_seen_sort_out(struct tl_deciding *d, struct tl_choice *choice, struct tl_choice *known,
-                      bool invoices)
+void tl_seen_sort_out(struct tl_deciding *d, const struct tl_bank_line *worth,
+                      struct tl_choice *choice, struct tl_choice *known, bool invoices)
 {
     struct tl_items *all = &d->b.all;
     struct tl_choice rest = {.count = 0};
@@ -198,11 +203,11 @@ void tl_seen_sort_out(struct tl_deciding *d, struct tl_choice *choice, struct tl
         while (to < choice->count && all->debts.debt[choice->share[to].debt].party == party)
             to++;
         part.count = to - from;
-        if (part.count > 1 && is_known(d, &part, known, invoices, !invoices))
+        if (part.count > 1 && is_known(d, worth, &part, known, invoices, !invoices))
             continue;
         for (size_t i = from; i < to; i++) {
             part = (struct tl_choice){.share = &choice->share[i], .count = 1};
-            if ((!invoices && to - from > 1) || !is_known(d, &part, known, invoices, true))
+            if ((!invoices && to - from > 1) || !is_known(d, worth, &part, known, invoices, true))
                 append(all, &rest, part.share, 1);
         }
     }
@@ -212,14 +217,17 @@ void tl_seen_sort_out(struct tl_deciding *d, struct tl_choice *choice, struct tl
 
 /* ---- the end ---- */
 
-static void check_difference(struct tl_deciding *d, int64_t sum,
+static void check_difference(struct tl_deciding *d, const struct tl_bank_line *line, int64_t sum,
                              const struct tl_bank_assign_request *request)
 {
-    const struct tl_bank_line *line = &d->item->line;
     char money[TL_MONEY_TEXT];
 
     (void)tl_money_text(money, llabs(sum - line->amount_minor), line->currency, TL_MONEY_FULL);
-    if (sum < line->amount_minor && !request->rest_aside)
+    if (sum < line->amount_minor && line->currency != d->item->line.currency &&
+        tl_rates_may_differ(sum, line->amount_minor))
+        tl_inform(tl_workspace_listener(d->b.ws), NULL,
+                  "the difference of %s is put down to the rate, and posts nothing", money);
+    else if (sum < line->amount_minor && !request->rest_aside)
         tl_deciding_fail(d, TL_ERR_USAGE, "rest_aside", "%s of the entry is left over", money);
     else if (sum > tl_bank_line_gross(line) && !tl_payment_is_fee(sum, line->amount_minor))
         tl_deciding_fail(d, TL_ERR_USAGE, "fee", "the payments are %s more than the entry", money);
@@ -227,14 +235,14 @@ static void check_difference(struct tl_deciding *d, int64_t sum,
         tl_inform(tl_workspace_listener(d->b.ws), NULL, "the difference of %s is a fee", money);
 }
 
-void tl_seen_assign(struct tl_deciding *d, struct tl_choice known, struct tl_choice own,
-                    const struct tl_bank_assign_request *request)
+void tl_seen_assign(struct tl_deciding *d, const struct tl_bank_line *worth, struct tl_choice known,
+                    struct tl_choice own, const struct tl_bank_assign_request *request)
 {
-    const int64_t over = tl_choice_sum(&known) - d->item->line.amount_minor;
+    const int64_t over = tl_choice_sum(&known) - worth->amount_minor;
     struct tl_choice both = own;
 
     if (request->target_count == 0 && over != own.fee_minor)
-        check_difference(d, tl_choice_sum(&known), request);
+        check_difference(d, worth, tl_choice_sum(&known), request);
     if (request->target_count == 0)
         both.fee_minor = over > 0 ? over : 0;
     append(&d->b.all, &known, own.share, own.count);

@@ -110,6 +110,11 @@ static void set_short(struct tl_json *line, const char *key, const char *text)
     tl_json_set(line, key, tl_json_text(tl_bytes(text, len)));
 }
 
+static const char *payer_of(const struct tl_json *row)
+{
+    return tl_json_get_str(row, tl_json_get_chars(row, "name") != NULL ? "name" : "customer");
+}
+
 /* It begins with a word, because QuickBooks refuses a description that is a number. */
 static void describe(char *out, size_t cap, const struct tl_json *row, bool fee, bool with_payer)
 {
@@ -117,7 +122,7 @@ static void describe(char *out, size_t cap, const struct tl_json *row, bool fee,
     const char *const parts[][2] = {{"", fee ? "fee" : tl_json_get_str(row, "kind")},
                                     {" of ", fee ? "" : tl_json_get_str(row, "corrects")},
                                     {" ", tl_json_get_str(row, "invoice")},
-                                    {" ", with_payer ? tl_json_get_str(row, "customer") : ""},
+                                    {" ", with_payer ? payer_of(row) : ""},
                                     {" dated ", late ? tl_json_get_str(row, "dated") : ""},
                                     {" ref ", tl_json_get_str(row, "reference")},
                                     {" deposit ", tl_json_get_str(row, "deposit")}};
@@ -146,7 +151,7 @@ static struct tl_json *line_of(const struct tl_payments_file_request *request,
                     tl_money_text(amount, minor, (int64_t)currency_of(row), TL_MONEY_PLAIN));
     (is_xero ? set_short : set_plain)(line, "Description", words);
     if (is_xero && !fee) {
-        set_short(line, "Payee", tl_json_get_str(row, "customer"));
+        set_short(line, "Payee", payer_of(row));
         set_short(line, "Reference", tl_json_get_str(row, "invoice"));
         if (tl_json_has_str(row, "method", "check"))
             set_short(line, "Check Number", tl_json_get_str(row, "reference"));
@@ -163,7 +168,7 @@ struct filing {
     size_t currency; /* 0: the first that comes */
     size_t lines[CURRENCIES];
     size_t losses;
-    struct tl_json *kept;
+    struct tl_json *kept; /* {case, row, fee, minor} of each line */
 };
 
 static void add_line(struct filing *f, const struct tl_json *row, bool fee)
@@ -171,14 +176,21 @@ static void add_line(struct filing *f, const struct tl_json *row, bool fee)
     const int64_t minor =
         fee ? -tl_json_get_int(row, "fee_minor") : tl_json_get_int(row, "gross_minor");
     const size_t currency = currency_of(row);
+    struct tl_json *line;
 
     if (minor == 0)
         return;
     f->currency = f->currency != 0 ? f->currency : currency;
     f->lines[currency]++;
-    if (currency == f->currency && parts_of(f->lines[currency], f->request->accounting) ==
+    if (currency != f->currency || parts_of(f->lines[currency], f->request->accounting) !=
                                        (f->request->part != 0 ? f->request->part : 1u))
-        tl_json_add(f->kept, line_of(f->request, row, fee, minor));
+        return;
+    line = tl_json_object();
+    tl_json_set_str(line, "case", tl_json_get_str(row, "case"));
+    tl_json_set(line, "row", tl_json_keep(row));
+    tl_json_set(line, "fee", tl_json_bool(fee));
+    tl_json_set_int(line, "minor", minor);
+    tl_json_add(f->kept, line);
 }
 
 static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
@@ -215,11 +227,28 @@ static enum tl_status check_whole(const struct filing *f, struct tl_why *why)
     return TL_OK;
 }
 
+static struct tl_json *lines_of(const struct filing *f)
+{
+    struct tl_json *lines = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(f->kept); i++) {
+        const struct tl_json *kept = tl_json_at(f->kept, i);
+        struct tl_json *row = tl_json_keep(tl_json_get(kept, "row"));
+
+        if (tl_json_get_chars(kept, "name") != NULL)
+            tl_json_set_str(row, "name", tl_json_get_str(kept, "name"));
+        tl_json_add(lines, line_of(f->request, row, tl_json_get_bool(kept, "fee"),
+                                   tl_json_get_int(kept, "minor")));
+        tl_json_free(row);
+    }
+    return lines;
+}
+
 static enum tl_status write_kept(struct filing *f, FILE *to, struct tl_why *why)
 {
     struct tl_sink *csv = tl_sink_csv(to, false);
     const enum tl_status status = tl_emit(csv, &layouts[f->request->accounting].shape,
-                                          (struct tl_json *[]){tl_json_keep(f->kept)}, why);
+                                          (struct tl_json *[]){lines_of(f)}, why);
 
     tl_sink_free(csv);
     return status;
@@ -249,6 +278,8 @@ enum tl_status tl_payments_file(struct tl_workspace *ws,
     status = tl_report(ws, &report, &f.sink, why);
     if (status == TL_OK)
         status = check_whole(&f, why);
+    if (status == TL_OK && request->add_names != NULL)
+        status = request->add_names(ws, f.kept, "books", why);
     if (status == TL_OK)
         status = write_kept(&f, to, why);
     if (status == TL_OK && f.losses != 0)

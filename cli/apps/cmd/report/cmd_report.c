@@ -2,6 +2,7 @@
 #include "bands.h"
 #include "commands.h"
 
+#include "tl/case_names.h"
 #include "tl/months.h"
 #include "tl/reports.h"
 
@@ -78,6 +79,7 @@ static enum tl_status write_file(struct tl_call *call, enum tl_report_kind repor
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
     request.accounting = accounting;
+    request.add_names = tl_case_names_add;
     request.part = (uint32_t)part;
     return status == TL_OK ? tl_payments_file(call->ws, &request, stdout, why) : status;
 }

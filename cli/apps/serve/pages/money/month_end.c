@@ -3,6 +3,7 @@
 
 #include "base/today.h"
 
+#include "tl/case_names.h"
 #include "tl/entry.h"
 #include "tl/months.h"
 #include "tl/reports.h"
@@ -281,6 +282,7 @@ static enum tl_status import_file(struct tl_page *page, const struct period *p, 
     const int64_t part = tl_page_number(page, "part", 0);
     const struct tl_payments_file_request request = {
         .accounting = system,
+        .add_names = tl_case_names_add,
         .since = {.given = true, .days = p->since},
         .until = {.given = true, .days = p->until},
         .currency = tl_page_value(page, "currency"),
