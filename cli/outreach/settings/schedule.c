@@ -387,9 +387,9 @@ enum tl_status tl_schedule_check(const struct tl_checking *c, struct tl_why *why
         if (d->next.version == 1)
             (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Added the schedule %s", d->next.title);
         else
-            (void)snprintf(c->change->what, TL_CHANGE_TEXT,
-                           "Changed the schedule %s, to version %" PRIu32, d->next.name,
-                           d->next.version);
+            (void)snprintf(
+                c->change->what, TL_CHANGE_TEXT, "Changed the schedule %s, to version %" PRIu32,
+                strchr(d->next.name, ':') != NULL ? d->next.title : d->next.name, d->next.version);
     }
     tl_mem_free(d);
     return status;

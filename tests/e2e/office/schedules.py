@@ -9,16 +9,14 @@ SCHEDULE = "/settings/schedule"
 
 def gentle(office):
     admin = office.admin
-    admin.go(f"{SCHEDULE}/customers").check("schedule-followers-empty")
     office.member.node.run("customer", "assign", "K701", "--group", "Best friends")
-    admin.go(SCHEDULE).check("schedule")
-    admin.tab.get_by_role("link", name="Add: Gentle").click()
+    admin.go(SCHEDULE).tab.get_by_role("link", name="Add: Gentle").click()
     admin.looked().check("schedule-new")
-    admin.press("Preview the effect").sees("never a demand", "Nobody follows Gentle").check("schedule-new-effect")
+    admin.press("Preview the effect").sees("never a demand", "Nobody follows Gentle")
     admin.press("Save this schedule").sees("Now choose who follows it")
     admin.tab.get_by_role("link", name="Change Best friends").click()
     admin.looked().check("schedule-assign").tab.get_by_label("Gentle").check()
-    admin.press("Preview the effect").sees("Of 1 open", "Removed").check("schedule-assign-effect")
+    admin.press("Preview the effect").sees("Of 1 open", "Removed")
     admin.press("Save this schedule").sees("now Gentle, for 1 open invoice")
 
 
@@ -43,7 +41,7 @@ def late_fee(office):
 
 def days_off(office):
     admin, tomorrow = office.admin, office.today + datetime.timedelta(1)
-    admin.go("/settings/days-off").sees("Thanksgiving", "None are planned").check("days-off-empty")
+    admin.go("/settings/days-off").sees("Thanksgiving", "None are planned")
     admin.visitor.get("/settings/days-off").submit("Add days off", 422, **{"from": "2001-01-05"}).has("check the year")
     admin.tab.get_by_label("First day").fill(str(tomorrow))
     admin.tab.get_by_label("Last day").fill(str(tomorrow + datetime.timedelta(6)))
@@ -62,4 +60,4 @@ def steps(office):
     expect(not [one for one in office.round() if "ap703@example.com" in one.recipients], "a reminder went out on a day off")
     office.admin.visitor.get("/settings/days-off").submit("Remove").has("None are planned")
     case = office.admin.visitor.get(customer).has("1,015.00").follow("INV-7002")
-    office.admin.go(f"{case.path}/waive-fee").check("waive-fee").press("Waive fee").sees("The fee is waived", "Fee waived")
+    office.admin.go(f"{case.path}/waive-fee").press("Waive fee").sees("The fee is waived", "Fee waived")

@@ -8,6 +8,8 @@ static const struct tl_hint hints[] = {{"schedule", "see: tally schedule list"},
                                        {"policy", "add --policy; see: tally policy show"},
                                        {NULL, NULL}};
 
+static const struct tl_opt without_book[] = {TL_OPT_END};
+
 const struct tl_cmd tl_cmd_schedule_list = {.name = "schedule list",
                                             .usage = "",
                                             .summary = "list the schedules, and who follows which",
@@ -22,6 +24,7 @@ const struct tl_cmd tl_cmd_schedule_add = {
             "agency. The daily routine publishes it, and the Settings page changes its days.",
     .example = "tally schedule add gentle",
     .hints = hints,
+    .options = without_book,
     .operation = &tl_op_schedule_add,
     .words = "like"};
 
@@ -50,6 +53,7 @@ const struct tl_cmd tl_cmd_days_off = {.name = "days-off",
                                        .usage = "",
                                        .summary = "list the coming days off and holidays",
                                        .example = "tally days-off",
+                                       .options = without_book,
                                        .operation = &tl_op_days_off};
 
 const struct tl_cmd tl_cmd_days_off_set = {
@@ -59,5 +63,6 @@ const struct tl_cmd tl_cmd_days_off_set = {
     .more = "What falls due goes out on the next business day. Notices that the law dates, and "
             "answers to replies, do not wait.",
     .example = "tally days-off set 2027-12-24 2027-12-31",
+    .options = without_book,
     .operation = &tl_op_days_off_set,
     .words = "from until"};

@@ -341,7 +341,8 @@ const struct tl_case_form tl_case_forms[] = {
      .operation = &tl_op_due_date, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
      .is = TL_IS_OPEN | TL_IS_OWNED},
     {"waive-fee", "Waive the fee",
-     .about = "The fee is no longer owed. A monthly fee is charged again on its next date.",
+     .about =
+         "The customer will no longer owe it. A monthly fee is charged again on its next date.",
      .button = "Waive fee", .done = "The fee is waived.", .fields = waiver_fields,
      .operation = &tl_op_fee_waive, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
      .is = TL_IS_OWNED | TL_IS_CHARGED_A_FEE},
