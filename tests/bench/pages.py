@@ -49,7 +49,7 @@ NOT_TIMED = {
 # Letters go on any day and at any hour in the customer's time zone.  It is noon in this one.
 SENDER = """live: true
 time_zone: Etc/GMT{behind:+}
-days: [mon, tue, wed, thu, fri, sat, sun]
+days: [mon, tue, wed, thu, fri, sat, sun, holidays]
 reminders: [letter]
 daily_cap: 20
 surge: 0

@@ -73,7 +73,6 @@ def story():
         Step("write-off {B} 7 --ref WO-1", b | {"amount_minor": 700, "ref": "WO-1"}),
         Step("write-off undo {B} --write-off none", b | {"write_off": "none"}, refused="has no write-off"),
         Step("write-off undo {B}", b),
-        Step("fee waive {B}", b, refused="no fee is owed"),
         Step(f"due {{B}} {today(-99)}", b | {"due_on": today(-99)}, refused="before the invoice's own"),
         Step(f"due {{B}} {soon}", b | {"due_on": soon}),
         Step(f"promise {{B}} 9000 {soon}", b | {"amount_minor": 900000, "pay_by": soon}, refused="owes only"),
@@ -173,7 +172,7 @@ class Offers:
         refused |= {"get_customer_record", "add_customer", "update_customer", "set_customer_contact", "assign_customers", "remove_customer"}
         # They need further policies or a fee: tests/member/test_schedules.c and test_pages_settings.py
         recorded |= {"schedule list", "schedule add", "schedule assign", "days-off", "days-off set", "fee waive"}
-        refused |= {"list_schedules", "add_schedule", "assign_schedule", "list_days_off", "set_days_off"}
+        refused |= {"list_schedules", "add_schedule", "assign_schedule", "list_days_off", "set_days_off", "waive_fee"}
         # They need a sender: member/test_outbox.c and office/outbox.py
         outbox = {command for command in self.commands if command.split()[0] in ("outbox", "skip")}
         recorded |= outbox

@@ -25,7 +25,7 @@ MAY_POST = (
     (r"/outbox|/cases/.*/skip$", "clerk collector manager admin"),
     (r"/replies/.*/accept|/customers$", STAFF),
     (r"/settings|/setup|/money/(month-end/reopen|dropped/.*/replace)|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
-    (r"/money|/forms/invoice|.*/(invoice|credit|reversal|apply|refund|due-date|void|write-off|write-off-undo)$", "clerk manager admin"),
+    (r"/money|/forms/invoice|.*/(invoice|credit|reversal|apply|refund|due-date|void|write-off|write-off-undo|waive-fee)$", "clerk manager admin"),
     (r"/sending/resume|/compliance|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end)$", "compliance manager admin"),
     (r"/replies/.*/undo|/guesses", "compliance manager admin"),
     (r"/sending/pause|/replies/.*/stop|.*/(dispute|creditor-request|hold|complaint|report|note|document)$", STAFF),

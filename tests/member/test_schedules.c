@@ -261,6 +261,8 @@ static void messages_wait_for_holidays_and_days_off(void **state)
         "2071-07-03 Independence Day, observed");
     none(pass(0, ""));
     has(why_unsent(3), "holiday");
+    settings(QUIET "days: [fri, holidays]\n", "nothing");
+    has(sorted(pass(0, ""), "to"), "ap3");
 }
 
 static void what_days_off_kept_back_is_no_surge(void **state)

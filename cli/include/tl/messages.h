@@ -146,7 +146,7 @@ struct tl_send_rules {
     bool links;        /* emails, texts and letters lead to the portal */
     uint32_t from_min; /* of the person's day */
     uint32_t to_min;
-    uint8_t weekdays;    /* bit 0 is Monday */
+    uint8_t weekdays;    /* bit 0 is Monday; bit 7 allows holidays */
     uint32_t weekly_cap; /* messages to one person in 7 days; 0: none */
     uint32_t daily_cap;  /* messages in all; 0: none */
     uint32_t surge;      /* hold a day with more than this many times the usual volume; 0: never */

@@ -138,6 +138,17 @@ static int64_t own_reminders(struct tl_outgoing *o, const struct tl_due *due)
         (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_text(day)}, 2, 0);
 }
 
+/* Toward `wanted`, as far as the debt's own steps have come. */
+static int64_t level_raised(struct tl_outgoing *o, const struct tl_due *due, int64_t level,
+                            int64_t wanted)
+{
+    const int64_t own = wanted > level ? own_reminders(o, due) : 0;
+
+    if (own <= level)
+        return level;
+    return own < wanted ? own : wanted;
+}
+
 /* Every debt that it asks for counts, so a new invoice does not soften the tone about an old one.
  * A step before the due date repeats the last tone: the late debts' own steps raise it. */
 static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row)
@@ -156,11 +167,7 @@ static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row
 
         if (reminders > 0 && earlier(o, due, "demand") > 0)
             return LEVELS;
-        if (reminders + raise > level) {
-            const int64_t own = own_reminders(o, due);
-
-            level = own >= reminders + raise ? reminders + raise : own > level ? own : level;
-        }
+        level = level_raised(o, due, level, reminders + raise);
         if (!raise && !row->told[i].coming && last_level(o, due) > level)
             level = last_level(o, due);
     }

@@ -83,6 +83,16 @@ static enum tl_status recover(struct tl_pass *p, struct tl_why *why)
     return tl_given_end(&p->given, why);
 }
 
+/* A new address or schedule can outdate a letter that waits. */
+static enum tl_status follow_customers(struct tl_pass *p, struct tl_why *why)
+{
+    enum tl_status status;
+
+    tl_customers_refresh(p->ws);
+    status = tl_schedules_follow(p->ws, NULL, why);
+    return status == TL_OK ? tl_letters_review(p->ws, p->records, why) : status;
+}
+
 /* Limits on contacts count what the ledger has, so it gets everything before more goes out. */
 static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
 {
@@ -103,11 +113,7 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
     if (status == TL_OK && p->request->helper != NULL)
         status = p->request->helper->read(p, why);
     if (status == TL_OK && !p->request->dry_run)
-        tl_customers_refresh(p->ws);
-    if (status == TL_OK && !p->request->dry_run)
-        status = tl_schedules_follow(p->ws, NULL, why);
-    if (status == TL_OK && !p->request->dry_run)
-        status = tl_letters_review(p->ws, p->records, why);
+        status = follow_customers(p, why);
     if (status == TL_OK)
         status = tl_drafts_begin(p, why);
     if (status == TL_OK)

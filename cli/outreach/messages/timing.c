@@ -10,6 +10,7 @@
 #define WEEK_DAYS   7
 #define REST_DAYS   3
 #define RECENT_DAYS 14
+#define ON_HOLIDAYS 0x80u /* among the weekdays */
 /* The messages that named a debt.  CROSS JOIN keeps SQLite from reading all recent ones. */
 #define NAMING " FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND m.id = c.message"
 
@@ -58,7 +59,7 @@ struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *du
 {
     if (tl_step_is_hurried(p, due))
         return (struct tl_delay){.reason = NULL};
-    if (!is_timed(due) && due->holiday)
+    if (!is_timed(due) && due->holiday && (p->rules->weekdays & ON_HOLIDAYS) == 0)
         return (struct tl_delay){.reason = "no messages go out on a holiday"};
     if (!is_timed(due) && tl_is_day_off(p->records, p->day)) /* staff may take it back today */
         return (struct tl_delay){"no messages go out on your days off", TL_NEXT_PASS, false};
@@ -67,7 +68,7 @@ struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *du
 
 uint32_t tl_timing_days_missed(const struct tl_pass *p)
 {
-    const struct tl_policy *policy = p->calendar;
+    const struct tl_policy *policy = (p->rules->weekdays & ON_HOLIDAYS) == 0 ? p->calendar : NULL;
     uint32_t missed = 0;
 
     for (int32_t day = p->day - 1; day > p->day - 366; day--) {

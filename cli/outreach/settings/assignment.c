@@ -222,11 +222,11 @@ static enum tl_status prepare(struct assigning *a, struct tl_workspace *ws, stru
 {
     enum tl_status status;
 
-    if ((a->request->group != NULL) == (a->request->count > 0))
-        return tl_why_field(why, TL_ERR_USAGE, "group", "name either a group or customers");
     status = begin(a, ws, why);
     if (status != TL_OK)
         return status;
+    if ((a->request->group != NULL) == (a->request->count > 0))
+        return tl_why_field(why, TL_ERR_USAGE, "group", "name either a group or customers");
     if (!tl_rules_have_publishers(tl_names(ws->client)->rules))
         return tl_why_set(why, TL_ERR_REFUSED,
                           "a schedule for some customers needs rules 16; an admin can adopt them");

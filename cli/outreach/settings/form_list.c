@@ -36,7 +36,7 @@ static const struct tl_setting_field sender[] = {
 static const struct tl_setting_field times[] = {
     {"days", TL_ENTER_CHOICES, "Days", .preset = "mon, tue, wed, thu, fri", .list = true,
      CHOICES("mon", "Monday", "tue", "Tuesday", "wed", "Wednesday", "thu", "Thursday",
-             "fri", "Friday", "sat", "Saturday", "sun", "Sunday")},
+             "fri", "Friday", "sat", "Saturday", "sun", "Sunday", "holidays", "Also on holidays")},
     {"hours", TL_ENTER_TEXT, "Hours", .preset = "09:00-19:00",
      .note = "In the customer’s time zone, between 08:00 and 21:00."},
     {"time_zone", TL_ENTER_TEXT, "Your time zone",
