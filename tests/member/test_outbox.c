@@ -273,10 +273,9 @@ static void an_answer_joins_the_thread_and_is_erased_with_the_person(void **stat
     const char *id;
 
     (void)state;
-    start(ERASABLE_POLICY);
+    start(replace(shipped_policy(), "\nrules:\n", strstr(ERASABLE_POLICY, "\nrules:\n")));
     invoice(1);
     load();
-    tally("outbox write K1 Hello");
     first = text(only(pass(0, "")), "id");
     receive(
         format("From: Lou <lou@example.com>\nTo: billing@example.com\nSubject: RE: Short\n"

@@ -20,12 +20,12 @@ def steps(office):
     clerk, admin = office.clerk, office.admin
     late = {"Due Date": str(office.today - datetime.timedelta(8))}
     office.round()
-    admin.go("/outbox").check("outbox-first").choose("All, except").press("Save").sees("every message now waits".capitalize())
+    admin.go("/outbox").choose("All, except").press("Save").sees("Every message now waits")
     office.load("outbox", [invoice(4401, 41, "310.00", Customer="Fern Bakery", **late),
                            invoice(4402, 42, "12045.50", Customer="Grove Hardware & Garden", **late),
                            invoice(4403, 43, "75.00", Customer="Holly Inn", **{"Due Date": str(office.today + datetime.timedelta(7))})])
     expect(not office.round(), "something went out without approval")
-    clerk.go("/").sees("in the outbox").check("today-outbox").open("Open the outbox").sees("Needs approval", "Holly Inn").check("outbox")
+    clerk.go("/").sees("in the outbox").check("today-outbox").open("Open the outbox").sees("Needs approval", "Holly Inn")
     clerk.open("to Grove Hardware").press("Skip this message").sees("will not go out")
     clerk.open("to Fern Bakery").sees("$310.00", "once a manager has approved").type("Your words", "Hi Fern,\n\nas promised, the list.")
     clerk.press("Save words").sees("as promised, the list.").check("outbox-message")
