@@ -34,7 +34,9 @@ static void one_known_payment_links_asks_or_is_another(void **state)
         struct tl_known_payment known;
         unsigned wanted;
     } rows[] = {{{.on = 10, .owed = true}, {TYPED}, SAME},
-                {{.on = -10, .owed = true}, {TYPED}, SAME},
+                {{.on = -5, .owed = true}, {TYPED}, SAME},
+                {{.on = -6, .owed = true}, {TYPED}, ASK},
+                {{.on = -10}, {TYPED}, SAME},
                 {{.on = 20, .owed = true}, {TYPED}, ASK},
                 {{.on = 20}, {TYPED}, SAME},
                 {{.on = 30, .owed = true}, {TYPED}, NEW},

@@ -6,6 +6,7 @@
 #include "tl/bank.h"
 
 #define ANSWERS_MAX 6
+#define TRIES_MAX   2 /* an answer may bring an earlier entry back to the inbox */
 
 static bool is_field(const struct tl_why *why, const char *field)
 {
@@ -97,7 +98,9 @@ static int payment_of(const struct telling *t, const struct line *l, const struc
 
     for (int i = 0; i < l->payments; i++) {
         const struct payment *p = &t->s.payment[l->payment[i]];
-        const int score = 1 + 4 * is_named(t, l->payment[i], text(share, "payment")) +
+        /* All that one entry posts has one name. */
+        const int weight = strncmp(text(share, "payment"), "bank1-", 6) != 0 ? 4 : 0;
+        const int score = 1 + weight * is_named(t, l->payment[i], text(share, "payment")) +
                           2 * (part_on(t, p, text(share, "number")) != WHOLE) +
                           (p->minor == number(share, "amount_minor"));
 
@@ -311,6 +314,9 @@ static void divide(struct telling *t, const struct line *l, const char *taken, s
         const char *customer = t->s.customer[p->customer].number;
         const char *names = recorded_as(t, l->payment[i], WHOLE, BY_BANK);
 
+        /* Its reports may have been linked to two equal payments, but the line holds only one. */
+        if (p->parts == 1)
+            names = format("%.*s", (int)strcspn(names, ","), names);
         if (strstr(taken, format("'%s:%.*s'", customer, (int)strcspn(names, ","), names)) != NULL)
             names = "";
         for (const char *rest = names; *rest != '\0'; rest += *rest == ',') {
@@ -408,6 +414,15 @@ static void answer(struct telling *t, const struct tl_json *entry, bool at_end)
     t->note(format("%s in the inbox: %s", kinds[l->kind], text(entry, "reason")));
 }
 
+static int times_in(const char *words, const char *word)
+{
+    int times = 0;
+
+    for (const char *at = strstr(words, word); at != NULL; at = strstr(at + 1, word))
+        times++;
+    return times;
+}
+
 void work_inbox(struct telling *t, bool at_end)
 {
     const char *tried = "";
@@ -415,7 +430,7 @@ void work_inbox(struct telling *t, bool at_end)
     for (bool more = t->banked_until > 0; more;) {
         more = false;
         EACH (entry, entries(false)) {
-            if (strstr(tried, text(entry, "entry")) != NULL ||
+            if (times_in(tried, text(entry, "entry")) == TRIES_MAX ||
                 (!at_end && strstr(text(entry, "reason"), "leave it") != NULL))
                 continue;
             append(tried, "%s ", text(entry, "entry"));

@@ -349,6 +349,29 @@ static void an_assigned_deposit_leaves_last_weeks_payment_alone(void **state)
     same_number(collected(), 40000);
 }
 
+static void a_person_takes_a_payment_that_was_linked_out_of_turn(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(24, "INV-1 150 --ref A");
+    bank("24 135 WIRE IN ALDER CAFE INV-1; 17 150 WIRE IN ALDER CAFE INV-1");
+    pay(17, "INV-1 150 --ref B");
+    tally("bank assign %s --same-as A", text(only(inbox()), "entry"));
+    none(inbox());
+    same_number(collected(), 30000);
+    same_number(stored("SELECT count(DISTINCT payment) FROM sighting WHERE route = 'bank'"), 2);
+}
+
+static void a_reissued_invoice_is_no_sure_part_of_a_deposit(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    listed("INV-1 C1 1000; INV-7 C2 482.50; INV-4 C4 660", 25, "--yes --allow-closing");
+    bank("26 792.25 DEPOSIT");
+    same_number(count(inbox()), 1);
+    same_number(collected(), 0);
+}
+
 static void records_without_sightings_migrate(void **state)
 {
     (void)state;
@@ -371,24 +394,96 @@ static void a_payment_goes_to_the_invoice_that_any_route_names(void **state)
     open_books("INV-11 C11 300; INV-21 C11 900; INV-12 C12 300; INV-22 C12 900; INV-13 C13 300; "
                "INV-23 C13 900; INV-14 C14 300; INV-24 C14 900");
     pay(22, "C11 401 --ref CHK-1");
-    pay(22, "C13 403 --ref CHK-3");
-    pay(22, "C14 404 --ref CHK-4");
+    pay(22, "C13 403.10 --ref CHK-3");
+    pay(22, "C14 403.90 --ref CHK-4");
     for (int twice = 0; twice < 2; twice++)
         bank("20 401 SHOP C11 INV-21; 20 402 SHOP C12 INV-22; 20 807 DEPOSIT");
     pay(22, "C12 402 --ref CHK-2");
     for (int twice = 0; twice < 2; twice++) {
-        assert_int_equal(by_api(request("INV-23", 40300, 21, ", \"ref\": \"erp-7\""), NULL), TL_OK);
+        assert_int_equal(by_api(request("INV-23", 40310, 21, ", \"ref\": \"erp-7\""), NULL), TL_OK);
         pay(22, "C11 401 --ref CHK-1");
     }
-    same(balances(), "INV-11 300; INV-12 300; INV-13 300; INV-21 499; INV-22 498; INV-23 497; "
-                     "INV-24 796");
+    same(balances(), "INV-11 300; INV-12 300; INV-13 300; INV-21 499; INV-22 498; INV-23 496.90; "
+                     "INV-24 796.10");
     same_number(collected(), 161000);
     none(inbox());
     tally("pay reverse C11 --ref CHK-1 --reason bounced");
     same_number(net("INV-21"), 90000);
     /* The deposit still has its payments. */
-    bank("20 401 SHOP C11 INV-21; 20 402 SHOP C12 INV-22; 20 807 DEPOSIT; 19 403 SHOP C13 INV-23");
-    same_number(net("INV-23"), 9400);
+    bank("20 401 SHOP C11 INV-21; 20 402 SHOP C12 INV-22; 20 807 DEPOSIT; 19 403.10 SHOP C13 "
+         "INV-23");
+    same_number(net("INV-23"), 9380);
+}
+
+static void round_amounts_hold_a_deposit_only_loosely(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(24, "INV-1 200");
+    pay(24, "INV-2 50");
+    bank("23 250 DEPOSIT");
+    none(inbox());
+    bank("23 250 DEPOSIT; 22 200 ACH CREDIT ALDER CAFE INV-1");
+    same_number(collected(), 25000);
+    same(text(only(inbox()), "text"), "DEPOSIT");
+}
+
+static void round_decreases_post_once_the_lists_have_the_whole_deposit(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 201; INV-2 C2 99; INV-3 C3 126; INV-4 C4 174; INV-5 C5 999");
+    listed("INV-3 C3 126; INV-4 C4 174; INV-5 C5 999", 25, "--yes --allow-closing");
+    bank("24 300 DEPOSIT");
+    has(text(only(inbox()), "reason"), "leave it");
+    listed("INV-5 C5 999", 15, "--yes --allow-closing");
+    same_number(count(at(only(inbox()), "candidates")), 2);
+    same_number(collected(), 0);
+}
+
+static void without_a_bank_an_installment_of_another_day_is_a_question(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(24, "INV-1 100");
+    assert_int_equal(by_api(request("INV-1", 10000, 21, ""), NULL), TL_ERR_CONFLICT);
+    assert_int_equal(by_api(request("INV-1", 10000, 24, ""), NULL), TL_OK);
+    same_number(collected(), 10000);
+}
+
+static void a_wire_for_a_part_may_have_lost_a_large_share(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(24, "INV-1 50");
+    bank("24 30 WIRE IN ALDER CAFE INV-1; 24 80 WIRE IN BIRCH TOOLS INV-2");
+    same_number(count(inbox()), 2);
+    tally("bank assign %s --candidate 1", waiting_entry("WIRE IN ALDER CAFE INV-1"));
+    same_number(stored("SELECT sum(fee_minor) FROM sighting"), 2000);
+    same_number(collected(), 5000);
+}
+
+static void a_list_of_yesterday_shows_a_part_that_was_typed_without_a_date(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    tally("pay INV-1 150");
+    for (int twice = 0; twice < 2; twice++)
+        listed("INV-1 C1 850; INV-2 C2 482.50; INV-3 C3 309.75; INV-4 C4 660", 1, "--yes");
+    same_number(net("INV-1"), 85000);
+}
+
+static void a_payment_on_the_customer_makes_room_for_one_that_names_the_invoice(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 250; INV-2 C1 250; INV-3 C2 300; INV-4 C2 400");
+    pay(20, "C1 250 --ref CHK-2");
+    assert_int_equal(by_api(request("INV-2", 25000, 17, ""), NULL), TL_ERR_CONFLICT);
+    pay(24, "INV-1 250 --ref CHK-1");
+    pay(20, "C2 400 --ref CHK-4");
+    bank("24 300 DEPOSIT");
+    tally("bank assign %s INV-3", waiting_entry("DEPOSIT"));
+    same(balances(), "");
+    same_number(collected(), 120000);
 }
 
 static void a_converted_receipt_may_be_a_typed_payment(void **state)
@@ -478,6 +573,14 @@ int main(void)
         MEMBER_TEST(the_payer_cites_an_invoice_that_was_reissued),
         MEMBER_TEST(an_assigned_deposit_leaves_last_weeks_payment_alone),
         MEMBER_TEST(a_payment_goes_to_the_invoice_that_any_route_names),
+        MEMBER_TEST(round_amounts_hold_a_deposit_only_loosely),
+        MEMBER_TEST(round_decreases_post_once_the_lists_have_the_whole_deposit),
+        MEMBER_TEST(without_a_bank_an_installment_of_another_day_is_a_question),
+        MEMBER_TEST(a_wire_for_a_part_may_have_lost_a_large_share),
+        MEMBER_TEST(a_list_of_yesterday_shows_a_part_that_was_typed_without_a_date),
+        MEMBER_TEST(a_payment_on_the_customer_makes_room_for_one_that_names_the_invoice),
+        MEMBER_TEST(a_person_takes_a_payment_that_was_linked_out_of_turn),
+        MEMBER_TEST(a_reissued_invoice_is_no_sure_part_of_a_deposit),
         MEMBER_TEST(records_without_sightings_migrate)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

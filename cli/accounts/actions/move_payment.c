@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "records/labels.h"
 #include "records/register.h"
 #include "workspace/customer_holds.h"
 #include "workspace/known_payments.h"
@@ -20,6 +21,7 @@ struct moving {
     int64_t *had; /* by each debt */
     struct tl_sighting row[TL_ROUTES];
     size_t rows;
+    bool aside; /* it makes room for another payment */
 };
 
 static size_t place_of(const struct tl_action_session *a, const struct tl_id *id)
@@ -233,10 +235,28 @@ static void move(struct moving *m)
         drop_old(m);
     if (a->status != TL_OK)
         return;
-    tl_inform(tl_workspace_listener(a->ws), NULL,
-              "the payment '%s' has moved to the invoices that are named now, as '%s'", m->name,
+    tl_inform(tl_workspace_listener(a->ws), NULL, "the payment '%s' has moved %s, as '%s'", m->name,
+              m->aside ? "on, because another one names its invoice"
+                       : "to the invoices that are named now",
               a->ref);
     tl_customer_holds_extend(a->ws); /* a paid invoice may be open again */
+}
+
+static void finish(struct moving *m)
+{
+    struct tl_workspace *ws = m->a.ws;
+    const struct tl_why *why = m->a.why;
+
+    if (tl_act_free(&m->a) != TL_OK)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "cannot move the payment '%s' to other invoices; check their balances: %s", m->name,
+                why->text);
+    for (size_t i = 0; i < m->rows; i++) {
+        tl_mem_free((void *)m->row[i].id);
+        tl_mem_free((void *)m->row[i].reference);
+        tl_mem_free((void *)m->row[i].deposit);
+    }
+    tl_mem_free(m->had);
 }
 
 void tl_move_payment(struct tl_workspace *ws, const struct tl_id *case_id, const char *payment,
@@ -258,14 +278,60 @@ void tl_move_payment(struct tl_workspace *ws, const struct tl_id *case_id, const
                     "the payment '%s' stays on other invoices than are named now, because %s",
                     payment, obstacle);
     }
-    if (tl_act_free(&m.a) != TL_OK)
-        tl_warn(tl_workspace_listener(ws), NULL,
-                "cannot move the payment '%s' to the named invoices; check their balances: %s",
-                payment, why.text);
-    for (size_t i = 0; i < m.rows; i++) {
-        tl_mem_free((void *)m.row[i].id);
-        tl_mem_free((void *)m.row[i].reference);
-        tl_mem_free((void *)m.row[i].deposit);
-    }
-    tl_mem_free(m.had);
+    finish(&m);
+}
+
+/* ---- making room ---- */
+
+static bool take_name(void *host, const struct tl_db_row *row)
+{
+    tl_cell_copy(host, TL_ACT_REF, &row->cell[0]);
+    return false;
+}
+
+/* It keeps what its invoices still need, and the rest goes to the oldest undisputed ones. */
+static bool divide_again(struct moving *m, const struct tl_id *case_id)
+{
+    struct tl_action_session *a = &m->a;
+    const size_t at = place_of(a, case_id);
+    struct tl_id *invoice = tl_mem_new(a->debts, sizeof *invoice);
+    size_t count = 0;
+    int64_t left;
+
+    for (int had = 1; had >= 0; had--)
+        for (size_t i = 0; i < a->debts; i++) {
+            const struct tl_case *c = &a->debt[i].c;
+
+            if ((m->had[i] > 0) == had && c->owner == a->debt[at].c.owner &&
+                (had || (tl_act_owes(&a->debt[i]) && c->disputes.count == 0)))
+                invoice[count++] = c->id;
+        }
+    left = divide(m, invoice, count);
+    tl_mem_free(invoice);
+    return left == 0 && a->debt[at].share < m->had[at];
+}
+
+void tl_move_payment_aside(struct tl_workspace *ws, const struct tl_id *case_id)
+{
+    static const struct tl_target target = {.name = ""};
+    char name[TL_ACT_REF] = "";
+    char hex[TL_ACT_HEX];
+    const struct tl_cell cell = tl_cell_case(hex, case_id);
+    struct moving m = {.name = name, .aside = true};
+    struct tl_why why = {0};
+
+    if (tl_sightings_exist(ws->records.db))
+        tl_db_few(
+            ws->records.db,
+            "SELECT payment FROM sighting WHERE case_id = ? AND kind = 'payment' GROUP BY payment"
+            " HAVING max(CASE WHEN route = 'bank' THEN 0 ELSE named END) = 0 AND"
+            " min(CASE WHEN route = 'bank' THEN 1 ELSE linked END) = 0 ORDER BY max(day) DESC, "
+            "payment",
+            &cell, 1, &(struct tl_db_visitor){take_name, name});
+    if (name[0] == '\0')
+        return;
+    tl_act_open(&m.a, ws, &target, &why);
+    if (load(&m, case_id) && divide_again(&m, case_id) && obstacle_of(&m) == NULL)
+        move(&m);
+    finish(&m);
 }

@@ -11,6 +11,10 @@
 void tl_move_payment(struct tl_workspace *ws, const struct tl_id *case_id, const char *payment,
                      const struct tl_id *invoice, size_t invoices);
 
+/* After a payment that names this invoice.  If it is overpaid now by one that was typed on the
+ * customer, that one moves on to the customer's other invoices, under the same terms. */
+void tl_move_payment_aside(struct tl_workspace *ws, const struct tl_id *case_id);
+
 /* Follows the old name in that of a payment that was moved. */
 #define TL_MOVED_SUFFIX "-moved"
 

@@ -1,6 +1,7 @@
 /* Records a payment, and reverses one. */
 #include "sighted.h"
 
+#include "move_payment.h"
 #include "retyped.h"
 
 #include "base/mem.h"
@@ -100,8 +101,10 @@ enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *requ
     }
     tl_act_send(&a);
     tl_act_follow_retyped(&a, sighted.report.minor, sighted.report.check);
-    tl_act_sighted_free(&sighted);
     tl_act_report(&a, sink);
+    if (a.status == TL_OK && !a.whole && sighted.linked_minor == 0 && !sighted.repeat)
+        tl_move_payment_aside(ws, &a.debt[0].c.id);
+    tl_act_sighted_free(&sighted);
     return tl_act_free(&a);
 }
 

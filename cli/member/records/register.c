@@ -129,6 +129,15 @@ static bool take_waiting(void *host, const struct tl_db_row *row)
     return false;
 }
 
+bool tl_register_reaches(struct tl_records *records, int32_t on)
+{
+    const struct tl_cell day = tl_cell_int(on);
+
+    return tl_register_exists(records) &&
+           tl_db_number(records->db, "SELECT 1 FROM bank_entry WHERE booked_on >= ? LIMIT 1", &day,
+                        1, 0) != 0;
+}
+
 bool tl_register_posted_after(struct tl_records *records, int32_t on)
 {
     const struct tl_cell day = tl_cell_int(on);
@@ -232,7 +241,7 @@ bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days)
            tl_db_number(records->db,
                         "SELECT 1 FROM bank_entry e CROSS JOIN sighting s WHERE e.state = 'waiting'"
                         " AND e.booked_on BETWEEN ? AND ? AND s.day = ? AND s.route <> 'bank' AND"
-                        " s.linked = 0 AND 4 * e.amount_minor >= 3 * s.gross_minor AND NOT EXISTS"
+                        " s.linked = 0 AND 2 * e.amount_minor >= s.gross_minor AND NOT EXISTS"
                         " (SELECT 1 FROM sighting b WHERE b.case_id = s.case_id AND b.payment ="
                         " s.payment AND b.route = 'bank') LIMIT 1",
                         cells, 3, 0) != 0;

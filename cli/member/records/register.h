@@ -32,6 +32,8 @@ bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days);
 /* In the days from `on`, money went out that has no payment, and may take back a typed one of that
  * day, with a fee of up to `fee_minor`. */
 bool tl_register_went_out(struct tl_records *records, int32_t on, int32_t days, int64_t fee_minor);
+/* It has an entry of any kind from that day on. */
+bool tl_register_reaches(struct tl_records *records, int32_t on);
 bool tl_register_has_waiting_out(struct tl_records *records);
 /* It has a posted entry that the bank booked after the day. */
 bool tl_register_posted_after(struct tl_records *records, int32_t on);

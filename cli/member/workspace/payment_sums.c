@@ -5,13 +5,15 @@
 #include "payment_sums.h"
 
 #include <stdlib.h>
-#include <string.h>
 
-#define FEW       8u  /* so few pieces fit by chance too rarely to matter */
-#define WINDOW    16u /* the most pieces that are tried in all combinations */
-#define STEPS_MAX 200000u
-#define ODDS      20.0 /* against chance, for a fit to be certain */
-#define FEE_FLAT  6000 /* the most that banks take of a wire, in hundredths */
+#define FEW         8u  /* so few pieces fit by chance too rarely to matter */
+#define WINDOW      16u /* the most pieces that are tried in all combinations */
+#define STEPS_MAX   200000u
+#define ODDS        20.0  /* against chance, for a fit to be certain */
+#define LONG_ODDS   500.0 /* for one that no later report would mend */
+#define ROUND_MINOR 2500  /* of which prices and installments are often multiples */
+#define FEE_USUAL   3000  /* which banks take even of a small wire */
+#define FEE_FLAT    6000  /* the most that banks take of a wire, in hundredths */
 
 struct piece {
     const struct tl_known_payment *known;
@@ -38,8 +40,9 @@ bool tl_payment_is_fee(int64_t gross_minor, int64_t net_minor)
 {
     const int64_t fee = gross_minor - net_minor;
 
-    return fee > 0 && fee <= gross_minor / 4 &&
-           (fee <= gross_minor / 20 + 50 || (fee <= FEE_FLAT && fee % 50 == 0));
+    if (fee > gross_minor / 4)
+        return fee <= net_minor && fee <= FEE_USUAL && fee % 500 == 0;
+    return fee > 0 && (fee <= gross_minor / 20 + 50 || (fee <= FEE_FLAT && fee % 50 == 0));
 }
 
 /* A bank calls a debit a transfer. */
@@ -66,7 +69,8 @@ static bool is_of(const struct tl_known_payment *k, enum tl_route route)
 static bool is_piece(const struct tl_payment_report *r, const struct tl_known_payment *k,
                      int32_t days, bool cards)
 {
-    if (k->kind > TL_KNOWN_OPEN || k->divided || abs(k->on - r->on) > days || is_of(k, r->route) ||
+    if (k->kind > TL_KNOWN_OPEN || k->divided || abs(k->on - r->on) > days ||
+        (is_of(k, r->route) && (!k->loose || r->nameless)) ||
         (k->returned_on != 0 && k->returned_on < r->on) || is_of(k, TL_ROUTE_DEBIT) ||
         is_of(k, TL_ROUTE_CARD) != cards)
         return false;
@@ -155,6 +159,27 @@ static bool are_twins(const struct search *s, const struct tl_payment_fit *a,
     return a->count == b->count;
 }
 
+/* They differ only by which of a customer's equal decreases they have.  The one that is left stays
+ * for that customer's other payment. */
+static bool are_alike(const struct search *s, const struct tl_payment_fit *a,
+                      const struct tl_payment_fit *b)
+{
+    for (size_t i = 0; i < s->pieces; i++) {
+        const struct tl_known_payment *k = s->piece[i].known;
+        int more = 0;
+
+        if (tl_payment_fit_has(a, s->piece[i].place) == tl_payment_fit_has(b, s->piece[i].place))
+            continue;
+        for (const struct piece *p = s->piece; p < s->piece + s->pieces; p++)
+            if (p->known->kind == k->kind && p->known->order == k->order &&
+                p->known->minor == k->minor)
+                more += tl_payment_fit_has(a, p->place) - tl_payment_fit_has(b, p->place);
+        if (more != 0 || k->kind != TL_KNOWN_DECREASE || !s->report->nameless)
+            return false;
+    }
+    return true;
+}
+
 /* Transfers reach the bank one by one, so in a plain deposit's sum one fits only by chance. */
 static bool mixes_in_transfer(const struct search *s, const struct tl_payment_fit *fit)
 {
@@ -178,7 +203,7 @@ static void keep(struct search *s, const struct tl_payment_fit *fit)
         (recorded == 1 && fit->count == 1 && !s->report->nameless) || mixes_in_transfer(s, fit))
         return;
     for (size_t i = 0; i < out->fits; i++)
-        if (memcmp(out->fit[i].set, fit->set, sizeof fit->set) == 0)
+        if (are_alike(s, &out->fit[i], fit))
             return;
     if (out->fits > 0 && !s->others)
         *(are_twins(s, &out->fit[0], fit) ? &s->twins : &s->others) = true;
@@ -256,6 +281,31 @@ static bool is_unlikely_chance(const struct search *s)
     return s->steps < STEPS_MAX && (s->pieces <= FEW || s->whole_days || s->chance * ODDS <= 1.0);
 }
 
+/* How likely a payment that nobody has reported is to equal some of the pieces.  Round amounts meet
+ * far more often than others, so each kind of them that the fit has is weighed by itself. */
+static double chance_of_stranger(const struct search *s, const struct tl_payment_fit *fit)
+{
+    static const int64_t units[] = {1, 100, ROUND_MINOR};
+    double most = 0;
+
+    for (size_t u = 0; u < sizeof units / sizeof units[0]; u++) {
+        double sums = 1;
+        double range = 0;
+        bool taken = false;
+
+        for (size_t i = 0; i < s->pieces; i++) {
+            if (s->piece[i].known->minor % units[u] != 0)
+                continue;
+            sums *= 2;
+            range += (double)s->piece[i].known->minor;
+            taken = taken || tl_payment_fit_has(fit, s->piece[i].place);
+        }
+        if (taken && (sums - 1) * (double)units[u] / range > most)
+            most = (sums - 1) * (double)units[u] / range;
+    }
+    return most;
+}
+
 /* An unrecorded payment of the same amount may have come just before the report's. */
 static bool may_be_earlier(const struct search *s, const struct tl_payment_fit *fit)
 {
@@ -291,6 +341,12 @@ static bool is_on_its_invoices(const struct tl_payment_report *r, const struct t
     return k->tie > TL_TIED_NOT;
 }
 
+/* Or it may have replaced one of the deposit's checks. */
+static bool is_in_time(const struct tl_payment_report *r, const struct tl_known_payment *k)
+{
+    return !r->nameless || k->on < r->on + TL_LAG_DAYS / 2;
+}
+
 static bool is_certain(const struct search *s, bool far)
 {
     const struct tl_payment_report *r = s->report;
@@ -298,8 +354,11 @@ static bool is_certain(const struct search *s, bool far)
     const size_t recorded = count_of(s, fit, TL_KNOWN_RECORDED, 0);
 
     if (s->others || !is_unlikely_chance(s) || (far && fit->count == 1) ||
-        !has_all(s, fit, is_of_another_route))
+        !has_all(s, fit, is_of_another_route) || !has_all(s, fit, is_in_time))
         return false;
+    for (size_t i = 0; i < s->pieces; i++)
+        if (s->piece[i].known->reissued && tl_payment_fit_has(fit, s->piece[i].place))
+            return false;
     if (count_of(s, fit, TL_KNOWN_OPEN, 0) > 0)
         return has_all(s, fit, is_on_the_check);
     if (!r->nameless)
@@ -310,17 +369,68 @@ static bool is_certain(const struct search *s, bool far)
     return r->plain || fit->count > 1 || has_all(s, fit, is_on_its_invoices);
 }
 
+/* It is all that one list took off, and all of that from one customer. */
+static bool is_one_check(const struct search *s, const struct tl_payment_fit *fit)
+{
+    const struct tl_known_payment *first = NULL;
+
+    for (size_t i = 0; i < s->pieces; i++) {
+        const struct tl_known_payment *k = s->piece[i].known;
+
+        if (!tl_payment_fit_has(fit, s->piece[i].place))
+            continue;
+        first = first != NULL ? first : k;
+        if (k->kind != TL_KNOWN_DECREASE || k->order != first->order || k->on != first->on)
+            return false;
+    }
+    return s->whole_days;
+}
+
+/* Lists hide a check that bounced, or came with another, and such amounts make up for it easily. */
+static size_t round_ones_of(const struct search *s, const struct tl_payment_fit *fit)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < s->pieces; i++)
+        count += tl_payment_fit_has(fit, s->piece[i].place) &&
+                 s->piece[i].known->minor % ROUND_MINOR == 0;
+    return count;
+}
+
+/* A deposit posts what only lists have shown, for good.  That only one sum fits says little, unless
+ * the lists have all of its checks and all sums were tried. */
+static bool may_post_by_chance(const struct search *s)
+{
+    const struct tl_payment_fit *fit = &s->out->fit[0];
+
+    return s->report->nameless && !is_one_check(s, fit) &&
+           count_of(s, fit, TL_KNOWN_DECREASE, 0) > 0 &&
+           chance_of_stranger(s, fit) * LONG_ODDS > 1.0;
+}
+
 static void try_exact(struct search *s, int32_t days)
 {
+    bool certain;
+
     gather(s, days, s->report->minor, false);
     if (s->sum[s->pieces] < s->report->minor)
         return;
     try_stretches(s);
-    if (s->out->fits == 0 || s->pieces <= WINDOW - 4u)
+    if (s->out->fits == 0 || s->pieces <= WINDOW - 4u ||
+        (s->pieces <= WINDOW && may_post_by_chance(s)))
         try_windows(s);
-    if (s->out->fits > 0)
-        s->out->kind = is_certain(s, days > TL_LAG_DAYS) ? TL_PAYMENT_SAME : TL_PAYMENT_ASK;
-    s->out->loose = s->report->nameless && (s->twins || s->out->fit[0].count == 1);
+    if (s->out->fits == 0)
+        return;
+    certain = is_certain(s, days > TL_LAG_DAYS);
+    if (certain && may_post_by_chance(s)) {
+        s->out->early = !s->report->listed && round_ones_of(s, &s->out->fit[0]) < 2;
+        certain = s->report->listed && (s->pieces <= WINDOW || s->whole_days) &&
+                  round_ones_of(s, &s->out->fit[0]) < 2;
+    }
+    s->out->kind = certain ? TL_PAYMENT_SAME : TL_PAYMENT_ASK;
+    s->out->loose =
+        s->report->nameless && (s->twins || s->out->fit[0].count == 1 ||
+                                chance_of_stranger(s, &s->out->fit[0]) * LONG_ODDS > 1.0);
 }
 
 /* Whole days, from the oldest on or up to the report's. */

@@ -11,6 +11,7 @@
 #define WEEK_DAYS  7
 #define MONTH_DAYS 27 /* less than lies between two monthly payments */
 #define EARLY_DAYS 3  /* a bank may credit a debit before its settlement day */
+#define ENTRY_DAYS 3  /* people enter most payments within these */
 #define SLIP_MINOR 100
 
 enum grade { APART, DOUBTFUL, SAME };
@@ -79,12 +80,27 @@ static int32_t lag_of(const struct tl_payment_report *r, const struct tl_known_p
     return r->route == TL_ROUTE_BANK || is_of(k, TL_ROUTE_BANK) ? TL_LAG_DAYS - 1 : WEEK_DAYS - 1;
 }
 
+/* What is dated well after the bank's day may be next week's, and a return must find the right
+ * one.  Staff and programs may each miss the payment that the other has, and without a bank nothing
+ * would tell. */
+static int32_t sure_lag_of(const struct tl_payment_report *r, const struct tl_known_payment *k)
+{
+    if (r->owed &&
+        (r->route == TL_ROUTE_BANK ? k->on > r->on : is_of(k, TL_ROUTE_BANK) && r->on > k->on))
+        return ENTRY_DAYS + 2; /* and a weekend */
+    if (!r->unchecked || is_of(k, TL_ROUTE_BANK) || is_of(k, TL_ROUTE_CARD) ||
+        is_of(k, TL_ROUTE_DEBIT))
+        return lag_of(r, k);
+    return r->owed ? 0 : ENTRY_DAYS;
+}
+
 /* Both routes name an invoice.  That is believed if each asked for the amount, and the second is
  * not the first one issued again. */
 static enum grade grade_elsewhere(const struct tl_payment_report *r,
                                   const struct tl_known_payment *k)
 {
-    const bool believed = r->settles && k->routes != 0 && r->billed_on < k->on && k->on != r->on;
+    const bool believed =
+        r->settles && k->routes != 0 && r->billed_on + WEEK_DAYS < k->on && k->on != r->on;
 
     return believed || gap_of(r, k) > (r->owed ? TL_LAG_DAYS : MONTH_DAYS) ? APART : DOUBTFUL;
 }
@@ -107,7 +123,10 @@ static enum grade grade_exact(const struct weighing *w, const struct tl_known_pa
                    : APART;
     if (needs_person(r, k))
         return gap <= lag_of(r, k) ? DOUBTFUL : APART;
-    if (gap <= lag_of(r, k))
+    /* It has paid one of two equal invoices, and this is just what the other asks for. */
+    if (k->tie == TL_TIED_ELSEWHERE && r->settles && r->owed && gap > 0 && gap <= lag_of(r, k))
+        return DOUBTFUL;
+    if (gap <= sure_lag_of(r, k))
         return SAME;
     return gap <= MONTH_DAYS || !r->owed ? DOUBTFUL : APART;
 }
@@ -144,7 +163,8 @@ static enum grade grade_near(const struct weighing *w, const struct tl_known_pay
     const int64_t fee = fee_between(r, k);
     const bool banked = r->route == TL_ROUTE_BANK || is_of(k, TL_ROUTE_BANK);
     const bool wired = r->method == TL_PAY_TRANSFER && k->method == TL_PAY_TRANSFER &&
-                       fee % 50 == 0 && !r->owed && k->tie == TL_TIED_BY_INVOICE;
+                       fee % 50 == 0 && fee <= k->minor / 4 && !r->owed &&
+                       k->tie == TL_TIED_BY_INVOICE;
 
     if (k->kind != TL_KNOWN_RECORDED || k->returned_on != 0 || is_elsewhere(k) ||
         has_other_check(w, k) || gap_of(r, k) > lag_of(r, k) ||

@@ -41,13 +41,14 @@ struct tl_known_payment {
     enum tl_pay_method method;
     unsigned routes; /* as bits, those that have seen it; 0: not known */
     int64_t minor;
-    int64_t order;  /* in which it was recorded */
+    int64_t order;  /* in which it was recorded; of a decrease, whose it is */
     uint64_t check; /* its number; or 0 */
     int32_t on;
     int32_t own_on;      /* as the asking route has it, if that has seen it */
     int32_t returned_on; /* 0: it stands */
     bool named;          /* a route has named its invoices */
     bool canceled;       /* of a debit or a whole batch: it should never have come */
+    bool reissued;       /* of a decrease: the invoice may only have got another number */
     bool divided;        /* its parts are given too */
     bool loose;          /* the asking route has seen it, but only by an amount that others have */
     void *host;
@@ -68,6 +69,8 @@ struct tl_payment_report {
     bool converted;    /* from another currency, and others may have used another rate */
     bool payout;       /* it is a processor's payout: the fit is the card payments in it */
     bool owed;         /* its debts could take it as new money */
+    bool unchecked;    /* no bank files come, which would bring a payment that a link has lost */
+    bool listed;       /* the lists have had time to show every payment in it */
     bool settles;      /* it is just what the invoices that it names ask for */
 };
 
@@ -85,7 +88,8 @@ struct tl_payment_verdict {
         TL_PAYMENT_ASK,
         TL_PAYMENT_TWIN /* this route has one like it, and no id tells them apart */
     } kind;
-    bool loose; /* of SAME: another customer's payment of that amount would fit too */
+    bool loose; /* of SAME: only amounts tell, so a report that says more may take a payment */
+    bool early; /* of ASK: later lists will settle it */
     struct tl_payment_fit fit[TL_FITS_MAX]; /* the best first */
     size_t fits;
 };

@@ -89,6 +89,10 @@ static void move_payments(const struct tl_bank_session *b)
         if (item->invoices > 0 && item->state == TL_ITEM_RECORDED && item->chosen.count > 0)
             tl_move_payment(b->ws, &item->chosen.share[0].id, item->chosen.share[0].payment,
                             item->invoice, item->invoices);
+        for (size_t k = 0;
+             item->state == TL_ITEM_POSTED && item->names_invoice && k < item->chosen.count; k++)
+            if (tl_item_owns(item, &item->chosen.share[k]))
+                tl_move_payment_aside(b->ws, &item->chosen.share[k].id);
     }
 }
 

@@ -11,11 +11,12 @@
 
 /* The banks on a wire's way keep up to about this many dollars or euros between them. */
 #define FEE_UNITS_MOST 60
+#define PART_MINOR     5000 /* a fee seldom leaves a multiple of this */
 #define DEBTS_MOST     1000u
 
 __extension__ typedef unsigned __int128 product;
 
-const char tl_item_short_wire[] = "the wire is a little short, and a bank may have kept a fee";
+const char tl_item_short_wire[] = "the wire is short, and a bank may have kept a fee";
 
 static int64_t ten_to(uint32_t exponent)
 {
@@ -93,19 +94,33 @@ static int64_t owed_on(const struct tl_items *all, const struct tl_choice *choic
     return owed;
 }
 
+static bool is_a_decrease(const struct tl_bank_debt *debt, int64_t minor, int32_t on)
+{
+    for (size_t i = 0; i < TL_FALLS; i++)
+        if (tl_bank_debt_fall_at(debt, i, on) == minor && debt->open_minor > 0)
+            return true;
+    return false;
+}
+
 bool tl_fee_is_likely(const struct tl_items *all, const struct tl_item *item,
                       const struct tl_choice *choice)
 {
     const struct tl_bank_line *line = &item->line;
+    int64_t owed;
 
     for (size_t i = 0; i < choice->count; i++) {
         const struct tl_bank_debt *debt = &all->debts.debt[choice->share[i].debt];
 
         if (choice->share[i].minor == debt->part_minor ||
-            (choice->count == 1 && choice->share[i].minor == debt->past_due_minor))
+            (choice->count == 1 && choice->share[i].minor == debt->past_due_minor) ||
+            is_a_decrease(debt, choice->share[i].minor, line->booked_on))
             return false;
     }
-    return may_be_fee(line, owed_on(all, choice, line->booked_on)) && is_wire(line);
+    owed = owed_on(all, choice, line->booked_on);
+    /* Of a wire that pays a part, only the payer knows how much was sent. */
+    return (may_be_fee(line, owed) || (line->fee_minor == 0 && owed > line->amount_minor &&
+                                       line->amount_minor % PART_MINOR != 0)) &&
+           is_wire(line);
 }
 
 static struct tl_choice in_full(struct tl_items *all, const struct tl_item *item,

@@ -51,7 +51,11 @@ static void match_credit(struct tl_items *all, struct tl_item *item, const struc
         tl_item_end(item, TL_ITEM_ASIDE, "a standing rule");
     } else if (tl_seen_check(all, item, clues, false)) {
         if (item->state == TL_ITEM_WAITING)
-            only_suggest(all, item, clues, "it may be a payment that the ledger has already");
+            only_suggest(all, item, clues,
+                         all->seen->verdict.early
+                             ? "your lists may not show all of its payments yet; leave it, and a "
+                               "later list will settle it"
+                             : "it may be a payment that the ledger has already");
     } else if (ruled) {
         only_suggest(all, item, clues, "a standing rule fits, but it names a customer or invoice");
     } else if (item->line.kind == TL_LINE_RETURN) {

@@ -10,6 +10,7 @@
 
 #define PARTIES_MOST 16u
 #define OPEN_MOST    8u
+#define HELD_DAYS    3  /* checks are entered about so long before they are banked */
 #define DIGITS_LEAST 4u /* of a reference that a bank's text does not have by chance */
 
 const char tl_item_is_earlier[] = "this payment on the ledger; posts nothing";
@@ -164,15 +165,17 @@ static void ask(struct asking *a, bool named_only)
     const struct tl_clues *clues = a->clues;
     struct tl_seen *seen = a->all->seen;
 
-    a->report = (struct tl_payment_report){.route = TL_ROUTE_BANK,
-                                           .method = line->method,
-                                           .minor = tl_bank_line_gross(line),
-                                           .fee_minor = line->fee_minor,
-                                           .on = line->booked_on,
-                                           .has_id = true,
-                                           .nameless = clues->payers == 0 && !clues->strong,
-                                           .plain = clues->nameless,
-                                           .owed = true};
+    a->report = (struct tl_payment_report){
+        .route = TL_ROUTE_BANK,
+        .method = line->method,
+        .minor = tl_bank_line_gross(line),
+        .fee_minor = line->fee_minor,
+        .on = line->booked_on,
+        .has_id = true,
+        .nameless = clues->payers == 0 && !clues->strong,
+        .plain = clues->nameless,
+        .listed = tl_bank_lists_cover(&a->all->debts, line->booked_on - HELD_DAYS),
+        .owed = true};
     a->unsure = a->item->manual || line->doubt[0] != '\0' || line->kind != TL_LINE_MONEY ||
                 line->booked_on > a->all->today ||
                 (a->report.nameless && (clues->own_money || clues->strangers));
@@ -448,6 +451,7 @@ bool tl_seen_check(struct tl_items *all, struct tl_item *item, const struct tl_c
     struct tl_choice choice;
 
     verdict->fits = 0;
+    verdict->early = false;
     if (all->seen->keys == 0 || (!all->seen->recorded && (clues->payers > 0 || clues->strong)))
         return false;
     a.all = all;

@@ -19,7 +19,7 @@ struct tl_seen_payment {
     const char *words[2];    /* one of which the line of a payout has */
     size_t fall;             /* of a decrease, its place on the debt */
     struct tl_item *foreign; /* that stands for it among the credits; or NULL */
-    struct tl_item *holder;  /* that has it loosely; or NULL */
+    struct tl_item *holder;  /* that has only linked it, and gives way to a person; or NULL */
 };
 
 struct tl_seen_key {
@@ -56,7 +56,8 @@ void tl_seen_gather(struct tl_items *all, const struct tl_bank_line *line, uint3
                     int64_t minor);
 /* The payouts of the line's amount. */
 void tl_seen_gather_payouts(struct tl_items *all, const struct tl_bank_line *line);
-/* The recorded payment with this share that the bank has yet to see; or NULL. */
+/* The recorded payment with this share that the bank has yet to see, or else that has a
+ * holder; or NULL. */
 struct tl_seen_payment *tl_seen_find(const struct tl_items *all, const struct tl_bank_line *line,
                                      const struct tl_share *share);
 

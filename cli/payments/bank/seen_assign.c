@@ -176,6 +176,9 @@ static bool is_known(struct tl_deciding *d, const struct tl_bank_line *worth,
 
     ask(d, worth, part, known, invoices);
     same = seen->verdict.kind == TL_PAYMENT_SAME && fit->minor == tl_choice_sum(part);
+    /* What is dated after the entry may have replaced it, or be the next installment. */
+    for (size_t i = 0; i < seen->knowns && same; i++)
+        same = !tl_payment_fit_has(fit, i) || seen->known[i].on <= d->item->line.booked_on;
     for (size_t i = 0; i < seen->knowns && seen->verdict.kind != TL_PAYMENT_NEW; i++) {
         const struct tl_seen_payment *p = seen->known[i].host;
 

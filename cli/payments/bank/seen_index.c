@@ -82,6 +82,24 @@ static void add_payments(struct tl_items *all, struct tl_paid_parts *parts)
     tl_mem_free((void *)part);
 }
 
+/* The list that closed it brought the customer another invoice of its date or amount. */
+static bool may_be_reissued(const struct tl_bank_debts *d, const struct tl_bank_debt *debt,
+                            size_t fall)
+{
+    const int32_t on = debt->fall[fall].on;
+
+    for (size_t i = 0; debt->fall[fall].gone && i < d->party[debt->party].count && i < SCAN_MOST;
+         i++) {
+        const struct tl_bank_debt *other = tl_bank_party_debt(d, debt->party, i);
+
+        if (other != debt && other->known_on == on && !other->is_credit &&
+            (other->opened_on == debt->opened_on ||
+             tl_fit_whole(other, on) == debt->fall[fall].minor))
+            return true;
+    }
+    return false;
+}
+
 /* A first list has all that ever came, and a decrease that was moved is another payment's. */
 static void add_decrease(struct tl_items *all, uint32_t place, size_t fall)
 {
@@ -96,13 +114,17 @@ static void add_decrease(struct tl_items *all, uint32_t place, size_t fall)
         return;
     share = tl_pool_new(&d->pool, 1, sizeof *share);
     *share = (struct tl_share){debt->id, place, debt->fall[fall].minor, ""};
-    all->seen->payment[all->seen->count++] = (struct tl_seen_payment){
-        .known = {.kind = TL_KNOWN_DECREASE, .minor = share->minor, .on = on, .order = debt->party},
-        .party = debt->party,
-        .currency = debt->currency,
-        .share = share,
-        .shares = 1,
-        .fall = fall};
+    all->seen->payment[all->seen->count++] =
+        (struct tl_seen_payment){.known = {.kind = TL_KNOWN_DECREASE,
+                                           .minor = share->minor,
+                                           .on = on,
+                                           .order = debt->party,
+                                           .reissued = may_be_reissued(d, debt, fall)},
+                                 .party = debt->party,
+                                 .currency = debt->currency,
+                                 .share = share,
+                                 .shares = 1,
+                                 .fall = fall};
 }
 
 void tl_seen_fill(struct tl_items *all, struct tl_paid_parts *parts, size_t payouts)
@@ -183,19 +205,25 @@ static bool is_open(const struct tl_seen_payment *p)
     return (p->known.routes & BANK_BIT) == 0 || p->known.loose;
 }
 
+/* Equal payments may have been linked out of turn, which only a person can know. */
+static bool is_held(const struct tl_seen_payment *p)
+{
+    return p->holder != NULL && p->share[0].payment[0] != '\0';
+}
+
 /* The register decides what the bank has seen: an older release may have written it since. */
 static void note_item(struct tl_items *all, struct tl_item *item)
 {
     const struct tl_seen_key key = {.on = item->line.booked_on};
-    const bool loose = item->state == TL_ITEM_RECORDED && item->chosen.other[0] == '\0' &&
-                       strcmp(item->chosen.reason, tl_item_known_by_amount) == 0;
+    const bool linked = item->state == TL_ITEM_RECORDED && item->line.amount_minor > 0 &&
+                        item->decided_by[0] == '\0';
 
-    for (size_t i = 0; i < item->chosen.count && (loose || item->state == TL_ITEM_FOREIGN); i++) {
+    for (size_t i = 0; i < item->chosen.count && (linked || item->state == TL_ITEM_FOREIGN); i++) {
         struct tl_seen_payment *p =
-            with_share(all, &item->chosen.share[i], key, loose ? TL_FAR_DAYS : 0, is_unclaimed);
+            with_share(all, &item->chosen.share[i], key, linked ? TL_FAR_DAYS : 0, is_unclaimed);
 
         if (p != NULL)
-            *(loose ? &p->holder : &p->foreign) = item;
+            *(linked ? &p->holder : &p->foreign) = item;
     }
 }
 
@@ -203,7 +231,8 @@ static void note_item(struct tl_items *all, struct tl_item *item)
  * a bank may show it in a sum, and again by itself. */
 static void note_routes(struct tl_seen_payment *p)
 {
-    p->known.loose = p->holder != NULL;
+    p->known.loose =
+        p->holder != NULL && strcmp(p->holder->chosen.reason, tl_item_known_by_amount) == 0;
     if (p->foreign != NULL)
         p->known.routes &= ~BANK_BIT;
     else if ((p->known.routes >> TL_ROUTE_CARD & 1u) == 0)
@@ -297,8 +326,9 @@ struct tl_seen_payment *tl_seen_find(const struct tl_items *all, const struct tl
 {
     const struct tl_seen_key key = {.on = line->booked_on, .minor = share->minor};
     struct tl_seen_payment *p = with_share(all, share, key, TL_RETURN_DAYS, is_open);
+    const struct tl_seen_key any = {.on = key.on};
 
-    return p != NULL ? p
-                     : with_share(all, share, (struct tl_seen_key){.on = key.on}, TL_RETURN_DAYS,
-                                  is_open);
+    if (p == NULL)
+        p = with_share(all, share, any, TL_RETURN_DAYS, is_open);
+    return p != NULL ? p : with_share(all, share, any, TL_RETURN_DAYS, is_held);
 }

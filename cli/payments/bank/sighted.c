@@ -2,6 +2,7 @@
 #include "bank_session.h"
 
 #include "money_out.h"
+#include "seen.h"
 
 #include "records/sightings.h"
 
@@ -87,7 +88,9 @@ void tl_bank_session_write_sightings(struct tl_bank_session *b, const struct tl_
         tl_sighting_drop(b->records->db, TL_ROUTE_BANK, item->id);
     if (!stands(item->state) || item->chosen.count == 0)
         return;
-    if (!deposit && tl_clues_check_number(&item->line) != 0)
+    /* A payment that only has the amount may be another check. */
+    if (!deposit && strcmp(item->chosen.reason, tl_item_known_by_amount) != 0 &&
+        tl_clues_check_number(&item->line) != 0)
         (void)snprintf(check, sizeof check, "%" PRIu64, tl_clues_check_number(&item->line));
     put_shares(b, item,
                (struct tl_sighting){.route = TL_ROUTE_BANK,
