@@ -197,6 +197,14 @@ static enum grade grade_debit(const struct tl_payment_report *r, const struct tl
     return spent || replaced || k->tie == TL_TIED_ELSEWHERE ? DOUBTFUL : SAME;
 }
 
+/* This route's earlier report was linked to it, but had another day than both it and this one. */
+static bool fits_better(const struct tl_payment_report *r, const struct tl_known_payment *k)
+{
+    return r->route != TL_ROUTE_BANK && is_of(k, r->route) && k->minor == r->minor && !r->owed &&
+           k->tie == TL_TIED_BY_INVOICE && k->returned_on == 0 && k->on == r->on &&
+           k->own_on != k->on;
+}
+
 static enum grade grade_of(const struct weighing *w, const struct tl_known_payment *k)
 {
     const struct tl_payment_report *r = w->r;
@@ -204,6 +212,8 @@ static enum grade grade_of(const struct weighing *w, const struct tl_known_payme
 
     if (k->kind >= TL_KNOWN_DEBIT)
         return grade_debit(r, k);
+    if (fits_better(r, k))
+        return DOUBTFUL;
     if ((is_of(k, r->route) && (!k->loose || r->nameless)) || gap_of(r, k) > TL_FAR_DAYS)
         return APART;
     if (k->kind == TL_KNOWN_PAYOUT) /* a debtor may have sent the same amount */
