@@ -54,25 +54,6 @@ static char *path_read(struct tl_fields *fields, const struct tl_yaml_node *map,
     return copy(path);
 }
 
-void tl_processor_hold(struct tl_processor *processor, const char *name, const char *secret)
-{
-    char path[TL_PATH_MAX];
-
-    if (tl_path_join(path, sizeof path, processor->folder, name))
-        tl_json_set_str(processor->held, path, secret);
-}
-
-enum tl_status tl_processor_secret(const struct tl_processor *p, const char *path,
-                                   struct tl_file_bytes *out, struct tl_why *why)
-{
-    const char *held = tl_json_get_chars(p->held, path);
-
-    if (held == NULL)
-        return tl_secret_read(path, out, why);
-    *out = (struct tl_file_bytes){copy(held), strlen(held)};
-    return TL_OK;
-}
-
 enum tl_status tl_processor_is_live(const struct tl_processor *processor, bool *live,
                                     struct tl_why *why)
 {

@@ -346,7 +346,7 @@ void tl_form_edit(struct tl_rewriting *w)
         field_edit(w, form, field);
     if (form->fields->kind == TL_ENTER_SWITCH)
         switch_edit(w, form->fields);
-    if (strcmp(form->fields->key, "run.debits") == 0)
+    if (strcmp(form->name, "debits") == 0)
         debits_check(w, form->fields);
     if (w->status == TL_OK && w->portal != NULL)
         portal_check(w, form);
