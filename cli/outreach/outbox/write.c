@@ -370,6 +370,16 @@ static bool has_documents(struct tl_casebook *book, const struct tl_due *due)
                         (const struct tl_cell[]){tl_cell_case(hex, &due->case_id)}, 1, 0) != 0;
 }
 
+static bool is_ours(struct tl_casebook *book, const struct tl_id *id)
+{
+    char hex[TL_ACT_HEX];
+
+    return tl_db_number(book->db,
+                        "SELECT 1 FROM case_now c CROSS JOIN progress p WHERE c.case_id = ? AND"
+                        " c.party <> 0 AND p.member IN (c.owner, c.holder)",
+                        (const struct tl_cell[]){tl_cell_case(hex, id)}, 1, 0) != 0;
+}
+
 enum tl_status tl_outbox_documents(struct tl_workspace *ws, const char *case_id,
                                    struct tl_json **out, struct tl_why *why)
 {
@@ -383,6 +393,8 @@ enum tl_status tl_outbox_documents(struct tl_workspace *ws, const char *case_id,
         status = tl_workspace_book(ws, &book, why);
     if (status != TL_OK)
         return status;
+    if (!is_ours(book, &id))
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "name", "your member has no such case");
     *out = tl_json_array();
     (void)tl_due_add_case(&debts, book, &id);
     tl_customer_debts(&debts, book, &id);

@@ -144,7 +144,7 @@ void tl_desk_reply(struct tl_page *page)
     if (reply == NULL)
         return;
     if (takes_email(reply))
-        tl_desk_add_documents(page, tl_json_get_str(reply, "case"));
+        (void)tl_desk_add_documents(page, tl_json_get_str(reply, "case"));
     rows = tl_json_array();
     tl_json_add(rows, reply);
     tl_json_set(page->data, "reply", tl_desk_rows(page, rows, fill_reply));

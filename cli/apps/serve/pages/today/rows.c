@@ -144,14 +144,16 @@ struct tl_json *tl_desk_rows(struct tl_page *page, const struct tl_json *rows, t
     return shown;
 }
 
-/* The form is of use without them. */
-void tl_desk_add_documents(struct tl_page *page, const char *case_id)
+/* The form is of use without them, so other failures do not count. */
+bool tl_desk_add_documents(struct tl_page *page, const char *case_id)
 {
     struct tl_why ignored = {0};
     struct tl_json *documents;
+    const enum tl_status status = tl_outbox_documents(page->ws, case_id, &documents, &ignored);
 
-    if (case_id[0] != '\0' && tl_outbox_documents(page->ws, case_id, &documents, &ignored) == TL_OK)
+    if (status == TL_OK)
         tl_json_set(page->data, "documents", documents);
+    return status != TL_ERR_NOT_FOUND;
 }
 
 static int64_t page_number(struct tl_page *page)

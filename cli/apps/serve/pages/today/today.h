@@ -82,8 +82,8 @@ bool tl_desk_add_reviews(struct tl_page *page);
 bool tl_desk_add_overpayments(struct tl_page *page);
 /* Sets `outbox_waits` for parts/outbox. */
 bool tl_desk_add_outbox(struct tl_page *page);
-/* Sets `documents` for parts/attach. */
-void tl_desk_add_documents(struct tl_page *page, const char *case_id);
+/* Sets `documents` for parts/attach.  False: the member has no such case; it does not answer. */
+bool tl_desk_add_documents(struct tl_page *page, const char *case_id);
 /* What to tell of a message after a decision: `done`, unless something holds it. */
 const char *tl_desk_outbox_news(const struct tl_json *message, const char *done);
 /* Sets `exports`. */

@@ -57,7 +57,8 @@ void tl_desk_write(struct tl_page *page)
     struct tl_json *row;
     struct tl_json *rows;
 
-    if (strlen(id) != 32 || strspn(id, "0123456789abcdef") != 32) {
+    if (strlen(id) != 32 || strspn(id, "0123456789abcdef") != 32 ||
+        !tl_desk_add_documents(page, id)) {
         (void)tl_page_refuse(page, 404, "there is no such customer");
         return;
     }
@@ -67,7 +68,6 @@ void tl_desk_write(struct tl_page *page)
     tl_json_add(rows, row);
     tl_json_set(page->data, "to", tl_desk_rows(page, rows, fill_case));
     tl_json_free(rows);
-    tl_desk_add_documents(page, id);
     tl_desk_show(page, "outbox", "write", "Write an email");
 }
 
