@@ -259,8 +259,8 @@ static void an_own_email_obeys_the_rules_and_is_proven(void **state)
 
     /* A customer who has paid can be written to. */
     tally("outbox edit %s Thanks.", text(find(tally("outbox"), "state", "changed"), "id"));
-    tally("outbox write K1 Second");
-    tally("outbox write K1 Third");
+    tally("outbox write K1 Second --customer");
+    tally("outbox write INV-1 Third --invoice");
     same(sorted(pass(0, ""), "to"), "ap1; ap2");
     has(outbox("waits"), "weekly cap");
 }

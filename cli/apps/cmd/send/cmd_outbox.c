@@ -3,7 +3,10 @@
 
 #include "call/operation.h"
 
-#define READS TL_BINDINGS(TL_FIXED(TL_PURPOSE, "outbox"))
+/* Like the sender, they use the member's own reporting database. */
+static const struct tl_opt no_options[] = {TL_OPT_END};
+
+#define READS .options = no_options, TL_BINDINGS(TL_FIXED(TL_PURPOSE, "outbox"))
 #define DECISION(OPERATION)                                                                        \
     .operation = &(OPERATION), .words = "message", .without = "version", READS
 
@@ -92,7 +95,8 @@ const struct tl_cmd tl_cmd_outbox_approval = {.name = "outbox approval",
                                               .summary = "choose which messages wait for approval",
                                               .example = "tally outbox approval demands",
                                               .operation = &tl_op_outbox_approval,
-                                              .words = "approval"};
+                                              .words = "approval",
+                                              .options = no_options};
 
 const struct tl_cmd tl_cmd_skip = {
     .name = "skip",
@@ -102,4 +106,5 @@ const struct tl_cmd tl_cmd_skip = {
             "after a skipped demand.",
     .example = "tally skip INV-1001",
     .operation = &tl_op_step_skip,
-    .words = "case"};
+    .words = "case",
+    .options = no_options};
