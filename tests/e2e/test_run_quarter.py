@@ -27,6 +27,7 @@ LEVELS = {"It may simply have been overlooked": 1, "We reminded you earlier": 2,
 ROLES = ("reply", "stop", "dispute", "bounce", None, None, None, None)
 MONEY = r"\$([\d,]+\.\d\d)"
 DAY = datetime.timedelta(1)
+HOLIDAYS = [START + days * DAY for days in (17, 32, 91)]  # Juneteenth, July 4 and Labor Day
 FIRST_REMINDER = 6 * DAY  # the policy asks for it when the fifth day after the due date is closed
 
 
@@ -159,7 +160,7 @@ class Quarter:
         self.check_amounts(customer, words)
         stated = {words.total, words.credit, *(amount for _, amount in (*words.asked.values(), *words.coming.values()))}
         same({minor(amount) for amount in re.findall(MONEY, text)} - stated, set(), "amounts that the table lacks")
-        expect(self.today.weekday() < 5, "it is the weekend")
+        expect(self.today.weekday() < 5 and self.today not in HOLIDAYS, "it is the weekend, or a holiday")
         expect(customer.waits is None, "the customer's reply waits")
         expect(not customer.within(self.today, 1), "it is the second of the day")
         expect(customer.within(self.today, 7) < WEEKLY_CAP, "it is above the weekly cap")
@@ -250,6 +251,8 @@ class Quarter:
                  "the deadline of a demand": any(not heard.level and heard.late and (self.today - heard.day).days <= 14
                                                  for heard in customer.heard),
                  "weekly cap": customer.within(self.today, 7) >= WEEKLY_CAP,
+                 "two messages lately": customer.within(self.today, 14) > 1 and customer.within(self.today, 7),
+                 "on a holiday": self.today in HOLIDAYS,
                  "day of the week": self.today.weekday() >= 5,
                  "sending hours are over": hour >= 19,
                  "the hour at which the person last replied": customer.replied,
