@@ -27,6 +27,7 @@ LEVELS = {"It may simply have been overlooked": 1, "We reminded you earlier": 2,
 ROLES = ("reply", "stop", "dispute", "bounce", None, None, None, None)
 MONEY = r"\$([\d,]+\.\d\d)"
 DAY = datetime.timedelta(1)
+SECOND_REMINDER = 15 * DAY
 HOLIDAYS = [START + days * DAY for days in (17, 32, 91)]  # Juneteenth, July 4 and Labor Day
 FIRST_REMINDER = 6 * DAY  # the policy asks for it when the fifth day after the due date is closed
 
@@ -150,10 +151,9 @@ class Quarter:
         expect(heard.level == 1 or any(old.named & heard.late for old in customer.heard), "it speaks of a reminder that never came")
         if earlier and earlier[-1].late <= heard.late:
             expect(heard.level >= earlier[-1].level, f"it is milder than the reminder of {earlier[-1].day}")
-        # An invoice that was only named beside another, before its own first reminder was due, was not reminded of.
-        if any(self.due_on[number] + FIRST_REMINDER <= old.day for old in earlier for number in (old.late & heard.late) - self.moved):
-            has_predue_step = any(self.today <= self.due_on[number] + DAY for number in heard.named)  # which keeps the tone
-            expect(heard.level > 1 or has_predue_step, "it is a first reminder again")
+        # Only an invoice's own steps raise the tone, however often it was named beside others.
+        expect(heard.level == 1 or any(number in self.moved or self.due_on[number] + SECOND_REMINDER <= self.today for number in heard.late),
+               "it is sharper before any invoice's second reminder")
 
     def check_message(self, customer, text):
         words, flat = words_of(text), " ".join(text.split())
