@@ -173,7 +173,7 @@ static enum tl_status render(struct tl_page *page, const char *name, const char 
     tl_json_set(page->data, "page", tl_visit_layout(page, title));
     status =
         tl_page_render(tl_page_template(visit->web->templates, name, visit->language), page->data,
-                         tl_json_get_bool(tl_json_get(page->data, "page"), "alone"), &html, why);
+                       tl_json_get_bool(tl_json_get(page->data, "page"), "alone"), &html, why);
     if (status != TL_OK)
         return status;
     (void)snprintf(policy, sizeof policy, PAGE_POLICY "%s", visit->form_origin);

@@ -8,7 +8,7 @@
  * vocabulary.h, and so is each value that has a tilde before it: ~{{title}}.  Other values never
  * change.  Every amount gets an element that keeps it on one line. */
 TL_MUST_USE enum tl_status tl_page_render(const struct tl_template *template,
-                                            const struct tl_json *data, bool reworded, char **out,
-                                            struct tl_why *why);
+                                          const struct tl_json *data, bool reworded, char **out,
+                                          struct tl_why *why);
 
 #endif

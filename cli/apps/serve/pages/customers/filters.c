@@ -18,10 +18,12 @@ struct choice {
 };
 enum { NO_GROUP = 256, NO_STAFF = 512 };
 
-static const struct choice ages[] = {
-    {"", "All", 0, false},    {"1", "Overdue", 1, false},
-    {"31", "Over 30 days", 31, false}, {"61", "Over 60 days", 61, false},
-    {"91", "Over 90 days", 91, false}, {.value = NULL}};
+static const struct choice ages[] = {{"", "All", 0, false},
+                                     {"1", "Overdue", 1, false},
+                                     {"31", "Over 30 days", 31, false},
+                                     {"61", "Over 60 days", 61, false},
+                                     {"91", "Over 90 days", 91, false},
+                                     {.value = NULL}};
 static const struct choice states[] = {{"", "Any", 0, false},
                                        {"hold", "On hold", TL_ROLL_HELD, false},
                                        {"disputed", "Disputed", TL_ROLL_DISPUTED, false},
