@@ -20,6 +20,7 @@ from routine import STAFF, START, has
 from sending import sender, text_of
 from test_bank_quarter import Truth, rows_of
 from test_quarter import minor
+from test_run_stops import SOON, STOPPED
 
 WEEKLY_CAP = 2
 ZONES = {"TX": "America/Chicago", "OK": "America/Chicago", "CO": "America/Denver", "NY": "America/New_York"}
@@ -85,6 +86,7 @@ class Quarter:
         self.customers, self.due_on, self.credits, self.disputes = {}, {}, {}, {}
         self.unmailed, self.dropped, self.read = {}, [], 0
         self.banked_on = datetime.date.min
+        self.announced = set()
         self.moved = set()  # invoices whose steps a dispute put off
         self.counts, self.unreported, self.reasons = collections.Counter(), collections.Counter(), collections.Counter()
         self.summary_days, self.amounts, self.listed_on, self.replies_before = [], {}, START, 0
@@ -217,6 +219,27 @@ class Quarter:
         self.unreported.clear()
         self.dropped.clear()
 
+    def stops(self):
+        """What staff must know by now, as (subject, kind of file, day of the stop, day of the last file)."""
+        for kind, newest, days in (("list of invoices", self.listed_on, 10), ("bank file", self.banked_on, 5)):
+            if newest == datetime.date.min:
+                continue
+            stop_on, age = newest + (days + 1) * DAY, (self.today - newest).days
+            working_days = sum((self.today + n * DAY).weekday() < 5 for n in range(1, days + 1 - age))
+            if age > days:
+                yield STOPPED, kind, stop_on, newest
+            elif working_days < 2 and 2 * age > days:
+                yield SOON, kind, stop_on, newest
+
+    def check_alert(self, message):
+        text = " ".join(text_of(message).split())
+        new = [stop for stop in set(self.stops()) - self.announced if stop[0] == message.parsed["Subject"] and stop[1] in text]
+        expect(new, "it announces a stop that is not due, or a second time")
+        _, _, stop_on, newest = new[0]
+        has(text, f"on {stop_on:%A, %b} {stop_on.day},", f"is from {newest:%A, %b} {newest.day}", "/money")
+        self.announced.add(new[0])
+        self.counts["alerts"] += 1
+
     def judge(self, text, check, *what):
         try:
             check(*what)
@@ -237,7 +260,9 @@ class Quarter:
         for message in new:
             same([defect for part in message.parsed.walk() for defect in
                   (*part.defects, *(d for value in part.values() for d in value.defects))], [], "defects")
-            self.judge(text_of(message), self.check_summary if message.recipients == [STAFF] else self.check_email, message)
+            for_staff = self.check_alert if message.parsed["Subject"] in (SOON, STOPPED) else self.check_summary
+            self.judge(text_of(message), for_staff if message.recipients == [STAFF] else self.check_email, message)
+        same(set(self.stops()) - self.announced, set(), f"stops that staff were not told of at {self.m.now}")
 
     # ---- what does not go out ----
 
