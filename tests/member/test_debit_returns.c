@@ -2,6 +2,8 @@
  * what follows.  One ledger has the whole story, so tests/e2e runs it on PostgreSQL too. */
 #include "debiting.h"
 
+#include <stdlib.h>
+
 #define INSTALLMENTS                                                                               \
     "NSF 10000; SHUT 10100; DENY 10200; WRNG 10300; DIED 10400; ODD 10500; MOVE 10600; LATE "      \
     "10700; BANK 10800"
