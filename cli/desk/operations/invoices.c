@@ -151,5 +151,5 @@ const struct tl_operation tl_op_invoice_pdf = {.name = "get_invoice_pdf",
                                                .summary = "Get an invoice's PDF",
                                                .params = read_params,
                                                .needs = TL_MAY_READ | TL_MAY_VAULT,
-                                               .media = "application/pdf",
+                                               .media = "application/octet-stream",
                                                .run_file = download};

@@ -452,12 +452,12 @@ void tl_mime_fini(struct tl_mime *mime)
 {
     struct tl_mail_text *const texts[] = TEXTS_OF(mime);
 
-    for (size_t i = 0; texts[i] != NULL; i++)
-        tl_mem_free(texts[i]->chars);
     for (size_t i = 0; i < mime->file_count; i++) {
         tl_mem_free((void *)mime->file[i].name);
         tl_mem_free((void *)mime->file[i].bytes.ptr);
     }
+    for (size_t i = 0; texts[i] != NULL; i++)
+        tl_mem_free(texts[i]->chars);
 }
 
 void tl_mime_put_decoded(struct tl_mail_text *out, struct tl_bytes value)
