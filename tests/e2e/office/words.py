@@ -3,10 +3,10 @@ from sending import invoice
 
 
 def steps(office):
-    office.load("words", [invoice(7001, 701, "1234567.89", Customer="Willow Building Materials and Supply Company"),
-                          invoice(7002, 701, "80.00", Customer="Willow Building Materials and Supply Company"),
-                          invoice(7003, 702, "45.10", Customer="Willow Deli", Email="")])
-    office.member.tally("complaint", "INV-7001")
+    office.load("words", [invoice(8801, 881, "1234567.89", Customer="Willow Building Materials and Supply Company"),
+                          invoice(8802, 881, "80.00", Customer="Willow Building Materials and Supply Company"),
+                          invoice(8803, 882, "45.10", Customer="Willow Deli", Email="")])
+    office.member.tally("complaint", "INV-8801")
     clerk = office.clerk.go("/").sees("Overdue", "2 open invoices").check("words-today")
     clerk.menu("Customers").type("Name or contact", "willow").press("Filter").sees("$1,234,692.99 overdue")
     clerk.choose("Choose Willow Deli").choose("Choose Willow Building").press("Continue").sees("For 2 customers").check("words-ask")
