@@ -205,10 +205,16 @@ static bool fits_better(const struct tl_payment_report *r, const struct tl_known
            k->own_on != k->on;
 }
 
+/* A card's money comes only in a payout, and a returned payment's came before the return. */
+static bool cannot_be_banked(const struct tl_payment_report *r, const struct tl_known_payment *k)
+{
+    return r->route == TL_ROUTE_BANK &&
+           (is_of(k, TL_ROUTE_CARD) || (k->returned_on != 0 && k->returned_on < r->on));
+}
+
 static enum grade grade_of(const struct weighing *w, const struct tl_known_payment *k)
 {
     const struct tl_payment_report *r = w->r;
-    const bool banked = r->route == TL_ROUTE_BANK;
 
     if (k->kind >= TL_KNOWN_DEBIT)
         return grade_debit(r, k);
@@ -218,8 +224,7 @@ static enum grade grade_of(const struct weighing *w, const struct tl_known_payme
         return APART;
     if (k->kind == TL_KNOWN_PAYOUT) /* a debtor may have sent the same amount */
         return is_exact(r, k) && has_same_id(r, k) && gap_of(r, k) <= TL_LAG_DAYS ? SAME : APART;
-    if (k->kind == TL_KNOWN_DECREASE || k->kind == TL_KNOWN_OPEN ||
-        (banked && (is_of(k, TL_ROUTE_CARD) || (k->returned_on != 0 && k->returned_on < r->on))))
+    if (k->kind == TL_KNOWN_DECREASE || k->kind == TL_KNOWN_OPEN || cannot_be_banked(r, k))
         return APART;
     /* A check's number and amount name its payment.  A sum takes care of the others. */
     if (r->nameless && !(is_exact(r, k) && r->check != 0 && k->check == r->check))
