@@ -62,16 +62,21 @@ static const char *language_in(const struct tl_outgoing *o, const struct tl_outg
     return language;
 }
 
+static const char *notice_of(const struct tl_due *due)
+{
+    return due->debit        ? "debit_notice"
+           : due->validation ? "validation"
+           : due->suit       ? "legal_notice"
+           : due->correction ? "correction"
+                             : "notice";
+}
+
 static const char *step_of(const struct tl_told_debt *first)
 {
     const struct tl_due *due = &first->due;
 
     if (due->kind == TL_DUE_NOTICE)
-        return due->debit        ? "debit_notice"
-               : due->validation ? "validation"
-               : due->suit       ? "legal_notice"
-               : due->correction ? "correction"
-                                 : "notice";
+        return notice_of(due);
     if (due->news != TL_PLAN_NO_NEWS)
         return due->news == TL_PAYMENT_FAILED ? "payment_failed" : "plan_notice";
     if (due->kind == TL_DUE_CAMPAIGN)

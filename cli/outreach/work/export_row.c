@@ -150,12 +150,20 @@ static bool is_left_alone(const struct tl_due *due)
     return (due->holds & (1u << TL_HOLD_CEASE | 1u << TL_HOLD_ATTORNEY)) != 0;
 }
 
+/* A reached debt, and the step whose addressee may be told of it. */
+struct naming {
+    size_t place;
+    size_t step;
+};
+
 /* Names a debt to a person if it may be: it is his, and he may be told of it by that way; calls
  * keep to its hours. */
 static enum tl_status try_name(struct tl_outgoing *o, const struct tl_reached *reached,
-                               size_t place, size_t step, struct beside *beside, bool *may,
+                               struct naming naming, struct beside *beside, bool *may,
                                struct tl_why *why)
 {
+    const size_t place = naming.place;
+    const size_t step = naming.step;
     const struct tl_permission *permission = &reached->debt[place].permission;
     const struct tl_addressee *to = tl_outgoing_to(o, step);
     struct tl_permission joined = to->permission;
@@ -357,7 +365,8 @@ static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
         bool may = false;
 
         if (tl_outgoing_words_fit(o, beside->first, beside->disclosure, reached->debt[i].due))
-            status = try_name(o, reached, i, row->place[0].step, beside, &may, why);
+            status =
+                try_name(o, reached, (struct naming){i, row->place[0].step}, beside, &may, why);
         if (may)
             keep_named(o, row, reached->debt[i].due);
     }
