@@ -64,10 +64,7 @@ static void item_add(struct writing *w, size_t row)
                                   .original_minor =
                                       opposite ? -entry->original_minor : entry->original_minor,
                                   .currency = entry->currency->number,
-                                  .line = w->r->cells.rows[row].line,
-                                  .written_off_minor = entry->written_off_minor,
-                                  .po_number = "",
-                                  .description = ""};
+                                  .line = w->r->cells.rows[row].line};
     item->key = key_of(w, entry, item);
 }
 
@@ -115,8 +112,8 @@ static void closed_add(struct writing *w, size_t row)
         return;
     list->closed =
         tl_mem_grow(list->closed, &w->closed_cap, list->closed_count + 1u, sizeof *list->closed);
-    list->closed[list->closed_count++] = (struct tl_open_closed){
-        number, entry->reason, w->r->cells.rows[row].line, entry->written_off_minor};
+    list->closed[list->closed_count++] =
+        (struct tl_open_closed){number, entry->reason, w->r->cells.rows[row].line};
 }
 
 void tl_items_write(struct tl_open_reader *r)

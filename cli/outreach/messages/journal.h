@@ -27,10 +27,8 @@
 #define TL_UNDELIVERED "undelivered"
 #define TL_UNSENT      "unsent"
 #define TL_TESTED      "test"
-/* The step of an email to a further contact (copies.h). */
-#define TL_STEP_COPY "copy"
-/* For a WHERE clause: it reached the person, or may have, and is no copy. */
-#define TL_COUNTS " state NOT IN ('unsent', 'test', 'bounced', 'undelivered') AND step <> 'copy'"
+/* For a WHERE clause: it reached the person, or may have. */
+#define TL_COUNTS " state NOT IN ('unsent', 'test', 'bounced', 'undelivered')"
 /* Likewise: it left, or is a letter that was written. */
 #define TL_WENT_OUT " state NOT IN ('unsent', 'test', 'unclear')"
 /* The beginning of the `detail` of a message that the ledger did not take without fault. */

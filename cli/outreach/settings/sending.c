@@ -1,6 +1,5 @@
 /* The sender, the mail server and the mode: what is in force, and what a person may ask for. */
 #include "checks.h"
-#include "forms.h"
 
 #include "base/email_address.h"
 
@@ -70,10 +69,7 @@ static bool is_server(const char *scheme, const char *url)
 
 static void values_take(struct tl_json *into, enum tl_setting setting, const struct tl_json *from)
 {
-    static const char *const sender[] = {"name", "address", "phone", "pay", NULL};
-
-    for (const char *const *key = setting == TL_SETTING_FORM ? sender : tl_setting_keys(setting);
-         *key != NULL; key++) {
+    for (const char *const *key = tl_setting_keys(setting); *key != NULL; key++) {
         const char *text = tl_json_chars(tl_json_get(from, *key));
 
         if (text != NULL && strstr(*key, "password") == NULL)
@@ -87,7 +83,7 @@ static struct tl_json *values_of(const struct tl_json *copy)
     struct tl_json *values = tl_json_object();
 
     tl_json_set_str(values, "mode", "list");
-    values_take(values, TL_SETTING_FORM, tl_json_get(copy, "sender"));
+    values_take(values, TL_SETTING_SENDER, tl_json_get(copy, "sender"));
     values_take(values, TL_SETTING_MAIL, copy);
     values_take(values, TL_SETTING_LOGIN, copy);
     values_take(values, TL_SETTING_MODE, copy);
@@ -109,9 +105,7 @@ static void waiting_take(void *asked, const struct tl_setting_change *change)
         values_clear(asked, TL_SETTING_MAIL);
         tl_json_set_str(asked, "from", tl_json_get_str(change->values, "account"));
     }
-    if (change->setting == TL_SETTING_MAIL || change->setting == TL_SETTING_MODE ||
-        change->setting == TL_SETTING_LOGIN ||
-        tl_change_form(change) == tl_setting_form_named("sender"))
+    if (change->setting <= TL_SETTING_MODE || change->setting == TL_SETTING_LOGIN)
         values_take(asked, change->setting, change->values);
 }
 
@@ -159,7 +153,11 @@ static bool changes(const struct tl_checking *c, const char *key)
 
 static const char *noun_of(const char *key)
 {
-    static const char *const nouns[][2] = {{"from", "sending address"},
+    static const char *const nouns[][2] = {{"name", "business name"},
+                                           {"address", "postal address"},
+                                           {"phone", "phone number"},
+                                           {"pay", "how to pay"},
+                                           {"from", "sending address"},
                                            {"smtp", "mail server"},
                                            {"user", "user name"},
                                            {"mailbox_user", "mailbox user name"},
@@ -346,11 +344,12 @@ static enum tl_status check_against(const struct tl_checking *c, const struct tl
         (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Counted today's messages");
         return sender_need(asked, why);
     }
-    if (setting == TL_SETTING_MAIL) {
-        differences_take(c, asked);
+    differences_take(c, asked);
+    if (setting == TL_SETTING_MAIL)
         return mail_check(c, why);
-    }
-    if (changes(c, "address") && is_empty(c->change->values, "address") &&
+    if (is_empty(c->typed, "name"))
+        return tl_why_field(why, TL_ERR_USAGE, "name", "enter your business's name");
+    if (changes(c, "address") && is_empty(c->typed, "address") &&
         strcmp(tl_json_get_str(asked, "mode"), "live") == 0)
         return tl_why_field(why, TL_ERR_USAGE, "address",
                             "enter your postal address: sending is live, and messages need it");

@@ -260,15 +260,20 @@ static void backup_lacks(const struct tl_round *round, struct tl_run_result *res
     tl_result_free(result);
 }
 
-void tl_backup_make(const struct tl_round *round, bool prune, char file[TL_PATH_MAX])
+void tl_job_backup(const struct tl_round *round)
 {
     const struct tl_run_plan *plan = round->plan;
+    struct tl_routine_job job;
     struct tl_run_words words;
     struct tl_run_result *result;
     struct tl_why why = {0};
     char text[TL_ROUTINE_TEXT] = "";
 
-    file[0] = '\0';
+    if (plan->backup.key == NULL)
+        tl_round_drop(round, TL_JOB_BACKUP);
+    if (plan->backup.key == NULL || !is_due(round, TL_JOB_BACKUP, plan->backup.hour, &job) ||
+        tl_job_rests(round, &job))
+        return;
     if (tl_dir_make(plan->backup.folder, TL_FILE_SECRET, &why) != TL_OK) {
         tl_round_fail(round, TL_JOB_BACKUP, NULL, "cannot make the backup: %s", why.text);
         return;
@@ -277,11 +282,9 @@ void tl_backup_make(const struct tl_round *round, bool prune, char file[TL_PATH_
     tl_run_word(&words, "%s", round->dir);
     tl_run_word(&words, "%s", plan->backup.folder);
     tl_run_option(&words, "for", plan->backup.key);
-    if (prune)
-        tl_run_word(&words, "--keep=%u", plan->backup.keep);
+    tl_run_word(&words, "--keep=%u", plan->backup.keep);
     result = tl_round_call(round, &words, TL_RUN_NO_ROWS);
-    (void)snprintf(file, TL_PATH_MAX, "%s", tl_json_get_str(result->child.result, "file"));
-    tl_run_append(text, "backup '%s'", file);
+    tl_run_append(text, "backup '%s'", tl_json_get_str(result->child.result, "file"));
     if (tl_json_get_int(result->child.result, "kept_damaged") > 0)
         tl_run_append(text, "; an earlier backup in that folder is damaged");
     if (tl_result_is_whole(result) && result->child.code != 0)
@@ -291,16 +294,4 @@ void tl_backup_make(const struct tl_round *round, bool prune, char file[TL_PATH_
                                                        .job = TL_JOB_BACKUP,
                                                        .topic = TL_ROUTINE_WENT_OUT,
                                                        .text = text});
-}
-
-void tl_job_backup(const struct tl_round *round)
-{
-    struct tl_routine_job job;
-    char file[TL_PATH_MAX];
-
-    if (round->plan->backup.key == NULL)
-        tl_round_drop(round, TL_JOB_BACKUP);
-    else if (is_due(round, TL_JOB_BACKUP, round->plan->backup.hour, &job) &&
-             !tl_job_rests(round, &job))
-        tl_backup_make(round, true, file);
 }
