@@ -1,6 +1,6 @@
 # Writes the files of the folder IN into the C file OUT: the array NAME of struct TYPE {name, text}, which HEADER declares.
 # An item without a name ends it.
-file(GLOB_RECURSE names RELATIVE ${IN} ${IN}/*.txt ${IN}/*.html ${IN}/*.json ${IN}/*.css)
+file(GLOB_RECURSE names RELATIVE ${IN} ${IN}/*.txt ${IN}/*.html ${IN}/*.json ${IN}/*.css ${IN}/*.yaml)
 set(texts "")
 set(items "")
 foreach(name IN LISTS names)

@@ -41,7 +41,7 @@ endfunction()
 # the programs need no installed files.
 function(tl_embed_folder target folder header type name)
     cmake_path(ABSOLUTE_PATH folder)
-    file(GLOB_RECURSE files CONFIGURE_DEPENDS ${folder}/*.txt ${folder}/*.html ${folder}/*.json ${folder}/*.css)
+    file(GLOB_RECURSE files CONFIGURE_DEPENDS ${folder}/*.txt ${folder}/*.html ${folder}/*.json ${folder}/*.css ${folder}/*.yaml)
     set(out ${CMAKE_CURRENT_BINARY_DIR}/${name}.embedded.c)
     add_custom_command(OUTPUT ${out}
         COMMAND ${CMAKE_COMMAND} -DIN=${folder} -DHEADER=${header} -DTYPE=${type} -DNAME=${name} -DOUT=${out}

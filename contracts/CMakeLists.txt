@@ -6,8 +6,8 @@ tl_room(tl_contracts PURE
             money/plan.c money/remittance.c money/settlement_amount.c money/sum128.c
             # a case as it is recorded
             case/aside.c case/case.c case/dealings.c case/facets.c case/index.c case/keys.c case/listing.c case/parties.c case/person_state.c
-            case/product.c case/tradeline.c case/vault_state.c case/words.c
-            case/authority.c case/documents_state.c case/plan_parts.c case/policy_choice.c case/statement_line.c
+            case/loss.c case/product.c case/tradeline.c case/vault_state.c case/words.c
+            case/authority.c case/documents_state.c case/plan_parts.c case/policy_choice.c case/started.c case/statement_line.c
             # members' rules as data
             policy/explain.c policy/law_rows.c policy/law_table.c policy/policy_check.c policy/policy_wire.c policy/rules.c
             policy/next_step.c policy/scorecard.c policy/steps.c policy/waiting.c
@@ -22,10 +22,11 @@ tl_room(tl_contracts PURE
             person/reports.c person/sources.c
             # what is owed
             balance/accrual.c balance/buckets.c balance/instalments.c balance/interest_book.c balance/paid.c
-            balance/credit.c balance/deal_parts.c balance/listed.c balance/statements.c balance/streak.c
+            balance/credit.c balance/deal_parts.c balance/listed.c balance/losses.c balance/statements.c balance/streak.c
             # stages, holds, deals, custody, endings
             lifecycle/acts.c lifecycle/deals.c lifecycle/endings.c lifecycle/holds.c lifecycle/letters.c
             lifecycle/personal_data.c lifecycle/placement.c lifecycle/promises.c lifecycle/relief.c
+            lifecycle/started_payments.c
             lifecycle/returned.c lifecycle/score.c lifecycle/stages.c lifecycle/tradelines.c
             lifecycle/choices.c lifecycle/offers.c lifecycle/shifts.c
             lifecycle/documents.c lifecycle/known_since.c lifecycle/protections.c

@@ -1,14 +1,12 @@
 /* tally-verify -- a second opinion on a Tallystick ledger's evidence.
  *
- * This file shares nothing with the rest of the project: no header, no function, no
- * author's misreading.  It was written from docs/internals/format.md and docs/internals/protocol.md
- * and needs a C17 compiler and libsodium: cc -O2 -o tally-verify tally-verify.c -lsodium
- *
- * By nothing but the genesis file it checks bytes, hashes, links, signatures and
- * quorums of receipts, dossiers, promises, their breach and exports, through every
- * epoch, and of checkpoints, for which an epoch file leads to later members.  It runs no
- * contracts: that a decision follows from the rules, and a state root from the state,
- * is for `tally audit` to replay.  The first thing that does not hold ends the run. */
+ * This file shares no header and no function with the rest of the project.  It was written from
+ * docs/internals/format.md and docs/internals/protocol.md, and needs a C17 compiler and libsodium:
+ * cc -O2 -o tally-verify tally-verify.c -lsodium
+ * By nothing but the genesis file it checks bytes, hashes, links, signatures and quorums of
+ * receipts, dossiers, promises, their breach and exports, through every epoch, and of checkpoints,
+ * for which an epoch file leads to later members.  It runs no contracts: `tally audit` replays
+ * decisions and state roots.  The first thing that does not hold ends the run. */
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -1388,6 +1386,7 @@ static const struct body {
     {"rate", "rate_bp from_on:d notice:y"},
     {"payment", "payment:t amount_minor method:method"},
     {"postdated", "payment:t amount_minor deposit_on:d"},
+    {"started", "payment:t amount_minor until_on:d"},
     {"share", "payment:t amount_minor method:method total_minor directed:b"},
     {"allocation",
      "principal_minor interest_minor fee_minor cost_minor tax_minor unapplied_minor reversed:b"},
@@ -1522,6 +1521,7 @@ static const struct type {
     {3010, "payment", "A payment is received"},
     {3011, "postdated", "A postdated payment is taken"},
     {3012, "share", "A share of a payment is received"},
+    {3013, "started", "A payment is on its way, or no longer"},
     {3020, "allocation", "The payment is applied"},
     {3030, "reversal", "A payment is taken back"},
     {3031, "return_code", "The bank gives its reason for a return"},

@@ -5,6 +5,8 @@
 
 #include "run/run.h"
 
+#include "tl/loss.h"
+
 /* A part of the plan or settlement at hand. */
 struct part {
     int32_t due_on;
@@ -121,7 +123,11 @@ void tl_listed_begin(const struct run *r, struct work *w);
 /* An entry of that day moves the net balance by `amount`, and explains what lists showed of it.
  * Called before a fall and after a rise, so that neither finds the debt gone. */
 void tl_listed_move(struct run *r, struct work *w, int32_t on, int64_t amount);
-/* The same for the entry that takes back, as a mistake, a movement of that day and amount. */
+void tl_listed_add(struct run *r, struct work *w, struct tl_movement movement);
+/* That much of the rises that let money pay a loss was a mistake. */
+void tl_listed_cancel(struct run *r, struct work *w, int32_t on, int64_t amount);
+/* The same as tl_listed_move for the entry that takes back, as a mistake, a movement of that day
+ * and amount. */
 void tl_listed_unmove(struct run *r, struct work *w, int32_t on, int64_t amount);
 /* What tl_listed_move would add to the net balance. */
 int64_t tl_listed_would(const struct run *r, const struct work *w, int32_t on, int64_t amount);
@@ -132,6 +138,37 @@ bool tl_credit_covers(const struct run *r, const struct work *w, int32_t on, int
 void tl_listed_keep(struct run *r, struct work *w, struct tl_listing *listing, const char *rule);
 /* Takes back what that row posted. */
 void tl_listed_drop(struct run *r, struct work *w, const struct tl_list_row *row);
+
+/* losses.c: nothing here changes a case under rules without losses.  The caller settles it. */
+struct net_change {
+    int64_t owed;
+    int64_t credit;
+};
+/* A payment was reversed. */
+struct loss_return {
+    int32_t on;
+    int32_t paid_on;
+    int64_t owed_minor; /* again, by the reversal */
+    bool mistake;       /* the payment never was this debt's */
+};
+/* What an ADJUSTMENT of that day is, and what the one was that an UNDO names. */
+enum tl_loss_kind tl_loss_kind_of(const struct run *r, const struct work *w, int32_t on,
+                                  const struct tl_body_adjustment *b);
+enum tl_loss_kind tl_loss_undone(const struct work *w, const struct tl_body_undo *b);
+/* These two are for the kinds that money can recover.  tl_loss_undo gives NULL, or changes nothing
+ * and says why. */
+void tl_loss_write_off(struct run *r, struct work *w, struct tl_movement entry);
+const char *tl_loss_undo(struct run *r, struct work *w, const struct tl_body_undo *b,
+                         const struct why *why);
+/* Before a payment is allocated: what it recovers is owed again. */
+void tl_loss_recover(struct run *r, struct work *w, int32_t on, int64_t amount);
+/* After a reversal: what the payment had recovered is lost again. */
+void tl_loss_return(struct run *r, struct work *w, const struct loss_return *back);
+/* The debt never was, and so nothing was lost. */
+void tl_loss_withdraw(struct run *r, struct work *w);
+/* tl_loss_correct takes over a rerun's losses, and gives the change in the debt that it has
+ * recorded. */
+int64_t tl_loss_correct(struct run *r, struct work *w, const struct tl_case *to);
 
 /* instalments.c */
 /* Charges that no installment accounts for rise or fall; tl_schedule_unpaid: by a payment of

@@ -59,7 +59,8 @@ bool tl_amount_out_of_range(const struct tl_case *c)
 
     return charged > CASE_AMOUNT_MAX || c->paid_minor > CASE_AMOUNT_MAX ||
            c->adjusted_minor > CASE_AMOUNT_MAX || c->adjusted_minor < -CASE_AMOUNT_MAX ||
-           c->credit_minor > CASE_AMOUNT_MAX;
+           c->credit_minor > CASE_AMOUNT_MAX || c->written_spare_minor > CASE_AMOUNT_MAX ||
+           c->lost_minor > CASE_AMOUNT_MAX;
 }
 
 /* What is owed in all is what was charged, adjusted and not paid; no part of it is

@@ -2,6 +2,7 @@
 #include "tl/listing.h"
 
 #include "money/lesser.h"
+#include "shown.h"
 
 #include "tl/check.h"
 
@@ -163,6 +164,15 @@ int64_t tl_listing_solve(const struct tl_listing *listing,
     return more;
 }
 
+uint32_t tl_listing_shown(const struct tl_listing *listing)
+{
+    struct walk walk = walk_start(listing);
+
+    for (uint32_t i = 0; i < listing->rows; i++)
+        (void)walk_on(listing, &walk, &listing->row[i]);
+    return walk.shown;
+}
+
 /* ---- changes ----------------------------------------------------------- */
 
 static bool comes_after(struct tl_movement a, struct tl_movement b)
@@ -270,6 +280,8 @@ void tl_listing_trim(struct tl_listing *listing)
         row_fold(listing);
     if (listing->movements > TL_MOVEMENTS_MAX) { /* no list shows the two oldest: they are one */
         listing->movement[1].amount_minor += listing->movement[0].amount_minor;
+        if (listing->movement[0].loss != 0 && listing->movement[0].amount_minor < 0)
+            listing->movement[1].loss = listing->movement[0].loss; /* it has yet to be booked */
         movements_remove(listing, 1u);
     }
 }

@@ -28,7 +28,7 @@ WORDS(tl_next, "none", "task", "placement", "recall_notice", "recall", "charge_o
 WORDS(tl_next_owner, "member", "person", "contract")
 WORDS(tl_wait_reason, "none", "ended", "dispute", "hold", "promise", "plan", "settlement", "task",
       "deadline", "agency_answer", "with_agency", "suit", "blocked", "below_minimum", "no_due_date",
-      "installment", "no_rule", "set_aside")
+      "installment", "no_rule", "set_aside", "payment_on_way")
 WORDS(tl_fee, "flat", "percent", "tariff")
 WORDS(tl_commission_kind, "flat", "tiers", "brackets")
 WORDS(tl_account, NULL, "receivable", "cash", "unapplied", "principal", "interest", "fee", "cost",
@@ -57,6 +57,7 @@ TL_DEFINE_RECORD(tl_debt, TL_DEBT_FIELDS)
 TL_DEFINE_RECORD(tl_span, TL_SPAN_FIELDS)
 TL_DEFINE_RECORD(tl_standing, TL_STANDING_FIELDS)
 TL_DEFINE_RECORD(tl_deal_shift, TL_DEAL_SHIFT_FIELDS)
+TL_DEFINE_RECORD(tl_started, TL_STARTED_FIELDS)
 TL_DEFINE_RECORD(tl_deal_part, TL_DEAL_PART_FIELDS)
 TL_DEFINE_RECORD(tl_deal_parts, TL_DEAL_PARTS_FIELDS)
 TL_DEFINE_RECORD(tl_trace, TL_TRACE_FIELDS)

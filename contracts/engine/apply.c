@@ -73,7 +73,7 @@ static void case_init(const struct run *r, struct work *w, const struct tl_entry
     c->came_on = tl_run_has(r, FIX_TAKEN_OVER) ? r->clock.closed_on + 1 : TL_DATE_NONE;
     c->bankruptcy_on = c->deceased_on = c->idtheft_on = c->ceased_on = TL_DATE_NONE;
     c->deal_due_on = c->deal_expires_on = c->deal_next_on = c->promise_on = TL_DATE_NONE;
-    c->deal_debit_on = TL_DATE_NONE;
+    c->deal_debit_on = c->promise_wait_on = TL_DATE_NONE;
     c->contacted_on = c->talked_on = c->sold_on = TL_DATE_NONE;
     c->accrued_on = c->waived_on = TL_DATE_NONE;
     c->instalment_on = c->forgiven_on = c->custody_until_on = TL_DATE_NONE;
@@ -334,6 +334,9 @@ static bool apply_single(struct run *r, struct work *w, const struct tl_entry *e
     case TL_ENTRY_POLICY_MOVE:
         tl_apply_policy_move(r, w, e, &b->policy_move);
         return true;
+    case TL_ENTRY_PAYMENT_STARTED:
+        tl_apply_started(r, w, e, &b->started);
+        return true;
     case TL_ENTRY_RECORD:
         w->c.records++;
         return true;
@@ -436,7 +439,7 @@ static void carry_out(struct run *r, struct work *w, const struct tl_entry *e,
     before = (struct law_before){tl_case_balance(&w->c), w->c.reversals, w->c.payments, w->c.stage};
     debtor_known(r, w, e, b);
     if (e->type == TL_ENTRY_PAYMENT)
-        tl_offer_paid(r, w, e, b->payment.amount_minor);
+        tl_offer_paid(r, w, e, &b->payment);
     if (plan.step != RECALCULATION_INSTEAD && (r->rerun || tl_law_admits(r, w, e, b)))
         dispatch(r, w, e, b);
     if (w->c.denials == denials) {

@@ -152,7 +152,7 @@ static void charge_record(struct run *r, struct work *w, enum tl_bucket bucket, 
         tl_decide(r, w, TL_DECISION_FEE_ASSESSED, why, &fee);
 }
 
-/* `settled`: the part of the adjustments that a settlement's own decision states. */
+/* `settled`: the part of the adjustments that decisions about a settlement or loss state. */
 static void difference_record(struct run *r, struct work *w, const struct difference *d,
                               int64_t settled, const struct why *why)
 {
@@ -425,6 +425,7 @@ void tl_correct_to(struct run *r, struct work *w, const struct timeline *t, stru
     listing_take(&w->c, c);
     lists_own(w);
     fees_record(r, w, to->w, &d);
+    settled += tl_loss_correct(r, w, c);
     difference_record(r, w, &d, settled, &why);
     fees_take(r, w, to->w, &d);
     payments_take(r, t, to, loss);

@@ -39,6 +39,7 @@ static void promise_take(struct tl_case *c, const struct tl_case *to)
 {
     c->promise_minor = to->promise_minor;
     c->promise_on = to->promise_on;
+    c->promise_wait_on = to->promise_wait_on;
     c->promise_base_minor = to->promise_base_minor;
     c->promises = to->promises;
     c->promises_kept = to->promises_kept;
@@ -243,6 +244,7 @@ void tl_correct_deals(struct run *r, struct work *w, const struct timeline *t, s
         tl_case_reopen(r, w, why);
     promise_take(&w->c, c);
     deal_take(&w->c, c);
+    tl_started_take(w, c);
     w->c.deal_shifts = shifts_copy(w->shifts, c->deal_shifts);
     w->c.promise_leaf = real_leaf(t, to, c->promise_leaf);
     w->c.deal_leaf = real_leaf(t, to, c->deal_leaf);

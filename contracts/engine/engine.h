@@ -59,6 +59,8 @@ void tl_apply_policy_move(struct run *r, struct work *w, const struct tl_entry *
                           const struct tl_body_policy_move *b);
 
 /* tasks.c */
+/* Since rules 16: the case's policy has no demand, so none is asked for again either. */
+bool tl_task_never_demands(const struct work *w);
 /* An entry took effect: it may complete the task, or say that a letter came back. */
 void tl_task_entry(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b);
 /* Asks a person to decide before the policy goes on. */

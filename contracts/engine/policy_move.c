@@ -1,4 +1,5 @@
-/* POLICY_MOVE: the owner moves an open case to the version of its policy that is in force.
+/* POLICY_MOVE: the owner moves an open case to the version of its policy that is in force, or
+ * since rules 16 to that of another of the owner's policies (ADR 105).
  *
  * The case knows rules and commission terms by their place in the policy, so each is looked up
  * again: a rule by its id, terms by their content. */
@@ -165,11 +166,45 @@ static bool demand_unsent(const struct work *w)
     return false;
 }
 
+/* ---- steps that a policy lacks ------------------------------------------- */
+
+/* What the new policy would never have asked for is no longer asked.  The law dates a notice. */
+static void task_withdraw(struct work *w, bool had_rule)
+{
+    struct tl_case *c = &w->c;
+
+    if ((had_rule && c->task_rule == GONE && c->task != TL_DUE_NOTICE) ||
+        (c->task == TL_DUE_DEMAND && tl_task_never_demands(w)))
+        c->task_open = c->task_again = false;
+}
+
+/* A policy in between may have lacked the rule, and so forgotten that it acted. */
+static void pass_what_was_done(struct work *w)
+{
+    const struct tl_case *c = &w->c;
+
+    for (uint32_t i = 0; i < w->policy->rule_count && c->due_on != TL_DATE_NONE; i++) {
+        const struct tl_rule *rule = &w->policy->rule[i];
+        const int32_t done_on = rule->kind == TL_DUE_REMINDER ? c->reminder_done_on
+                                : rule->kind == TL_DUE_CALL   ? c->call_done_on
+                                                              : TL_DATE_NONE;
+
+        if (w->use[i].reviews == 0 && rule->action == TL_ACTION_ACTION_DUE &&
+            rule->anchor == TL_FEATURE_DUE_ON && done_on != TL_DATE_NONE &&
+            c->due_on + rule->days <= done_on) {
+            w->use[i].reviews = 1;
+            w->use[i].anchor = c->due_on;
+        }
+    }
+}
+
 /* ---- the entry ----------------------------------------------------------- */
 
 static void move(struct run *r, struct work *w, const struct tl_policy *to)
 {
     const int32_t today = r->clock.closed_on + 1;
+    const bool had_rule = w->c.task_rule < TL_RULES_MAX;
+    const bool renamed = strcmp(to->name, w->policy->name) != 0;
     bool unsent = to->waiting && !w->policy->waiting && demand_unsent(w);
 
     w->c.commission = terms_in(to, w->policy, w->c.commission);
@@ -180,6 +215,13 @@ static void move(struct run *r, struct work *w, const struct tl_policy *to)
     w->c.floor_on = later(w->c.floor_on, today); /* the new version decides nothing before */
     w->on = today;
     pass_what_is_behind(w, today);
+    if (renamed) {
+        memcpy(w->policy_name, to->name, strlen(to->name));
+        w->c.policy_name = tl_bytes(w->policy_name, strlen(to->name));
+        pass_what_was_done(w);
+    }
+    if (tl_run_has(r, FIX_OTHER_POLICY))
+        task_withdraw(w, had_rule);
     if (!to->waiting)
         w->c.task_open = w->c.task_again = false;
     if (unsent)
@@ -199,6 +241,31 @@ static const char *move_fault(const struct work *w, const struct tl_hash *wanted
                                                       : NULL;
 }
 
+static bool is_adopted(struct run *r, const struct work *w)
+{
+    struct tl_bytes value;
+
+    return tl_run_get(r, tl_key_policy_adopted(w->c.policy_name), &value);
+}
+
+/* Replaces the choice by what the owner has in force under the name of the wanted version.  A move
+ * takes no copy, and does not lead out of a policy that the members adopted. */
+static void other_choose(struct run *r, const struct work *w, const struct tl_hash *wanted,
+                         struct tl_policy_choice *in_force)
+{
+    struct tl_policy_choice other;
+    const struct tl_policy *to;
+    struct tl_bytes value;
+
+    if (!tl_run_has(r, FIX_OTHER_POLICY) || tl_hash_eq(wanted, &in_force->policy) ||
+        !tl_run_get(r, tl_key_policy(wanted), &value) || is_adopted(r, w))
+        return;
+    to = tl_policy_cached(r, wanted);
+    if (to != NULL && tl_policy_of(r, tl_bytes_str(to->name), w->c.owner, &other) &&
+        other.source != TL_POLICY_TO_COPY)
+        *in_force = other;
+}
+
 void tl_apply_policy_move(struct run *r, struct work *w, const struct tl_entry *e,
                           const struct tl_body_policy_move *b)
 {
@@ -208,6 +275,7 @@ void tl_apply_policy_move(struct run *r, struct work *w, const struct tl_entry *
 
     if (!tl_policy_of(r, w->c.policy_name, w->c.owner, &in_force))
         return; /* the store failed: the case was opened under that name */
+    other_choose(r, w, &b->policy, &in_force);
     fault = move_fault(w, &b->policy, &in_force.policy);
     /* The cache gives up its oldest policy, and the case's own was used last. */
     if (fault == NULL)

@@ -157,6 +157,16 @@ static void reopen(struct tl_case *c)
     c->task_open = c->task_again = true;
 }
 
+bool tl_task_never_demands(const struct work *w)
+{
+    for (uint32_t i = 0; i < w->policy->rule_count; i++) {
+        if (w->policy->rule[i].action == TL_ACTION_ACTION_DUE &&
+            w->policy->rule[i].kind == TL_DUE_DEMAND)
+            return false;
+    }
+    return tl_rules_include(w->rules, FIX_OTHER_POLICY);
+}
+
 void tl_task_demand_again(struct work *w, int32_t today)
 {
     struct tl_case *c = &w->c;
@@ -164,7 +174,8 @@ void tl_task_demand_again(struct work *w, int32_t today)
 
     c->demand_done_on = c->rest_until_on = c->demand_until_on = TL_DATE_NONE;
     c->demand_item = 0;
-    if (stage < TL_STAGE_DEMAND || stage == TL_STAGE_LEGAL || c->placement != TL_PLACEMENT_NONE)
+    if (stage < TL_STAGE_DEMAND || stage == TL_STAGE_LEGAL || c->placement != TL_PLACEMENT_NONE ||
+        tl_task_never_demands(w))
         return;
     if (c->task != TL_DUE_DEMAND || c->task_on == TL_DATE_NONE || stage != c->task_stage)
         tl_task_begin(c, w->use, UINT8_MAX, TL_DUE_DEMAND, today);

@@ -82,21 +82,35 @@ static bool is_credit_note(const struct run *r, const struct work *w,
            b->reason != TL_ADJUST_WAIVER && b->bucket == TL_BUCKET_PRINCIPAL;
 }
 
-static void credit_note(struct run *r, struct work *w, const struct tl_entry *e, int64_t amount)
+static enum tl_account_no account_of(enum tl_loss_kind loss)
+{
+    return loss == TL_LOSS_NONE ? TL_ACCOUNT_ADJUSTMENT : TL_ACCOUNT_LOSS;
+}
+
+static void credit_note(struct run *r, struct work *w, struct tl_movement entry)
 {
     struct why why = tl_why_entry(r, w->c.floor_on, "engine.credit_note",
                                   "what a credit exceeds the debt by is the customer's");
+    const enum tl_account_no against = account_of((enum tl_loss_kind)entry.loss);
+    const int64_t amount = -entry.amount_minor;
     int64_t over;
 
-    tl_listed_move(r, w, e->value_date, -amount);
+    tl_listed_add(r, w, entry);
     over = amount - lesser(amount, w->c.principal_minor);
-    tl_bucket_adjust(r, w, TL_BUCKET_PRINCIPAL, over - amount);
-    tl_credit_change(r, w, over, TL_ACCOUNT_ADJUSTMENT);
+    tl_bucket_change(r, w, TL_BUCKET_PRINCIPAL, over - amount, against);
+    tl_credit_change(r, w, over, against);
+    w->c.lost_minor += entry.loss != TL_LOSS_NONE ? amount : 0;
     tl_adjusted_note(r, w, 0, over, &why);
 }
 
+static bool waives_own_fee(const struct run *r, const struct tl_body_adjustment *b)
+{
+    return tl_run_has(r, FIX_OWN_FEE) && b->reason == TL_ADJUST_WAIVER &&
+           b->bucket == TL_BUCKET_FEE && tl_bytes_eq(b->note, tl_bytes_str(TL_OWN_FEE_NOTE));
+}
+
 static void adjust(struct run *r, struct work *w, const struct tl_entry *e,
-                   const struct tl_body_adjustment *b)
+                   const struct tl_body_adjustment *b, enum tl_loss_kind loss)
 {
     const int64_t *owed = tl_bucket_owed(&w->c, (enum tl_bucket)b->bucket);
     int64_t amount = b->amount_minor;
@@ -104,9 +118,12 @@ static void adjust(struct run *r, struct work *w, const struct tl_entry *e,
 
     if (amount < 0 && b->bucket == TL_BUCKET_PRINCIPAL)
         listed = tl_listed_would(r, w, e->value_date, amount);
-    if (amount < 0)
-        tl_listed_move(r, w, e->value_date,
-                       -amount <= *owed + listed ? amount : -lesser(-amount, *owed));
+    if (amount < 0 && !waives_own_fee(r, b))
+        tl_listed_add(
+            r, w,
+            (struct tl_movement){e->value_date,
+                                 -amount <= *owed + listed ? amount : -lesser(-amount, *owed),
+                                 (uint8_t)loss});
     if (-amount > *owed) {
         tl_finding(r, w, TL_DECISION_VIOLATION, e->type, "more is taken off than is owed");
         amount = -*owed;
@@ -114,7 +131,8 @@ static void adjust(struct run *r, struct work *w, const struct tl_entry *e,
     if (amount > 0 && tl_run_has(r, FIX_MONEY) && tl_case_ended(&w->c) &&
         w->c.stage != TL_STAGE_PAID)
         tl_finding(r, w, TL_DECISION_VIOLATION, e->type, "the debt has ended");
-    tl_bucket_adjust(r, w, (enum tl_bucket)b->bucket, amount);
+    tl_bucket_change(r, w, (enum tl_bucket)b->bucket, amount, account_of(loss));
+    w->c.lost_minor -= loss != TL_LOSS_NONE ? amount : 0;
     if (amount > 0 || b->bucket != TL_BUCKET_PRINCIPAL)
         tl_schedule_besides(r, w, amount);
     if (amount > 0)
@@ -125,6 +143,8 @@ void tl_apply_adjustment(struct run *r, struct work *w, const struct tl_entry *e
                          const struct tl_body_adjustment *b)
 {
     struct why why = tl_why_entry(r, w->c.floor_on, "engine.adjustment", "");
+    const enum tl_loss_kind loss = tl_loss_kind_of(r, w, e->value_date, b);
+    const struct tl_movement entry = {e->value_date, b->amount_minor, (uint8_t)loss};
 
     TL_CHECK(b->bucket < TL_BUCKETS);
     if (tl_run_has(r, FIX_OPEN_ITEMS) && b->amount_minor > 0 && only_lowers(b)) {
@@ -133,10 +153,12 @@ void tl_apply_adjustment(struct run *r, struct work *w, const struct tl_entry *e
         tl_work_drop_ref(w, r->author.member, e->type, e->ext_ref); /* the mended entry has it */
         return;
     }
-    if (is_credit_note(r, w, b))
-        credit_note(r, w, e, -b->amount_minor);
+    if (loss == TL_LOSS_WRITE_OFF || loss == TL_LOSS_REST)
+        tl_loss_write_off(r, w, entry);
+    else if (is_credit_note(r, w, b))
+        credit_note(r, w, entry);
     else
-        adjust(r, w, e, b);
+        adjust(r, w, e, b, loss);
     tl_case_settle(r, w, &why);
 }
 
@@ -210,10 +232,12 @@ static void pay(struct run *r, struct work *w, const struct tl_entry *e,
                             .dated_on = e->value_date,
                             .not_debit = b->method != TL_PAY_DIRECT_DEBIT,
                             .by_portal = is_portals(r)};
+    tl_started_end(w, name);
     due = tl_schedule_reached(r, w);
     w->c.payments++;
     w->c.receivers |= 1u << r->author.member;
     tl_paid_enter(r, w, &paid, e->value_date, name.len != 0 ? &hash : NULL);
+    tl_loss_recover(r, w, e->value_date, b->amount_minor);
     payment_book(r, w, &paid, b->amount_minor, &why);
     if (name.len != 0)
         tl_run_put(r, &key, &tl_paid_record, &paid);
@@ -398,6 +422,17 @@ static void stays_discharged(struct run *r, struct work *w, const struct why *wh
         tl_stage_set(r, w, TL_STAGE_DISCHARGED, &reason);
 }
 
+/* A mistake explains nothing: it was never this debt's.  The portal's error is a refund. */
+static void lists_and_losses_follow(struct run *r, struct work *w, const struct tl_paid *paid,
+                                    struct loss_return back)
+{
+    if (back.mistake)
+        tl_listed_unmove(r, w, back.paid_on, -tl_paid_total(paid));
+    else
+        tl_listed_move(r, w, back.on, tl_paid_total(paid));
+    tl_loss_return(r, w, &back);
+}
+
 void tl_apply_reversal(struct run *r, struct work *w, const struct tl_entry *e,
                        const struct tl_body_reversal *b)
 {
@@ -445,11 +480,12 @@ void tl_apply_reversal(struct run *r, struct work *w, const struct tl_entry *e,
     body = tl_allocation_body(back, unapplied, true);
     tl_decide(r, w, TL_DECISION_ALLOCATION, &why, &body);
     tl_commission_back(r, w, &paid, tl_paid_total(&paid), &why);
-    /* A mistake explains nothing: it was never this debt's.  The portal's error is a refund. */
-    if (b->reason == TL_REVERSAL_ERROR && !is_portals(r))
-        tl_listed_unmove(r, w, later(paid.paid_on, paid.dated_on), -tl_paid_total(&paid));
-    else
-        tl_listed_move(r, w, e->value_date, tl_paid_total(&paid));
+    lists_and_losses_follow(
+        r, w, &paid,
+        (struct loss_return){.on = e->value_date,
+                             .paid_on = later(paid.paid_on, paid.dated_on),
+                             .owed_minor = tl_paid_total(&paid) - unapplied,
+                             .mistake = b->reason == TL_REVERSAL_ERROR && !is_portals(r)});
     tl_charge_add(r, w, TL_BUCKET_FEE, b->fee_minor);
     tl_sold_clear(r, w, e); /* before money that came since the sale could pay it */
     tl_case_settle(r, w, &why);

@@ -115,7 +115,8 @@ static const char *undo_take_over(struct run *r, struct work *w, const struct tl
 
 /* ---- charges, adjustments, refunds ------------------------------------- */
 
-static void bucket_back(struct run *r, struct work *w, const struct tl_body_undo *b)
+static void bucket_back(struct run *r, struct work *w, const struct tl_body_undo *b,
+                        enum tl_account_no against)
 {
     const struct why why = why_undo(r, w);
     enum tl_bucket bucket = (enum tl_bucket)b->bucket;
@@ -127,27 +128,33 @@ static void bucket_back(struct run *r, struct work *w, const struct tl_body_undo
     } else if (bucket != TL_BUCKET_PRINCIPAL) {
         int64_t part = -lesser(b->amount_minor, *tl_bucket_owed(&w->c, bucket));
 
-        tl_bucket_adjust(r, w, bucket, part);
+        tl_bucket_change(r, w, bucket, part, against);
         tl_schedule_besides(r, w, part);
         left -= part;
     } else if (left < 0) {
         tl_schedule_besides(r, w, left);
     }
     tl_adjusted_note(r, w, tl_case_balance(&w->c) - before, 0, &why);
-    tl_net_change(r, w, left, TL_ACCOUNT_ADJUSTMENT, &why);
+    tl_net_change(r, w, left, against, &why);
 }
 
 static const char *undo_amount(struct run *r, struct work *w, const struct tl_body_undo *b)
 {
+    const enum tl_loss_kind loss = tl_loss_undone(w, b);
+    const struct why why = why_undo(r, w);
+    const bool forgiven = loss == TL_LOSS_FORGIVEN && -b->amount_minor <= w->c.lost_minor;
     int32_t now = w->on;
 
+    if (loss == TL_LOSS_WRITE_OFF || loss == TL_LOSS_REST)
+        return tl_loss_undo(r, w, b, &why);
     if (b->amount_minor > 0)
         tl_listed_unmove(r, w, b->entry_on, b->amount_minor);
     if (b->about == TL_ENTRY_REFUND_PAID)
         tl_books_post(r, w->c.currency, (struct side){TL_ACCOUNT_CASH, w->c.owner},
                       (struct side){TL_ACCOUNT_ADJUSTMENT, w->c.owner}, b->amount_minor);
     w->on = sooner(now, b->entry_on);
-    bucket_back(r, w, b);
+    bucket_back(r, w, b, forgiven ? TL_ACCOUNT_LOSS : TL_ACCOUNT_ADJUSTMENT);
+    w->c.lost_minor += forgiven ? b->amount_minor : 0;
     w->on = now;
     if (b->amount_minor < 0)
         tl_listed_unmove(r, w, b->entry_on, b->amount_minor);

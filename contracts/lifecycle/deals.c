@@ -15,6 +15,7 @@
 #include "tl/check.h"
 #include "tl/law.h"
 #include "tl/menu.h"
+#include "tl/started.h"
 
 bool tl_choice_entry(uint16_t type)
 {
@@ -35,8 +36,8 @@ int32_t tl_deals_due(const struct tl_case *c)
 {
     if (tl_case_ended(c))
         return TL_DATE_NONE;
-    return sooner(sooner(c->deal_next_on, c->deal_debit_on),
-                  sooner(c->promise_on, c->instalment_on));
+    return sooner(sooner(sooner(c->deal_next_on, c->deal_debit_on), tl_started_until(c)),
+                  sooner(tl_promise_day(c), c->instalment_on));
 }
 
 /* ---- days -------------------------------------------------------------- */
@@ -318,15 +319,25 @@ static void accept(struct run *r, struct work *w, const struct tl_entry *e, enum
 
 /* A waiting policy's offers go out by mail, and most consumers answer by paying.  One who pays
  * what was offered, in time, must not be asked for the rest. */
-void tl_offer_paid(struct run *r, struct work *w, const struct tl_entry *e, int64_t amount)
+void tl_offer_paid(struct run *r, struct work *w, const struct tl_entry *e,
+                   const struct tl_body_payment *b)
 {
     const struct tl_case *c = &w->c;
+    struct tl_started started;
+    const bool waited = tl_started_find(c, b->payment.len != 0 ? b->payment : e->ext_ref, &started);
+    struct tl_entry begun = *e;
 
-    if (w->policy->waiting && c->deal == TL_DEAL_SETTLEMENT_OFFERED &&
-        c->deal_step != TL_STEP_LISTED && amount >= c->deal_minor && amount < tl_case_balance(c) &&
-        e->value_date >= c->review_done_on && e->value_date <= c->deal_due_on &&
-        accept_fault(r, w, e, TL_DEAL_SETTLEMENT_OFFERED) == NULL)
-        accept(r, w, e, TL_DEAL_SETTLEMENT_OFFERED);
+    if (waited && started.on >= c->review_done_on)
+        begun.value_date = sooner(e->value_date, started.on);
+    if (!w->policy->waiting || c->deal != TL_DEAL_SETTLEMENT_OFFERED ||
+        c->deal_step == TL_STEP_LISTED || b->amount_minor < c->deal_minor ||
+        b->amount_minor >= tl_case_balance(c) || begun.value_date < c->review_done_on ||
+        begun.value_date > c->deal_due_on ||
+        accept_fault(r, w, &begun, TL_DEAL_SETTLEMENT_OFFERED) != NULL)
+        return;
+    tl_deal_begin(r, w);
+    if (waited)
+        w->c.deal_next_on = later(c->deal_next_on, e->value_date);
 }
 
 /* The latest promise counts. */
@@ -346,6 +357,7 @@ static void promise(struct run *r, struct work *w, const struct tl_entry *e,
     w->c.promise_minor = b->amount_minor;
     w->c.promise_on = b->pay_by_on;
     w->c.promise_kept_on = w->c.broken_promise_on = TL_DATE_NONE; /* that was another one */
+    w->c.promise_wait_on = TL_DATE_NONE;
     w->c.promise_base_minor = w->c.paid_minor;
     w->c.promise_leaf = r->entry_leaf;
 }
@@ -417,6 +429,8 @@ static void part_judge(struct run *r, struct work *w, const struct why *why)
     if (!tl_deal_runs(&w->c))
         return;
     w->c.deal_next_on = tl_part_until(r, w, w->c.deal_done);
+    if (tl_run_has(r, FIX_STARTED)) /* this one may have waited past the next one's day */
+        w->c.deal_next_on = later(w->c.deal_next_on, day);
     debit_after(r, w, day);
 }
 
@@ -446,6 +460,7 @@ static void part_debit(struct run *r, struct work *w, struct why *why)
 void tl_deals_judge(struct run *r, struct work *w, int32_t day)
 {
     struct why why = {.date = later(day, w->c.floor_on), .citation = ""};
+    const bool promised = tl_promise_day(&w->c) == day;
 
     TL_CHECK(day == tl_deals_due(&w->c) && !tl_case_ended(&w->c));
     w->on = why.date;
@@ -461,9 +476,15 @@ void tl_deals_judge(struct run *r, struct work *w, int32_t day)
         part_debit(r, w, &why);
         return;
     }
-    tl_why_add(&why, w->c.promise_on == day ? w->c.promise_leaf : w->c.deal_leaf);
+    if (tl_started_until(&w->c) == day) {
+        tl_started_expire(w, day);
+        return;
+    }
+    if (promised ? tl_promise_waits(w) : tl_deal_waits(r, w))
+        return;
+    tl_why_add(&why, promised ? w->c.promise_leaf : w->c.deal_leaf);
     tl_why_add(&why, r->clock.leaf);
-    if (w->c.promise_on == day) {
+    if (promised) {
         why.rule = "engine.promise";
         tl_promise_due(r, w, &why);
         return;

@@ -108,6 +108,7 @@ static void loss_back(struct run *r, struct work *w)
 
 void tl_case_withdraw(struct run *r, struct work *w, const struct why *why)
 {
+    tl_loss_withdraw(r, w);
     if (w->c.charged_off) {
         loss_back(r, w);
         w->c.charged_off_on = TL_DATE_NONE;
@@ -210,6 +211,8 @@ static bool settlement_paid(struct run *r, const struct work *w)
 {
     if (w->provisional || w->c.deal != TL_DEAL_SETTLEMENT || tl_deal_paid(&w->c) < w->c.deal_minor)
         return false;
+    if (tl_run_has(r, FIX_STARTED) && w->c.paid_on <= w->c.deal_next_on)
+        return true; /* that day may have waited for the payment */
     return w->c.paid_on <= (tl_deal_in_parts(&w->c) ? tl_part_until(r, w, w->c.deal_parts - 1u)
                                                     : w->c.deal_next_on);
 }

@@ -32,7 +32,8 @@ void tl_act_judge(struct run *r, const struct work *w, struct tl_act *act,
 /* An instalment of the agreement falls due. */
 void tl_schedule_due(struct run *r, struct work *w, const struct why *why);
 /* Before a payment is applied: it may accept an open settlement offer. */
-void tl_offer_paid(struct run *r, struct work *w, const struct tl_entry *e, int64_t amount);
+void tl_offer_paid(struct run *r, struct work *w, const struct tl_entry *e,
+                   const struct tl_body_payment *b);
 void tl_apply_deal(struct run *r, struct work *w, const struct tl_entry *e, const union tl_body *b);
 bool tl_deal_entry(uint16_t type);
 bool tl_choice_entry(uint16_t type); /* those among them that choices.c has */
@@ -131,7 +132,22 @@ void tl_apply_placement(struct run *r, struct work *w, const struct tl_entry *e,
                         const union tl_body *b);
 void tl_apply_standing(struct run *r, const struct tl_entry *e, const struct tl_body_standing *b);
 
+/* started_payments.c */
+void tl_apply_started(struct run *r, struct work *w, const struct tl_entry *e,
+                      const struct tl_body_started *b);
+/* It has arrived, or will not. */
+void tl_started_end(struct work *w, struct tl_bytes payment);
+/* Gives up those whose last day that is. */
+void tl_started_expire(struct work *w, int32_t day);
+/* Copies a rerun's. */
+void tl_started_take(struct work *w, const struct tl_case *from);
+/* On its day.  True: what is missing was started in time, and the deadline waits another day. */
+bool tl_deal_waits(struct run *r, struct work *w);
+bool tl_promise_waits(struct work *w);
+
 /* promises.c */
+/* The day on which the promise is judged; TL_DATE_NONE: there is none. */
+int32_t tl_promise_day(const struct tl_case *c);
 /* tl_promise_due judges a promise on its day, tl_promise_ends before the debt ends. */
 void tl_promise_due(struct run *r, struct work *w, const struct why *why);
 void tl_promise_ends(struct run *r, struct work *w, const struct why *why);

@@ -5,11 +5,16 @@
 
 #include "tl/check.h"
 
+int32_t tl_promise_day(const struct tl_case *c)
+{
+    return c->promise_on == TL_DATE_NONE ? TL_DATE_NONE : later(c->promise_on, c->promise_wait_on);
+}
+
 static void decide(struct run *r, struct work *w, bool kept, const struct why *why)
 {
     struct tl_body_deal_end body = {w->c.promise_minor, w->c.paid_minor - w->c.promise_base_minor,
                                     0};
-    int32_t day = w->c.promise_on;
+    int32_t day = tl_promise_day(&w->c);
     uint64_t leaf;
 
     TL_CHECK(w->c.promise_on != TL_DATE_NONE && w->c.promise_minor > 0);

@@ -101,6 +101,7 @@ static const struct {
 } allowed[] = {
     {TL_ENTRY_PAYMENT, processed_payment},
     {TL_ENTRY_PAYMENT_SHARE, processed_share},
+    {TL_ENTRY_PAYMENT_STARTED, any},
     {TL_ENTRY_PAYMENT_REVERSAL, without_fee}, /* of a payment by such a key: payments.c */
     {TL_ENTRY_REFUND_PAID, any},              /* of money that is over, never of a credit */
     {TL_ENTRY_AUTOPAY_AUTHORISE, any},

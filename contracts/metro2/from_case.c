@@ -62,18 +62,26 @@ static bool was_collected(const struct saying *s)
            (s->before != NULL && tl_metro2_in(tl_bytes(s->before->status, 2), "93 62"));
 }
 
+/* A write-off is a charge-off to the bureaus; a forgiven short payment is none. */
+static int64_t charged_off_of(const struct tl_case *c)
+{
+    return c->charged_off_minor +
+           (c->rest_forgiven || c->charged_off ? 0 : c->written_off_minor + c->written_back_minor);
+}
+
 /* How late it was when the money came; paid in time is current. */
 static void say_paid(struct saying *s)
 {
     const struct tl_case *c = s->c;
+    const bool charged_off = c->charged_off || charged_off_of(c) > 0;
     int64_t late = 0;
 
     if (c->due_on != TL_DATE_NONE && c->paid_on != TL_DATE_NONE)
         late = (int64_t)c->paid_on - c->due_on;
     s->settled = c->stage == TL_STAGE_SETTLED;
-    if (s->collector || (was_collected(s) && !c->charged_off))
+    if (s->collector || (was_collected(s) && !charged_off))
         say(s, "62");
-    else if (c->charged_off)
+    else if (charged_off)
         say(s, "64");
     else {
         say(s, "13");
@@ -264,7 +272,7 @@ static bool put_amounts(uint8_t *base, const struct saying *s)
            put_dollars(base, TL_METRO2_BASE_CURRENT_BALANCE, owed) &&
            put_dollars(base, TL_METRO2_BASE_AMOUNT_PAST_DUE, late) &&
            put_dollars(base, TL_METRO2_BASE_ORIGINAL_CHARGE_OFF_AMOUNT,
-                       says(s, "64 97") ? c->charged_off_minor : 0);
+                       says(s, "64 97") ? charged_off_of(c) : 0);
 }
 
 /* ---- codes ------------------------------------------------------------- */

@@ -224,6 +224,8 @@ static void put_holds(struct tl_buf *out, const struct tl_policy *policy,
 static void put_wait(struct tl_buf *out, const struct tl_policy *policy, const struct tl_rule *rule,
                      const struct tl_case *c)
 {
+    if (tl_step_awaits_payment(rule, c))
+        put(out, "  no   waits for a payment that is on its way\n");
     if (tl_wait_ends(policy, rule, c) != TL_DATE_NONE)
         return;
     if (c->promise_on != TL_DATE_NONE) {

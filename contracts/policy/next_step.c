@@ -7,6 +7,7 @@
 
 #include "tl/facets.h"
 #include "tl/law.h"
+#include "tl/started.h"
 
 #include <string.h>
 
@@ -140,6 +141,7 @@ static int32_t horizon(const struct forecast *f, int32_t today)
     while (tl_list_next(&list, &tl_timed_record, &timed))
         day = sooner(day, timed.until_on);
     day = sooner(day, next_installment(&f->c));
+    day = sooner(day, tl_started_until(&f->c));
     return sooner(day, sooner(f->c.promise_on, f->c.deal_next_on));
 }
 
@@ -200,7 +202,9 @@ static bool paused(const struct forecast *f, const struct tl_case *c, struct tl_
     if (c->deal >= TL_DEAL_SETTLEMENT)
         return waits_for(next, c->deal == TL_DEAL_PLAN ? TL_REASON_PLAN : TL_REASON_SETTLEMENT,
                          c->deal_next_on);
-    return c->promise_on != TL_DATE_NONE && waits_for(next, TL_REASON_PROMISE, c->promise_on);
+    if (c->promise_on != TL_DATE_NONE)
+        return waits_for(next, TL_REASON_PROMISE, later(c->promise_on, c->promise_wait_on));
+    return tl_started_covers(c) && waits_for(next, TL_REASON_PAYMENT, tl_started_until(c));
 }
 
 static bool elsewhere(const struct tl_case *c, struct tl_next_step *next)

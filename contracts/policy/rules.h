@@ -49,6 +49,8 @@ int32_t tl_step_day(const struct tl_policy *policy, const struct tl_rule *rule,
 /* The day a rule is due with the distances kept; but for other outward steps of that day. */
 int32_t tl_step_due(const struct tl_policy *policy, uint32_t index, const struct tl_case *c,
                     const struct tl_rule_use use[TL_RULES_MAX]);
+/* The rule would press the debtor for money that is on its way. */
+bool tl_step_awaits_payment(const struct tl_rule *rule, const struct tl_case *c);
 /* The first day from that one on that no other outward step has had. */
 int32_t tl_step_free_day(const struct tl_rule *rule, const struct tl_case *c, int32_t day);
 /* A fact calls for the step, and it cannot be taken on that day. */

@@ -11,6 +11,7 @@
 #include "rules.h"
 
 #include "tl/check.h"
+#include "tl/started.h"
 
 /* A late reminder of the due date does not delay the steps after that date. */
 static bool only_leads_up_to(const struct tl_policy *policy, const struct tl_rule *other,
@@ -66,11 +67,32 @@ static int32_t spaced_due(const struct tl_policy *policy, uint32_t index, const 
     return due;
 }
 
+/* What the law dates, and what does the debtor no harm, goes on. */
+static bool presses(const struct tl_rule *rule)
+{
+    if (rule->action == TL_ACTION_ACTION_DUE)
+        return rule->kind != TL_DUE_NOTICE && rule->kind != TL_DUE_DISPUTE_ANSWER &&
+               rule->kind != TL_DUE_DEBIT;
+    if (rule->action == TL_ACTION_SET_STAGE)
+        return rule->stage >= TL_STAGE_OVERDUE;
+    if (rule->action == TL_ACTION_CHARGE_OFF)
+        return !rule->never_waits;
+    return rule->action == TL_ACTION_ASSESS_FEE || rule->action == TL_ACTION_OFFER_PLACEMENT ||
+           rule->action == TL_ACTION_FURNISH_ELIGIBLE;
+}
+
+bool tl_step_awaits_payment(const struct tl_rule *rule, const struct tl_case *c)
+{
+    return c->started.count != 0 && presses(rule) && tl_started_covers(c);
+}
+
 int32_t tl_step_due(const struct tl_policy *policy, uint32_t index, const struct tl_case *c,
                     const struct tl_rule_use use[TL_RULES_MAX])
 {
     int32_t due = spaced_due(policy, index, c, use);
 
+    if (tl_step_awaits_payment(&policy->rule[index], c))
+        return TL_DATE_NONE;
     if (due != TL_DATE_NONE && policy->waiting) {
         int32_t free_on = tl_wait_ends(policy, &policy->rule[index], c);
 
@@ -176,8 +198,8 @@ bool tl_step_must_wait(const struct tl_policy *policy, const struct tl_rule *rul
 {
     int32_t free_on = tl_wait_ends(policy, rule, c);
 
-    return free_on == TL_DATE_NONE || (policy->waiting && free_on > day) ||
-           tl_step_free_day(rule, c, day) > day ||
+    return free_on == TL_DATE_NONE || tl_step_awaits_payment(rule, c) ||
+           (policy->waiting && free_on > day) || tl_step_free_day(rule, c, day) > day ||
            (tl_rule_follows_demand(rule) && c->rest_until_on != TL_DATE_NONE &&
             day <= c->rest_until_on);
 }

@@ -19,6 +19,7 @@
 
 #define RUN_ACCOUNTS_MAX 512u
 #define NEWS_MAX         64u /* keys of one person that an entry reaches at once */
+#define RELISTED_MAX     (4u * (TL_LIST_ROWS_MAX + 1u)) /* an entry changes a listing in steps */
 #define POLICY_SLOTS     16u
 #define TABLE_SLOTS      64u   /* of law: more than one case needs at once */
 #define AUTHOR_SLOTS     8192u /* twice the keys a genesis file can hold */
@@ -88,12 +89,14 @@ struct work {
     uint8_t facet[2 * TL_FACETS_BYTES_MAX];       /* their lists, and facets encoded */
     uint8_t disputed[TL_CASE_DISPUTES_MAX * 64u]; /* open disputes, encoded */
     uint8_t credits[TL_CREDITS_MAX * 16u];
-    uint8_t listing[TL_MOVEMENTS_MAX * 16u + TL_LIST_ROWS_MAX * 48u];
-    uint8_t place[8]; /* the jurisdiction, after a move */
+    uint8_t listing[TL_MOVEMENTS_MAX * 16u + TL_LIST_ROWS_MAX * 56u];
+    uint8_t place[8];                        /* the jurisdiction, after a move */
+    uint8_t policy_name[TL_POLICY_NAME_MAX]; /* after a move to another policy */
     uint8_t voided[TL_BUCKETS * 16u];
     uint8_t shifts[TL_DEAL_SHIFTS_MAX * 8u];
+    uint8_t started[TL_STARTED_MAX * 32u];
     /* what the entry at hand changed in the debt from the day of each list on */
-    struct tl_movement relisted[TL_LIST_ROWS_MAX + 1u];
+    struct tl_movement relisted[RELISTED_MAX];
     uint32_t relisted_count;
     uint8_t out[TL_CASE_BYTES_MAX];
 };
@@ -307,6 +310,7 @@ enum fix {
     FIX_ONE_PERSON,    /* what is reported of a person counts for the person's other debts */
     FIX_SAME_FACTS,    /* a late entry has a case worked out again; a sold case never owes */
     FIX_UNSCHEDULED,   /* a charge besides the installments makes none of them late */
+    FIX_LOSSES,        /* write-offs and forgiven amounts are losses; later money is a recovery */
     FIX_AUTHORITY,     /* only the parties to a debt change it, each as the table allows */
     FIX_KNOWN_SINCE,  /* another party's backdated fact makes no violation before it was recorded */
     FIX_OWNER_UNDOES, /* the owner can take back what another party recorded, also a discharge */
@@ -314,6 +318,9 @@ enum fix {
     FIX_PUBLISHER,     /* policies and scorecards belong to their publisher */
     FIX_DAY_IS_OVER,   /* among several members, a day closes only when it is over */
     FIX_WORK_BOUND,    /* a case whose timers do not end is set aside */
+    FIX_STARTED,       /* a deadline waits for a payment that was started in time */
+    FIX_OTHER_POLICY,  /* a case can move to another of its owner's policies */
+    FIX_OWN_FEE,       /* no list has to show the waiver of a fee that none has had */
     FIXES
 };
 

@@ -9,6 +9,7 @@
 
 #include "tl/days.h"
 #include "tl/law.h"
+#include "tl/loss.h"
 #include "tl/policy_choice.h"
 
 _Static_assert(TL_RULES_OLDEST <= TL_RULES_RELEASED && TL_RULES_RELEASED <= TL_RULES_NEWEST,
@@ -61,7 +62,9 @@ static const uint32_t fix_since[FIXES] = {
     [FIX_UNSCHEDULED] = 15,     [FIX_AUTHORITY] = 16,
     [FIX_KNOWN_SINCE] = 16,     [FIX_OWNER_UNDOES] = 16,
     [FIX_REPORT_SOURCE] = 16,   [FIX_PUBLISHER] = 16,
-    [FIX_DAY_IS_OVER] = 16,     [FIX_WORK_BOUND] = 16,
+    [FIX_LOSSES] = 16,          [FIX_DAY_IS_OVER] = 16,
+    [FIX_WORK_BOUND] = 16,      [FIX_STARTED] = 16,
+    [FIX_OTHER_POLICY] = 16,    [FIX_OWN_FEE] = 16,
 };
 
 bool tl_rules_include(uint32_t rules, enum fix fix)
@@ -87,6 +90,11 @@ uint32_t tl_law_fixes(uint32_t rules)
 bool tl_rules_have_publishers(uint32_t version)
 {
     return tl_rules_include(version, FIX_PUBLISHER);
+}
+
+bool tl_rules_have_losses(uint32_t version)
+{
+    return tl_rules_include(version, FIX_LOSSES);
 }
 
 bool tl_days_must_be_over(const struct tl_epoch *epoch)
@@ -144,6 +152,7 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_OVERRULE:
     case TL_ENTRY_REVIEWED:
     case TL_ENTRY_ENGAGEMENT:
+    case TL_ENTRY_PAYMENT_STARTED:
     case TL_ENTRY_REPORT_ANSWERED:
         return 16;
     }

@@ -304,7 +304,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Post an entry of the inbox.
 
 	TARGET is an invoice or a customer. Without an amount it takes what it owes, and the last one takes the rest.
-	For a return, name the entry of its payment, or the invoice or customer that was paid.
+	For a return, name the entry of its payment, or the invoice or customer that was paid; several if it covers
+	several payments. The rest is the bank's fee.
 
 *tally bank aside* ENTRY [--as REASON] [options]
 	Take an entry out of the inbox without posting it.
@@ -313,7 +314,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Set aside all credits with these words, such as interest.
 
 	Without words, the command lists the rules. A credit that also names a customer or an invoice waits in the
-	inbox.
+	inbox. A rule also covers spending that only equals a receipt.
 
 *tally bank undo* ENTRY [options]
 	Reverse a wrong match, and put the entry in the inbox.
@@ -331,13 +332,18 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	The customer's details go to the vault, for all of the customer's open debts. Give the postal address, email
 	and phone together, or leave them all out for a known customer.
 
+*tally invoice change* NUMBER [options]
+	Change an invoice's PO number, description or PDF.
+
+	What you leave out stays, and an empty text is removed.
+
 *tally pay* NUMBER AMOUNT [--date DATE] [--ref REF]
 	Record a payment on an invoice or from a customer.
 
 	NUMBER is an invoice's or a customer's. A customer's payment covers the next installment of a plan, then the
 	oldest undisputed invoices; the rest becomes credit.
-	If a list of open items has an unexplained decrease or a credit row that could be this payment, the command
-	asks, whatever the date, so that it does not count twice.
+	A payment that the bank, the API or a list has shown counts once. Where that is not certain, the command asks.
+	To undo a wrong link, repeat it with --again.
 
 *tally pay reverse* NUMBER [AMOUNT] --reason REASON [--ref REF]
 	Reverse a payment that bounced or was entered in error.
@@ -357,6 +363,17 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Void an invoice that was issued in error.
 
 	Nothing is owed on it afterward. What was paid on it becomes the customer's credit.
+
+*tally write-off* INVOICE [AMOUNT]
+	Write off an invoice, or a part of it, as a loss.
+
+	Nobody is asked for the amount again, and later money is a recovery. Book it in your accounting system too; it
+	counts once.
+
+*tally write-off undo* INVOICE [--write-off REF]
+	Undo a write-off.
+
+	The amount is owed again, unless a list has shown the decrease.
 
 *tally due* INVOICE DATE
 	Give an invoice a new due date.
@@ -673,6 +690,18 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 	Without an amount, all credit is refunded. The command records the refund; it moves no money.
 
+*tally overpaid* [--all]
+	List the debts that were paid twice or too much.
+
+	Each stays listed until its credit is refunded or applied.
+
+*tally overpaid refund* INVOICE [AMOUNT]
+	Refund an overpayment, to the card if it came by one.
+
+	If the last payment came through the card processor, the portal sends the money back that way. Otherwise the
+	command records that you have paid it back, and moves no money. With an amount, it refunds only if that is
+	still the amount to refund.
+
 *tally customer link* CUSTOMER OTHER
 	Say that two customers are one.
 
@@ -893,6 +922,50 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally send start*
 	Let messages go out again after a stop or a fault.
 
+## THE OUTBOX
+
+*tally outbox*
+	List the messages of today and the next 7 days.
+
+	The other outbox commands take a message's id from --json, or the number of a debt that it is about.
+
+*tally outbox show* MESSAGE
+	Show a message as it will look.
+
+*tally outbox edit* MESSAGE TEXT [--subject TEXT]
+	Change the words of one message.
+
+	The text replaces the greeting and the first paragraphs. If an amount changes before the message goes out, it
+	waits for you.
+
+*tally outbox approve* MESSAGE
+	Approve a message as it is now.
+
+*tally outbox now* MESSAGE
+	Send a message without waiting for its time.
+
+	The law, the caps, opt-outs and the need for approval still apply.
+
+*tally outbox skip* MESSAGE
+	Skip a message, or delete one of your own.
+
+*tally outbox reset* MESSAGE
+	Take back an edit, approval or planned skip.
+
+*tally outbox write* INVOICE|CUSTOMER TEXT [--subject TEXT]
+	Write an email of your own to a customer.
+
+*tally outbox answer* REPLY TEXT
+	Answer a reply in its email thread.
+
+*tally outbox approval* none|demands|all
+	Choose which messages wait for approval.
+
+*tally skip* CASE
+	Skip a debt's reminder, demand, offer or call.
+
+	It skips what is due, or else the next one. Later steps come in their time, also after a skipped demand.
+
 ## WHAT MESSAGES LEAVE FOR STAFF
 
 *tally send replies*
@@ -1096,6 +1169,69 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	It has the opening balance, each invoice, payment and credit by its date, the closing balance, the open items
 	and their aging. --csv gives the activity. The command does not record a contact.
 
+*tally customer record* CUSTOMER
+	Show a customer's details, contacts and jobs.
+
+	CUSTOMER is the customer number, or one of the customer's invoice numbers. The vault logs the read.
+
+*tally customer add* NAME [--customer NUMBER] [options]
+	Add a customer that has no invoice yet.
+
+	Its first invoice gets these details.
+
+*tally customer change* CUSTOMER [options]
+	Change a customer's details, group or person in charge.
+
+	Open, later and reopened invoices get the change. It stays until a file or an invoice has something else than
+	it had before. An empty text removes a detail.
+
+*tally customer contact* CUSTOMER [--contact N] [options]
+	Add, change or remove a customer's contact.
+
+	Each contact of a business gets an email of its own; one for escalation only from the last reminder on.
+	Messages about a consumer's debt go only to the first contact.
+
+*tally customer assign* CUSTOMER... [--group GROUP] [--staff LOGIN]
+	Set the group or person in charge of many customers.
+
+	An empty text removes it. Jobs follow their parent, unless they have their own.
+
+*tally customer remove* CUSTOMER
+	Erase a customer that has no invoices.
+
+	A file of customers does not bring it back, but a new invoice does.
+
+## SCHEDULES, FEES AND DAYS OFF
+
+*tally schedule list*
+	List the schedules, and who follows which.
+
+*tally schedule add* LIKE [--name NAME]
+	Add a schedule for groups or customers.
+
+	LIKE is gentle, no-reminders or standard. A gentle schedule never has a demand or an agency. The daily routine
+	publishes it, and the Settings page changes its days.
+
+*tally schedule assign* SCHEDULE [CUSTOMER...] [--group GROUP]
+	Give a group or customers a schedule.
+
+	Open and later invoices follow it, without repeating a step. A customer's own schedule goes before its
+	group's. An empty SCHEDULE removes it.
+
+*tally fee waive* INVOICE [AMOUNT]
+	Waive an invoice's fees.
+
+	A monthly fee is charged again on its next date.
+
+*tally days-off*
+	List the coming days off and holidays.
+
+*tally days-off set* FROM [UNTIL] [--remove]
+	Add or remove days without automatic messages.
+
+	What falls due goes out on the next business day. Notices that the law dates, and answers to replies, do not
+	wait.
+
 ## PORTFOLIO REPORTS
 
 *tally report* NAME [--ledger PATH] [--height N] [--since DATE] [--until DATE]
@@ -1105,6 +1241,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	```
 	aging (ageing)   balances by days past due, also --by customer
 	collected        money collected by month and by who received it
+	payments         each payment, return, refund, fee and write-off
+	roll-forward     from each month's opening balance to its closing aging
 	dso              days sales outstanding
 	roll-rates       how cases moved between aging buckets
 	cure             past-due cases that became current or were paid
@@ -1122,14 +1260,30 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	remittances      monthly amounts due, remitted and invoiced
 	held             policy steps that a compliance rule blocks
 	call-first       whom to call first, and why
+	double-payments  payments that earlier releases may have counted twice
 	```
-	The last four take no dates, and aging takes no --since.
+	The last five take no dates, and aging takes no --since.
 	Most reports read your own cases from your reporting database (tally book). With --ledger or --height, the
 	command audits a whole ledger and reports on that. roll-rates and cure always do, so they need --ledger or a
 	key with the audit right. Without that right, trial-balance and remittances show only your own accounts and
 	months.
 	docs/reference/reports.md defines each figure. --csv and --json give amounts in minor units and rates in basis
-	points.
+	points; payments and roll-forward have decimal amounts.
+
+*tally month*
+	Show which months are closed for your books.
+
+*tally month close* YYYY-MM
+	Fix a month's payments and balances for your books.
+
+	This closes all earlier months too. A later entry or correction for them then counts on the day it is
+	recorded, in the reports payments, roll-forward and aging --by. Load the month's last bank file and list
+	first.
+
+*tally month reopen* YYYY-MM
+	Let late entries count in their own month again.
+
+	This reopens all later months too. Files that you took for them may no longer agree.
 
 *tally remittance* [--month YYYY-MM] [--with MEMBER] [--record]
 	Show or record a month between agency and creditor.

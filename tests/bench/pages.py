@@ -42,11 +42,14 @@ LINKED_FROM = {
     "/settings/templates/{language}/{template}": "/settings/templates", "/setup/messages/{case}": "/setup/messages"}
 NOT_TIMED = {
     "/cases.csv": "a download of every case", "/portfolio/cases.csv": "a download of every case behind a figure",
+    "/customers.csv": "a download of every customer", "/money/dropped/{key}/file": "a download of one file",
+    "/outbox/{id}": "like the sender, it reads every step that is due", "/outbox/{id}/look": "the same",
+    "/outbox/write/{case}": "it reads one customer's documents", "/replies/{id}/files/{file}": "a download of one file",
     "/portfolio/invoices.csv": "a download of every open invoice", "/welcome/{secret}": "it reads one staff account"}
 # Letters go on any day and at any hour in the customer's time zone.  It is noon in this one.
 SENDER = """live: true
 time_zone: Etc/GMT{behind:+}
-days: [mon, tue, wed, thu, fri, sat, sun]
+days: [mon, tue, wed, thu, fri, sat, sun, holidays]
 reminders: [letter]
 daily_cap: 20
 surge: 0

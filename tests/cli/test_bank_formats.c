@@ -139,6 +139,143 @@ static void camt_splits_an_entry_only_if_its_details_add_up(void **state)
     refused(with(sample_camt, "<Document", "<!DOCTYPE d><Document"), "document type");
 }
 
+/* Of each line: the net amount, any fee, "=" and another amount in its identity, its standing, and
+ * "?" for a doubt. */
+static void fees_are(const char *text, const char *expected)
+{
+    static const char *const standings[] = {"",      " unknown", " contested",
+                                            " gone", " own",     " transfer"};
+    char found[512] = "";
+    FILE *out = fmemopen(found, sizeof found, "w");
+
+    if (read_text(text) != TL_OK)
+        fail_msg("%s", why.text);
+    assert_string_equal(file.held, "");
+    for (size_t i = 0; i < file.lines; i++) {
+        const struct tl_bank_line *line = &file.line[i];
+
+        (void)fprintf(out, "%s%" PRId64, i > 0 ? ", " : "", line->amount_minor);
+        if (line->fee_minor != 0)
+            (void)fprintf(out, "%+" PRId64, line->fee_minor);
+        if (line->detail == 0 && line->entry_minor != line->amount_minor)
+            (void)fprintf(out, "=%" PRId64, line->entry_minor);
+        (void)fprintf(out, "%s%s", standings[line->standing], line->doubt[0] != '\0' ? "?" : "");
+    }
+    assert_int_equal(fclose(out), 0);
+    assert_string_equal(found, expected);
+}
+
+static void tables_state_fees(void **state)
+{
+    (void)state;
+    fees_are("Datum;Typ;Status;Währung;Brutto;Gebühr;Netto;Auswirkung auf Guthaben\n"
+             "13.03.2026;Zahlung;Abgeschlossen;EUR;1.000,00;-25,25;974,75;Haben\n"
+             "13.03.2026;Autorisierung;Abgeschlossen;EUR;5,00;0,00;5,00;Memo\n"
+             "14.03.2026;Rückzahlung;Abgeschlossen;EUR;-100,00;2,49;-97,51;Soll\n"
+             "15.03.2026;Allgemeine Abbuchung;Abgeschlossen;EUR;-800,00;0,00;-800,00;Soll\n"
+             "16.03.2026;Zahlung;Abgeschlossen;EUR;50,00;-1,00;40,00;Haben\n",
+             "97475+2525, -9751-249, -80000 transfer, 4000?");
+    fees_are("created_utc,currency,gross,fee,net,reporting_category\n"
+             "2026-03-02 10:00:00,usd,80.00,2.62,77.38,charge\n"
+             "2026-03-03 10:00:00,usd,50.00,0.00,50.00,payout_reversal\n",
+             "7738+262, 5000 own?");
+    fees_are(
+        "Date,Type,Amount,Fee,Net,Currency,Card Brand\n2026-03-02,charge,80.00,2.62,77.38,usd,V\n",
+        "7738+262=8000");
+    fees_are(
+        "Date,Gross Sales,Tax,Total Collected,Card,Fees,Net Total,Event Type,Deposit ID,Deposit "
+        "Details,Currency\n2026-03-02,$50.00,$4.00,$54.00,$54.00,-$1.50,$52.50,Payment,D1,x,USD\n",
+        "5250+150");
+    fees_are(
+        "Account Activity,,,,,,,,,,\n"
+        ",ID,Datetime,Type,Status,Note,From,Amount (total),Amount (tip),Amount (fee),Currency\n"
+        ",1,2026-03-02T10:00:00,Payment,Complete,INV-7,Ida,+ $100.00,,- $2.00,USD\n"
+        ",2,2026-03-03T10:00:00,Standard Transfer,Issued,,,- $98.00,,,USD\n",
+        "9800+200=10000, -9800 transfer");
+    assert_string_equal(file.line[0].text, "INV-7");
+    fees_are("TransferWise ID,Date,Amount,Currency,Total fees\nT-1,2026-03-02,93.89,USD,6.11\n",
+             "9389+611");
+    fees_are(
+        "ID,Status,Direction,Created on,Source fee amount,Source fee currency,Source name,Target "
+        "amount (after fees),Target currency\n1,COMPLETED,IN,2026-03-02,6.11,USD,Ida,93.89,USD\n"
+        "2,COMPLETED,IN,2026-03-03,1.00,GBP,Els,20.00,USD\n"
+        "3,COMPLETED,NEUTRAL,2026-03-04,0.00,USD,Us,30.00,USD\n",
+        "9389+611, 2000, 3000 own?");
+    /* The balance tells whether the fee comes off the amount, or is booked elsewhere. */
+    fees_are("Date,Amount,Fee,Currency,Balance\n2026-03-02,10.00,0.00,EUR,10.00\n"
+             "2026-03-03,50.00,1.00,EUR,59.00\n",
+             "1000, 4900+100=5000");
+    fees_are("Date,Amount,Fee,Currency,Balance\n2026-03-02,10.00,0.00,EUR,10.00\n"
+             "2026-03-03,50.00,1.00,EUR,60.00\n",
+             "1000, 5000");
+    fees_are("Date,Amount,Net Amount,Currency\n2026-03-02,119.00,100.00,EUR\n", "11900");
+}
+
+static const char *camt_credit(const char *inside)
+{
+    return with("<Document><BkToCstmrDbtCdtNtfctn><Ntfctn><Ntry><Amt Ccy=\"EUR\">975.00</Amt>"
+                "<CdtDbtInd>CRDT</CdtDbtInd><Sts>BOOK</Sts><BookgDt><Dt>2026-03-02</Dt></BookgDt>"
+                "<NtryDtls><TxDtls>@</TxDtls></NtryDtls></Ntry></Ntfctn></BkToCstmrDbtCdtNtfctn>"
+                "</Document>",
+                "@", inside);
+}
+
+static const char *mt940_credit(const char *tags)
+{
+    return with(":20:S\n:25:1\n:60F:C260302EUR0,\n:61:260302C975,NTRFNONREF\n:86:RE 7 @\n"
+                ":62F:C260302EUR975,\n",
+                "@", tags);
+}
+
+#define CHARGE(MORE) "<Chrgs><Rcrd><Amt Ccy=\"EUR\">25.00</Amt>" MORE "</Rcrd></Chrgs>"
+#define SENT(AMOUNT) "<AmtDtls><InstdAmt><Amt Ccy=\"EUR\">" AMOUNT "</Amt></InstdAmt></AmtDtls>"
+
+static void statements_state_fees(void **state)
+{
+    (void)state;
+    fees_are(camt_credit(CHARGE("<Br>CRED</Br>")), "97500+2500");
+    fees_are(camt_credit(SENT("1000.00") CHARGE("<Br>SHAR</Br>")), "97500+2500");
+    fees_are(camt_credit(CHARGE("<Br>DEBT</Br>")), "97500");
+    fees_are(camt_credit(CHARGE("<ChrgInclInd>false</ChrgInclInd><Br>CRED</Br>")), "97500");
+    fees_are(camt_credit(SENT("975.00") CHARGE("<Br>CRED</Br>")), "97500");
+    fees_are(camt_credit("<Amt Ccy=\"EUR\">975.00</Amt>" CHARGE("")), "97500");
+    fees_are(mt940_credit("/OCMT/EUR1000,//CHGS/EUR25,/"), "97500+2500");
+    fees_are(mt940_credit("/OCMT/USD1100,00//CHGS/EUR12,50"), "97500+1250");
+    fees_are(mt940_credit("/OCMT/EUR975,00//CHGS/EUR25,00/"), "97500");
+    fees_are(mt940_credit("/CHGS/EUR500,00/"), "97500+50000?");
+}
+
+static void only_a_known_status_is_money(void **state)
+{
+    (void)state;
+    fees_are("Date,Amount,Currency,Payment Status\n2026-03-02,1,USD,Succeeded\n"
+             "2026-03-02,2,USD,requires_capture\n2026-03-02,3,USD,Partially Refunded\n"
+             "2026-03-02,4,USD,Reversed\n2026-03-02,5,USD,Quarantined\n2026-03-02,6,USD,Expired\n"
+             "2026-03-02,-7,USD,Quarantined\n2026-03-02,8,USD,\n",
+             "100, 300 contested?, 400 gone?, 500 unknown?, -700 unknown, 800");
+    assert_true(file.failures == 1 && file.total->not_booked == 2);
+    fees_are(
+        "Created date (UTC),Amount,Amount Refunded,Currency,Captured,Refunded date (UTC),Status,"
+        "Dispute Status\n2026-03-02 10:00,1.00,0.00,usd,false,,Paid,\n"
+        "2026-03-02 10:00,2.00,2.00,usd,true,2026-03-04 10:00,Paid,\n"
+        "2026-03-02 10:00,3.00,0.00,usd,true,,Paid,needs_response\n"
+        "2026-03-02 10:00,4.00,0.00,usd,true,,Paid,won\n",
+        "200 gone?, 300 contested?, 400");
+    fees_are("Date,Amount,Currency,State,Info\n2026-03-02,1,USD,OH,by phone\n", "100");
+}
+
+static void a_column_for_cards_alone_makes_no_card_statement(void **state)
+{
+    (void)state;
+    fees_are("Date,Amount,Currency,Cardholder Email\n2026-03-02,70,USD,\n2026-03-02,-5,USD,a@b.c\n",
+             "7000, -500");
+    fees_are("Date,Amount,Currency,Name On Card\n2026-03-02,70,USD,\n", "7000");
+    held("Date,Amount,Currency,Card Member\n2026-03-02,70,USD,IDA\n2026-03-02,-5,USD,IDA\n",
+         "card's statement");
+    held("Date,Amount,Currency,Purchased By\n2026-03-02,70,USD,Ida\n2026-03-02,-5,USD,\n",
+         "card's statement");
+}
+
 static void pain002_gives_the_innermost_rejections(void **state)
 {
     (void)state;
@@ -499,6 +636,10 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(camt_splits_an_entry_only_if_its_details_add_up),
+        TEST(tables_state_fees),
+        TEST(statements_state_fees),
+        TEST(only_a_known_status_is_money),
+        TEST(a_column_for_cards_alone_makes_no_card_statement),
         TEST(pain002_gives_the_innermost_rejections),
         TEST(mt940_reads_marks_days_and_three_kinds_of_text),
         TEST(bai2_is_read_by_fields),

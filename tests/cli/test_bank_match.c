@@ -281,7 +281,7 @@ static void what_a_list_may_have_shown_waits(void **state)
                 {0, 10000, 16, 1, "ALDER CAFE INV-1001", 10000, "INV-1001=10000"},
                 {0, 10000, 3, 1, "ALDER CAFE INV-1001", 20000, "INV-1001=20000"},
                 {0, 25000, 3, 1, "ALDER CAFE INV-1001", 10000, "list may already show"},
-                {0, 25000, 9, 1, "ALDER CAFE INV-1001", 10000, "INV-1001=10000"},
+                {0, 25000, 16, 1, "ALDER CAFE INV-1001", 10000, "INV-1001=10000"},
                 {0, 20000, 9, 1, "ALDER CAFE INV-1001", 10000, "list may already show"},
                 {0, 120000, 3, 1, "ALDER CAFE INV-1001", 120000, "list may already show"},
                 {0, 120000, 3, 1, "ALDER CAFE", 120000, "list may already show"},
@@ -411,7 +411,7 @@ static void an_old_payment_stays_while_a_newer_one_waits(void **state)
         customers();
         all.first_on = TODAY - 40;
         (void)world_line(&all, "WIRE ALDER CAFE INV-1001", 30000, 20);
-        (void)world_line(&all, "MOBILE DEPOSIT", waits ? 30000 : 30001, 4);
+        (void)world_line(&all, "MOBILE DEPOSIT", waits ? 30000 : 29999, 4);
         item = world_line(&all, "RETURNED CHECK ALDER CAFE", -30000, 1);
         world_match(&all);
         check(item, waits ? "a newer receipt" : "INV-1001=30000");
@@ -472,7 +472,7 @@ static void a_return_waits_with_its_payment(void **state)
     tl_items_free(&all);
 }
 
-static void a_deposit_is_offered_the_invoices_that_fell_together(void **state)
+static void a_deposit_pays_the_invoices_that_fell_together(void **state)
 {
     (void)state;
     for (int32_t ago = 1; ago <= 5; ago += 4) {
@@ -483,10 +483,8 @@ static void a_deposit_is_offered_the_invoices_that_fell_together(void **state)
         listed(2, 30100, 3);
         item = world_line(&all, "MOBILE DEPOSIT 7", 150100, ago);
         world_match(&all);
-        check(item, "names no customer");
-        assert_int_equal(item->candidates, 1);
-        assert_int_equal(item->candidate[0].count, 2);
-        assert_int_equal(item->candidate[0].listed_on, ago < 3 ? TODAY - 3 : 0);
+        check(item, "INV-1001=120000 INV-1003=30100");
+        assert_int_equal(tl_item_paid_on(item), TODAY - (ago < 3 ? 3 : ago));
         tl_items_free(&all);
     }
 }
@@ -535,9 +533,9 @@ static void a_return_takes_back_the_whole_payment_once(void **state)
     check(item[2], "INV-1002=90000");
     check(item[3], "it was returned");
     check(item[4], "never posted");
-    check(item[5], "no payment fits");
+    check(item[5], "not its customer");
     check(item[6], "return or a refund");
-    assert_int_equal(item[7]->state, TL_ITEM_OUT);
+    check(item[7], "equals a recent receipt");
     tl_items_free(&all);
 }
 
@@ -666,7 +664,7 @@ int main(void)
         cmocka_unit_test(an_old_payment_stays_while_a_newer_one_waits),
         cmocka_unit_test(a_return_goes_by_its_check_number),
         cmocka_unit_test(a_return_waits_with_its_payment),
-        cmocka_unit_test(a_deposit_is_offered_the_invoices_that_fell_together),
+        cmocka_unit_test(a_deposit_pays_the_invoices_that_fell_together),
         cmocka_unit_test(the_reversal_of_a_duplicate_spares_the_good_payment),
         cmocka_unit_test(a_return_takes_back_the_whole_payment_once),
         cmocka_unit_test(a_payment_after_a_return_posts_although_the_list_came_first),

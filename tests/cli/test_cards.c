@@ -241,12 +241,51 @@ static void posts_nothing_of_another_amount_or_currency(void **state)
     assert_true(c.foreign && !tl_course_plan(&c));
 }
 
+/* ---- failures ---- */
+
+static void tells_a_decline_from_a_fault_of_ours(void **state)
+{
+    static const struct {
+        const char *error;
+        enum tl_failure failure;
+    } cases[] = {
+        {"'type':'card_error','code':'card_declined','decline_code':'insufficient_funds'",
+         TL_FAILURE_DECLINED},
+        {"'type':'card_error','code':'a_code_of_tomorrow'", TL_FAILURE_DECLINED},
+        {"'type':'card_error','code':'expired_card'", TL_FAILURE_EXPIRED},
+        {"'type':'card_error','code':'card_declined','decline_code':'authentication_required'",
+         TL_FAILURE_AUTHENTICATION},
+        {"'type':'card_error','code':'card_declined','decline_code':'stop_payment_order'",
+         TL_FAILURE_REVOKED},
+        {"'type':'card_error','code':'card_declined','decline_code':'issuer_not_available'",
+         TL_FAILURE_NETWORK},
+        {"'type':'card_error','code':'processing_error'", TL_FAILURE_NETWORK},
+        {"'type':'api_error'", TL_FAILURE_NETWORK},
+        {"'type':'invalid_request_error','code':'account_invalid'", TL_FAILURE_ACCOUNT}};
+    struct tl_card_fact fact;
+    char object[400];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        (void)snprintf(object, sizeof object,
+                       "'id':'pi_1','metadata':{'tallystick':'" OURS "'},'last_payment_error':{%s}",
+                       cases[i].error);
+        assert_true(read_event(&fact, "payment_intent.payment_failed", object));
+        assert_int_equal(fact.failure, cases[i].failure);
+    }
+    assert_true(read_event(&fact, "charge.dispute.funds_withdrawn",
+                           "'id':'du_1','payment_intent':'pi_1','amount':5,'currency':'usd',"
+                           "'reason':'debit_not_authorized'"));
+    assert_int_equal(fact.failure, TL_FAILURE_REVOKED);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(takes_only_a_fresh_signature_of_the_same_bytes),
         cmocka_unit_test(reads_what_an_event_says_and_guesses_nothing),
         cmocka_unit_test(any_order_repeat_and_delay_leaves_the_same_money),
+        cmocka_unit_test(tells_a_decline_from_a_fault_of_ours),
         cmocka_unit_test(posts_nothing_of_another_amount_or_currency)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -36,7 +36,10 @@ struct deal {
 struct life {
     struct naive_owed now;
     int64_t has_paid[TL_BUCKETS];
-    int64_t noted;                   /* what credit notes left as the customer's credit */
+    int64_t noted;    /* what credit notes left as the customer's credit */
+    int64_t billed;   /* principal, in all */
+    int64_t short_by; /* forgiven rests that money can still recover */
+    int64_t recovered;
     int64_t from_credit[TL_BUCKETS]; /* of that, out of money that was over */
     /* by day since SCRIPT_START */
     int64_t principal[SCRIPT_DAYS];
@@ -239,7 +242,13 @@ static void pay(struct life *life, int32_t day, const struct script_op *op)
 {
     struct paid *paid = &life->paid[life->payments++];
     int64_t left = op->body.payment.amount_minor;
+    const int64_t recovers = life->settled ? 0 : smaller(left - total(life), life->short_by);
 
+    if (recovers > 0) {
+        owe(life, TL_BUCKET_PRINCIPAL, day, recovers);
+        life->short_by -= recovers;
+        life->recovered += recovers;
+    }
     assert_true(life->payments < PAYMENTS_MAX);
     *paid = (struct paid){.name = op->name, .whole = left, .day = day};
     for (uint32_t i = 0; i < TL_BUCKETS; i++) {
@@ -260,8 +269,31 @@ static void give_back(struct life *life, uint32_t bucket, int32_t day, int64_t p
     life->has_paid[bucket] -= part;
 }
 
+static int64_t net(const struct life *life)
+{
+    return total(life) - life->noted - life->now.unapplied;
+}
+
+/* What a payment had recovered is lost again, as if it had never come. */
+static void lose_again(struct life *life, int32_t day, int64_t owed_again)
+{
+    const int64_t amount = smaller(smaller(owed_again, net(life)), life->recovered);
+    const int64_t noted = life->noted;
+
+    if (amount <= 0 || life->settled)
+        return;
+    life->recovered -= amount;
+    life->short_by += amount;
+    life->noted = amount;
+    use_noted(life, TL_BUCKET_PRINCIPAL, day);
+    for (uint32_t i = 0; i < TL_BUCKETS; i++)
+        use_noted(life, order[i], day);
+    life->noted = noted;
+}
+
 static void take_back(struct life *life, int32_t day, struct paid *paid)
 {
+    const int64_t before = total(life);
     int64_t left = paid->over;
     int64_t part;
 
@@ -297,6 +329,7 @@ static void take_back(struct life *life, int32_t day, struct paid *paid)
     }
     /* Paid back to the debtor, who never paid it: he owes it. */
     owe(life, TL_BUCKET_PRINCIPAL, day, left);
+    lose_again(life, paid->day, total(life) - before);
     paid->reversed = true;
 }
 
@@ -450,6 +483,9 @@ static void adjust(struct life *life, int32_t day, const struct tl_body_adjustme
 
     if (by > 0 && b->reason == TL_ADJUST_GOODWILL)
         return;
+    if (b->reason == TL_ADJUST_GOODWILL && b->bucket == TL_BUCKET_PRINCIPAL && !life->settled &&
+        -by == net(life) && -by < life->billed)
+        life->short_by -= by;
     if (-by > life->now.owed[b->bucket])
         by = -life->now.owed[b->bucket];
     owe(life, b->bucket, day, by);
@@ -476,6 +512,8 @@ static void happen(struct life *life, int32_t day, const struct script_op *op)
 {
     if (arrange(life, op))
         return;
+    if (op->type == TL_ENTRY_CHARGE && op->body.charge.bucket == TL_BUCKET_PRINCIPAL)
+        life->billed += op->body.charge.amount_minor;
     if (op->type == TL_ENTRY_CHARGE)
         owe(life, op->body.charge.bucket, day, op->body.charge.amount_minor);
     else if (op->type == TL_ENTRY_ADJUSTMENT)
@@ -560,7 +598,8 @@ struct naive_owed naive_money(const struct script *script, uint32_t case_no, con
     life->terms = rate != 0;
     for (int32_t d = 0; d < SCRIPT_DAYS; d++)
         life->rate[d] = rate;
-    owe(life, TL_BUCKET_PRINCIPAL, 0, 100 + (int64_t)case_no * 97);
+    life->billed = 100 + (int64_t)case_no * 97;
+    owe(life, TL_BUCKET_PRINCIPAL, 0, life->billed);
     for (uint32_t i = 0; i < count; i++) {
         int32_t today = op[i]->date > SCRIPT_START ? op[i]->date : SCRIPT_START + 1;
 

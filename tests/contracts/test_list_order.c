@@ -5,6 +5,7 @@
 #include "script.h"
 
 #include "tl/listing.h"
+#include "tl/loss.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -329,6 +330,8 @@ static void the_books_hold(void **state)
                                        ? 2
                                        : 10) == 0)
                 mix_in(&script, i, &dice);
+            else if (script.op[i].type == TL_ENTRY_ADJUSTMENT && i % 2 == 0)
+                script.op[i].body.adjustment = tl_write_off_body(1 + (int64_t)(i * 37u % 9000u));
         }
         rig_open(&rig, 0, 50);
         script_play(&script, &rig, false, 0);

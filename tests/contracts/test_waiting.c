@@ -356,6 +356,36 @@ static void a_moved_case_keeps_its_place(void **state)
     assert_int_equal(count(TL_DECISION_DENIED), 2);
 }
 
+static void rename_policy(void)
+{
+    memset(policy.name, 0, sizeof policy.name);
+    (void)snprintf(policy.name, sizeof policy.name, "us-commercial:Other");
+}
+
+static void rules_16_move_a_case_to_another_policy(void **state)
+{
+    (void)state;
+    begin(0);
+    rig_rules(&rig, 16);
+    morning(6);
+    rename_policy();
+    rule("commercial.reminder-1")->kind = TL_DUE_REVIEW;
+    assert_true(moved());
+    assert_true(tl_bytes_eq(rig_case(&rig, 1).policy_name, tl_bytes_str(policy.name)));
+    assert_false(rig_case(&rig, 1).task_open && rig_case(&rig, 1).task == TL_DUE_REMINDER);
+    enter(TL_ENTRY_POLICY_MOVE, &(struct tl_body_policy_move){{{1}}});
+    assert_int_equal(count(TL_DECISION_DENIED), 1);
+}
+
+static void rules_15_do_not(void **state)
+{
+    (void)state;
+    begin(0);
+    rig_rules(&rig, 15);
+    rename_policy();
+    assert_false(moved());
+}
+
 static void a_move_to_waiting_asks_for_the_demand_that_was_never_sent(void **state)
 {
     (void)state;
@@ -406,6 +436,8 @@ int main(void)
         TEST(small_and_sued_debts_say_why_they_wait),
         TEST(older_rules_deny_a_waiting_policy),
         TEST(a_moved_case_keeps_its_place),
+        TEST(rules_16_move_a_case_to_another_policy),
+        TEST(rules_15_do_not),
         TEST(a_move_to_waiting_asks_for_the_demand_that_was_never_sent),
         TEST(a_move_keeps_the_agencys_terms),
     };

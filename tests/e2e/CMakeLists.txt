@@ -2,13 +2,13 @@
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # Too slow for `make check`, which has a shorter test of each one's feature.  `make more` and CI run them.
-set(more later_debts portal_contact portal_validation portal_links portal_autopay portal_recall plan_notices
+set(more pages_every_setting pages_words later_debts portal_contact portal_validation portal_links portal_autopay portal_recall plan_notices
     upgrade clients governance growth procedures followepochs censorepochs repeated turns opinions
     portfolio reimport remittances metro2_vault report_options run_consumers run_quarter bank_quarter
     powercuts bookkill prunekill list_crash send_crash debit_crash metro2 newcomer pages_successor portal_user
     assistant_answers assistant_collector assistant_recall case_story meant_debts portal_card_charges
-    portal_card_returns report_figures second_words send_crossings tradelines two_creditors work_between
-    joint_debtor portal_reach rules_released rules_by_plan)
+    failed_payments paid_twice portal_card_returns report_figures second_words send_crossings tradelines two_creditors work_between
+    joint_debtor portal_reach card_payouts rules_released payments_released rules_by_plan money_on_way)
 
 # tl_e2e([LARGE] [COST seconds] [LABELS label...] TESTS name...)
 # CTest starts tests with a higher COST first. LARGE adds e2e_NAME_large, which runs with --large in `make long`.
@@ -63,8 +63,8 @@ set(with_dovecot real_imap dovecot_oauth)
 list(REMOVE_ITEM found ${with_dovecot})
 tl_e2e(COST 30 LABELS long dovecot part-servers TESTS ${with_dovecot})
 # These need Chromium, which `make browser` installs.
-list(REMOVE_ITEM found browser portal_browser)
-tl_e2e(COST 60 LABELS long browser part-servers TESTS browser portal_browser)
+list(REMOVE_ITEM found browser portal_browser office_browser)
+tl_e2e(COST 60 LABELS long browser part-servers TESTS browser portal_browser office_browser)
 # These use such tools where they are installed.
 list(REMOVE_ITEM found webhooks metrics)
 tl_e2e(COST 30 LABELS tools TESTS webhooks metrics)

@@ -13,6 +13,22 @@ FLAGS = ["--disable-gpu", "--disable-quic", "--no-first-run", "--disable-backgro
 WIDE, NARROW, SMALLEST = 1280, 360, 320
 AXE = """async () => (await axe.run(document, {iframes: false, resultTypes: ['violations']})).violations.map(
     found => `${found.id}: ${found.help}: ${found.nodes.slice(0, 3).map(node => node.html.slice(0, 200)).join(' | ')}`)"""
+# Amounts that take two lines, or that are cut off or stick out of their card.
+AMOUNTS = r"""() => {
+    const faults = [], texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), range = document.createRange();
+    for (let text; text = texts.nextNode();) {
+        if (text.parentElement.closest('.unseen, .scrolls, thead, svg, select, textarea')) continue;
+        const box = (text.parentElement.closest('.figures > div, .card') || document.body).getBoundingClientRect();
+        for (const found of text.data.matchAll(/−?\$\d[\d,.]*\d|\d[\d,.]* (USD|EUR|GBP|CAD)/g)) {
+            range.setStart(text, found.index);
+            range.setEnd(text, found.index + found[0].length);
+            const parts = [...range.getClientRects()];
+            if (parts.some(part => Math.abs(part.top - parts[0].top) > 4 || part.right > box.right + 1))
+                faults.push(`the amount ${found[0]} breaks or does not fit in: ${text.parentElement.parentElement.outerHTML.slice(0, 200)}`);
+        }
+    }
+    return faults;
+}"""
 
 
 class Chromium:
@@ -55,7 +71,7 @@ class Chromium:
         return self.checkers[key]
 
     def faults(self, tab):
-        """What axe finds, and whether the page scrolls sideways."""
+        """What axe finds, the amounts that break, and whether the page scrolls sideways."""
         copy = self.checker(tab)
         style = tab.request.get(tab.locator("link[rel=stylesheet]").get_attribute("href")).text()
         copy.evaluate("""([html, css]) => {
@@ -66,7 +82,7 @@ class Chromium:
             document.replaceChild(document.adoptNode(page.documentElement), document.documentElement);
         }""", [tab.content(), style])
         wider = copy.evaluate("document.documentElement.scrollWidth - innerWidth")
-        return copy.evaluate(AXE) + ([f"the page is {wider} pixels too wide"] if wider > 0 else [])
+        return copy.evaluate(AXE) + copy.evaluate(AMOUNTS) + ([f"the page is {wider} pixels too wide"] if wider > 0 else [])
 
     def shoot(self, tab, folder, name):
         path = pathlib.Path(folder, f"{name}-{tab.viewport_size['width']}{'-dark' if tab.dark else ''}.png")

@@ -11,9 +11,9 @@ from debiting import STEPS_LEFT
 from machine import HEAD
 
 sys.path.append(str(pathlib.Path(__file__).resolve().parents[2] / "cli/apps/send/demo"))
-from processor import Processor, signature
+from processor import Processor, Rejected, signature
 
-__all__ = ["Processor", "hosted", "page_for", "shop", "signature"]
+__all__ = ["Processor", "Rejected", "hosted", "page_for", "shop", "signature"]
 
 
 def hosted(page, button, /, **values):
@@ -48,7 +48,7 @@ class Shop:
     def go(self, day, hour=15):
         """To that hour in UTC.  A node doubts a clock that jumps by two weeks."""
         self.day = day
-        self.ahead = datetime.datetime.combine(self.date(day), datetime.time(hour), datetime.UTC).timestamp() - time.time()
+        self.ahead = datetime.datetime.combine(self.date(day), datetime.time(), datetime.UTC).timestamp() + hour * 3600 - time.time()
         with self.clock.open("r+b") as page:
             page.write(HEAD.pack(int(self.ahead * 1000), 0))
 

@@ -12,7 +12,7 @@ from consortium import COMMAND_SECONDS, Failure, expect
 
 PASSWORD = "a long walk by the river"
 VOID = {"meta", "link", "input", "br", "hr", "img", "col", "wbr"}
-INLINE = {"a", "b", "span", "strong", "em", "time", "code", "q", "abbr"}
+INLINE = {"a", "b", "span", "strong", "em", "time", "code", "q", "abbr", "bdi"}
 
 
 class Element:

@@ -189,7 +189,8 @@ def attempts_are_logged(a, creditor):
     at_owner = [r for r in reads(creditor, CASE) if r["refused"] and r["member"] == "agency-a"]
     expect([r["method"] for r in at_owner] == ["VAULT_GET"], f"the owner's log does not say who came: {at_owner}")
     good = [r for r in log if r["method"] == "VAULT_GET" and not r["refused"]]
-    expect(good and all(r["purpose"] in ("test", "update") for r in good), f"reads are not logged: {log}")
+    purposes = ("test", "update", "account-number", "customer-record")  # a change reaches the customer's record too
+    expect(good and all(r["purpose"] in purposes for r in good), f"reads are not logged: {log}")
     expect(all(r["member"] == "agency-a" for r in log), "the log names the wrong member")
 
 

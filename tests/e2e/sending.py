@@ -67,13 +67,13 @@ class Sender(Member):
         self.go(day, hour)
         self.tally("day", "close", "--catch-up")
 
-    def load(self, invoices, **options):
+    def load(self, invoices, *words, **options):
         text = io.StringIO()
         writer = csv.DictWriter(text, dict.fromkeys([*COLUMNS, *(key for row in invoices for key in row)]))
         writer.writeheader()
         writer.writerows(invoices)
         (self.home / "list.csv").write_text(text.getvalue())
-        self.tally("reconcile", "list.csv", "--yes", "--as-of", self.now.date(), **options)
+        self.tally("reconcile", "list.csv", "--yes", "--as-of", self.now.date(), *words, **options)
 
     def send(self, *words, code=0):
         """One pass; gives the emails that arrived.  `result` has the command's."""

@@ -54,7 +54,7 @@ def queue(m):
          [("safety", 1), ("protected", 1), ("replies", 4)], "the first lines of the status")
     summary = m.tally("run", "--summary", code=None)
     has(summary.splitlines()[0], "a safety concern")
-    has(summary.split("NEEDS A PERSON")[0], "READ NOW", "tally send replies")
+    has(summary.split("NEEDS A PERSON")[0], "READ NOW", "/replies")
     has(summary, "has a lawyer (1)")
     m.tally("send", "done", replies[0]["id"])
     same(m.ask("send", "status")[0]["topic"], "protected", "the first line after a person has acted")

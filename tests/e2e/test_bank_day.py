@@ -88,8 +88,7 @@ def typed_by_hand(node):
     node.run("pay", "INV-1010", "100", date=ago(40))
     node.run("pay", "INV-1010", "200", date=ago(39))
     result = bank(node, [(40, "CEDAR DENTAL INV-1010", 100), (37, "CEDAR DENTAL INV-1010 REST", 200)])
-    same([entry["state"] for entry in result["entries"]], ["recorded", "waiting"], "payments that were typed")
-    node.run("bank", "assign", result["entries"][1]["entry"], candidate=1)
+    same([entry["state"] for entry in result["entries"]], ["recorded", "recorded"], "payments that were typed")
     same(balances(node)["INV-1010"], 700, "each counts once")
     node.run("pay", "INV-1004", "50", method="cash", date=ago(35))
     deposit, = bank(node, [(35, "BIRCH TOOLS INV-1004", 50)])["entries"]

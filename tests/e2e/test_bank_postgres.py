@@ -20,3 +20,4 @@ def bank_postgres(build, _):
         for part in (first_day, decisions, returns, typed_by_hand, later_list, held):
             part(node)
     member_suite(build, "test_debit_returns")
+    member_suite(build, "test_month_end")

@@ -1,6 +1,7 @@
 """A creditor's quarter of weekly lists and daily bank files, with no entry typed by hand.
 
 No receipt goes to a wrong customer, most post on their morning, letters name true amounts, and money counts once.
+Each month's roll-forward ends with its aging, and a closed month stays as it was.
 """
 import collections
 import csv
@@ -74,6 +75,36 @@ def check_end(ledger, truth, path, layout):
     return {case["number"] for case in cases}
 
 
+def month_of(ledger, last):
+    """A month's payments and roll-forward, which must agree with each other and with the aging."""
+    days = ("--since", str(last.replace(day=1)), "--until", str(last), "--json")
+    paid, [rolled] = ledger.tally("report", "payments", *days), ledger.tally("report", "roll-forward", *days)
+    aged = ledger.tally("report", "aging", "--by", "invoice", "--as-of", str(last), "--json")
+    same(rolled["closing_minor"], sum(row["net_minor"] for row in aged if row["total"]), f"the closing balance of {last}")
+    same(sum(value for key, value in rolled.items() if key.endswith("_minor") and key != "closing_minor"),
+         rolled["closing_minor"], f"the roll-forward to {last}")
+    same(-sum(row["gross_minor"] for row in paid), sum(rolled[key + "_minor"] for key in ("payments", "returns", "refunds")),
+         f"the money up to {last}")
+    return paid, rolled
+
+
+def check_months(ledger, closed, today):
+    """`closed` has what each month showed when it was closed."""
+    last, opening = FIRST, None
+    while last < today:
+        last = ((last + datetime.timedelta(1)).replace(day=28) + datetime.timedelta(4)).replace(day=1) - datetime.timedelta(1)
+        paid, rolled = month_of(ledger, last)
+        same((paid, rolled), closed.get(last, (paid, rolled)), f"the closed month to {last}")
+        expect(opening in (None, rolled["opening_minor"]), f"the month to {last} does not open with {opening}")
+        opening = rolled["closing_minor"]
+        print(f"  {last}: {len(paid)} rows, {sum(row['dated'] != row['day'] for row in paid)} late;",
+              *(f"{key} {rolled[key]}" for key in rolled if rolled.get(key + "_minor")))
+    cases = ledger.tally("query", "--json")
+    same(opening, sum(map(net_of, cases)), "the last closing balance")
+    same(sum(row["gross_minor"] for row in ledger.tally("report", "payments", "--json")), sum(case["paid_minor"] for case in cases),
+         "the payments of all months")
+
+
 def count(truth, prompt, known):
     """Receipts for invoices that were gone before the first list have no debt to post to."""
     counts = collections.Counter()
@@ -95,7 +126,7 @@ def play(build, tool, layout, seed):
                      "--first-day", str(FIRST), "--dir", "acme")
         ledger["acme"].start()
         wait_until(ledger["acme"].status, 60, "the node")
-        truth, prompt, letters = Truth(files), set(), 0
+        truth, prompt, letters, closed = Truth(files), set(), 0, {}
         for download in sorted((files / "bank").iterdir()):
             today = datetime.date.fromisoformat(download.stem)
             yesterday = today - datetime.timedelta(1)
@@ -108,6 +139,10 @@ def play(build, tool, layout, seed):
             prompt |= {(entry["date"], entry["text"], entry["amount_minor"]) for entry in result["entries"]
                        if entry["state"] == "posted" and entry["new"]}
             letters += check_letters(ledger, truth, today)
+            if today.day == 1 and today > FIRST:  # so early that entries come late
+                ledger.tally("month", "close", str(yesterday)[:7])
+                closed[yesterday] = month_of(ledger, yesterday)
+        check_months(ledger, closed, today)
         expect(letters >= 3, f"only {letters} letters went out")
         counts = count(truth, prompt, check_end(ledger, truth, path, layout))
         left = collections.Counter(entry["reason"] for entry in ledger.tally("bank", "inbox", "--json"))

@@ -232,11 +232,11 @@ def messages(m):
             same((sum(title.startswith("Email sent") for title in titles), page.text.count("automated answer")), (2, 1),
                  "the reminder and the answer, once each")
         sign_in(server, "viewer").get(paths[0]).has("Email sent").lacks("Friday", "Zebulon")
-        same(found(clerk, "zebu"), ["Zebulon Works 1 2 cases"], "the hits before the erasure")
-        clerk.get(paths[0] + "/payment").submit("Save payment", amount_minor="200", scope="customer").has("This case is closed")
+        same(found(clerk, "zebu"), ["Zebulon Works 1 2 invoices"], "the hits before the erasure")
+        clerk.get(paths[0] + "/payment").submit("Save payment", amount_minor="200", scope="customer").has("This invoice is closed")
         for number in ("INV-1", "INV-2"):
             m.tally("erasure", "request", number, "--ground", "not_needed")
-        page = clerk.get(paths[0]).has("An erased case", "Erasure of personal data ordered").lacks("Zebulon", "Friday")
+        page = clerk.get(paths[0]).has("An erased invoice", "Erasure of personal data ordered").lacks("Zebulon", "Friday")
         expect(not re.search("[0-9a-f]{12}", page.text), f"the erased case shows a hash: {page.text}")
         same(([indexed(m.node, path) for path in paths], found(clerk, "zebu")), ([0, 0], []), "the index after the erasure")
 

@@ -18,9 +18,11 @@ DAYS = "2025-01-02,2025-02-01"
 
 
 def workbook(path, sheets):
-    """Sheets of texts and, as whole numbers, date cells."""
+    """Sheets of texts and, as numbers, date cells.  A tuple has the XML of a formula that gives a text."""
     def cell(value):
-        if isinstance(value, int):
+        if isinstance(value, tuple):
+            return f'<c t="str">{value[0]}</c>'
+        if isinstance(value, int | float):
             return f'<c s="1"><v>{value}</v></c>'
         return f'<c t="inlineStr"><is><t>{value}</t></is></c>'
 
@@ -100,6 +102,24 @@ def workbooks(clerk):
     answer, _, rejected = clerk.take(path, mapping, "--dry-run", "--sheet", "June")
     expect([row["sum_minor"] for row in answer["sums"]] == [200] and "spreadsheet's error" in rejected, answer)
     expect("due_on 2025-04-03" in answer["examples"][0]["what"], answer)
+
+    for form in ("%H:%M", "%H:%M %p"):
+        workbook(path, {"Calls": [["invoice", "day", "at", "memo"], ["C1", 45708, 0.625, ('<f>""</f><v></v>',)],
+                                  ["C2", 45708, 0.625, ("<f>A1</f>",)]]})
+        answer, _, rejected = clerk.take(path, f"""format: 1
+name: calls
+case: {{column: invoice}}
+date: {{column: day}}
+time: {{column: at, format: "{form}"}}
+zone: UTC
+ref: "{{day}}"
+event: call
+events:
+  call:
+    - entry: CONTACT_ATTEMPT
+      body: {{channel: call, outcome: no_answer}}
+""", "--dry-run")
+        expect("T15:00" in str(answer) and answer["rejected"] == 1 and "a formula has no value" in rejected, (answer, rejected))
 
 
 def currencies(clerk):

@@ -5,7 +5,9 @@ import tempfile
 import urllib.parse
 
 from consortium import expect
-from sending import Sender, invoice
+from receivables import same
+from routine import STAFF, has
+from sending import Sender, invoice, text_of
 from tokenserver import TokenRelay, TokenServer, login, settings
 
 
@@ -48,7 +50,7 @@ def signing_in(acme, tokens, relay):
 
 
 def limits(acme):
-    """Steps get nine tenths of 10 a minute and of 22 a day; the emails of two checks and the summary count too."""
+    """Steps get nine tenths of 10 a minute and of 22 a day; two checks, the alert of the stop and the summary count too."""
     acme.go(0, 13)
     acme.load([invoice(n, n) for n in range(21)])
     expect(len(acme.send()) == 9 and not acme.send(), "the limit of a minute does not hold across passes")
@@ -56,7 +58,11 @@ def limits(acme):
     acme.go(0, 14)
     acme.round()
     recipients = [message.recipients[0] for message in acme.server.messages]
-    expect(len(recipients) == 21 and recipients[-1] == "owner@example.com", f"no room was kept for the summary: {recipients}")
+    same([to == STAFF for to in recipients], [True] * 2 + [False] * 18 + [True] * 2, f"which of {recipients} are staff")
+    alert, summary = acme.server.messages[-2:]
+    same(alert.parsed["Subject"], "Sending to customers has stopped", "the alert")
+    has(" ".join(text_of(alert).split()), "reached the limit of 22 emails in 24 hours", "/settings/channels")
+    has(summary.parsed["Subject"], "Collections at")
     acme.morning(1, 11)
     expect(not acme.send() and acme.result["letters"] == 0, "midnight ended the 24 hours, or email became letters")
     expect(all("24 hours" in reason for reason in acme.waiting().values()) and len(acme.waiting()) == 3, acme.waiting())

@@ -69,6 +69,10 @@ def story():
         Step("pay reverse {B} --ref CHK-3 --reason bounced", b | {"payment": "CHK-3", "reason": "bounced"}),
         Step(f"credit {{B}} 5 --date {soon}", b | {"amount_minor": 500, "date": soon}, refused="in the future"),
         Step("credit {B} '5 USD' --reason insurance", b | {"amount_minor": 500, "reason": "insurance"}, fields={"amount_minor": "5 USD"}),
+        Step("write-off {B} 9000", b | {"amount_minor": 900000}, refused="is owed on"),
+        Step("write-off {B} 7 --ref WO-1", b | {"amount_minor": 700, "ref": "WO-1"}),
+        Step("write-off undo {B} --write-off none", b | {"write_off": "none"}, refused="has no write-off"),
+        Step("write-off undo {B}", b),
         Step(f"due {{B}} {today(-99)}", b | {"due_on": today(-99)}, refused="before the invoice's own"),
         Step(f"due {{B}} {soon}", b | {"due_on": soon}),
         Step(f"promise {{B}} 9000 {soon}", b | {"amount_minor": 900000, "pay_by": soon}, refused="owes only"),
@@ -157,6 +161,22 @@ class Offers:
         refused |= {"change_engagement", "list_engagements"}
         recorded |= {"review", "review accept", "review undo"}  # they name a record: test_reviews.py
         refused |= {"list_reviews", "accept_entry", "undo_entry"}
+        recorded |= {"overpaid", "overpaid refund"}  # the form is a button on Today: test_paid_twice.py
+        refused |= {"list_overpayments", "refund_overpayment"}
+        recorded |= {"month", "month close", "month reopen"}  # they name no debt: test_month_end_page.py
+        refused |= {"get_months", "close_month", "reopen_month"}
+        recorded |= {"invoice change"}  # it takes a file: member/test_invoice_fields.c and office/invoice.py
+        refused |= {"change_invoice"}
+        # They record nothing on the ledger: test_customer_pages.py
+        recorded |= {f"customer {word}" for word in ("record", "add", "change", "contact", "assign", "remove")}
+        refused |= {"get_customer_record", "add_customer", "update_customer", "set_customer_contact", "assign_customers", "remove_customer"}
+        # They need further policies or a fee: tests/member/test_schedules.c and test_pages_settings.py
+        recorded |= {"schedule list", "schedule add", "schedule assign", "days-off", "days-off set", "fee waive"}
+        refused |= {"list_schedules", "add_schedule", "assign_schedule", "list_days_off", "set_days_off", "waive_fee"}
+        # They need a sender: member/test_outbox.c and office/outbox.py
+        outbox = {command for command in self.commands if command.split()[0] in ("outbox", "skip")}
+        recorded |= outbox
+        refused |= {self.commands[command] for command in outbox}
         same(self.commands.keys() - recorded, set(), "commands without a step that they record")
         same(set(self.commands.values()) - refused, set(), "operations without a step that they refuse")
 
@@ -302,7 +322,7 @@ def closed(desk):
     desk.api(invoice("{A}", 10000), names)
     case = desk.client.post("/v1/payments", case="Z-1", amount_minor=10000)["entries"][0]["case"]
     for word, path, more in (("dispute", "/v1/disputes", {"reason": "goods"}), ("hold", "/v1/holds", {"kind": "hardship"})):
-        desk.staff.get(f"/cases/{case}/{word}").has("This case is closed")
+        desk.staff.get(f"/cases/{case}/{word}").has("This invoice is closed")
         said = desk.node.run(word, "Z-1", check=False).stderr, json.dumps(desk.client.send("POST", path, {"case": "Z-1", **more}).json)
         expect(all("this case is closed" in one for one in said), f"{word} on a closed case: {said}")
 

@@ -20,14 +20,16 @@ STAFF = "clerk collector compliance manager admin"
 # Who may post, from docs/staff/users.md and not from the code.  The first pattern that fits counts.
 MAY_POST = (
     (r"/(sign-in|sign-out|welcome|account)", f"viewer {STAFF}"),
-    (r"/settings/(staff|tokens|sending/mail)", "admin"),
-    (r"/replies/.*/accept", STAFF),
-    (r"/settings|/setup|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
-    (r"/money|/forms/invoice|.*/(credit|reversal|apply|refund|due-date|void)$", "clerk manager admin"),
+    (r"/settings/(staff|tokens|sending/mail|test|backups)", "admin"),
+    (r"/outbox/(approval|.*/approve)$", "manager admin"),
+    (r"/outbox|/cases/.*/skip$", "clerk collector manager admin"),
+    (r"/replies/.*/accept|/customers$", STAFF),
+    (r"/settings|/setup|/money/(month-end/reopen|dropped/.*/replace)|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
+    (r"/money|/forms/invoice|.*/(invoice|credit|reversal|apply|refund|due-date|void|write-off|write-off-undo|waive-fee)$", "clerk manager admin"),
     (r"/sending/resume|/compliance|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end)$", "compliance manager admin"),
     (r"/replies/.*/undo|/guesses", "compliance manager admin"),
     (r"/sending/pause|/replies/.*/stop|.*/(dispute|creditor-request|hold|complaint|report|note|document)$", STAFF),
-    (r"/next|/lists|/sending|/replies|.*/(call|payment|promise|plan|settlement|address|code)$", "clerk collector manager admin"))
+    (r"/customers/|/next|/lists|/sending|/replies|.*/(call|payment|promise|plan|settlement|address|code)$", "clerk collector manager admin"))
 
 
 def place(ledger):
@@ -103,7 +105,7 @@ def rivals(admin, rival, ids):
     for path in ("/cases/", "/customers/"):
         same(admin.get(path + ids["RIVAL-1"], 404).text, admin.get(path + "ab" * 16, 404).text, "a rival's case, and none")
     for path in routes("POST", ids["RIVAL-1"]):
-        if path.startswith(("/cases/", "/customers/")):
+        if path.startswith(("/cases/", "/customers/")) and ids["RIVAL-1"] in path:
             admin.post(path, 404, amount="1.00", text="x")
     rival.get(f"/cases/{ids['RIVAL-1']}").has("Xanthe", "RIVAL-1", "quillfeather", "7,313.40")
 

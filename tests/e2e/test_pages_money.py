@@ -121,7 +121,7 @@ def checks_and_changes(server, clerk):
     node.stop()
     failed = ended(page.submit("Record this list")).has("no messages go out for now")
     for path in ("/cases", "/portfolio"):
-        clerk.get(path, 503).has("The ledger does not answer").lacks("still being counted")
+        clerk.get(path, 503).has("The system does not answer").lacks("still being counted")
     node.consortium.start()
     wait_until(lambda: clerk.get("/money", None).status == 200, 120, "the node to be back")
     clerk.get("/money").has("an upload was interrupted")
@@ -223,6 +223,26 @@ def shown_by_a_list(server, clerk):
     expect(owed(node) == before, "a payment that a list had shown lowered the balance again")
 
 
+def fees_rates_and_deposits(server, clerk):
+    node, day = server.node, serving.today()
+    for number, amount in (("F7001", "2000"), ("F7002", "1100"), ("F7003", "800"), ("F7004", "700"), ("F7005", "600")):
+        node.run("invoice", number, amount, "--customer", f"C{number}", "--date", serving.today(-9), "--due", day)
+    node.run("pay", "F7003", "412.37", "--ref", "CHK-31", "--date", day)
+    node.run("pay", "F7004", "218.11", "--ref", "CHK-32", "--date", day)
+    node.run("pay", "F7005", "333.33", "--ref", "WIRE-5", "--date", day)
+    rows = {"WIRE IN INVOICE F7001": "1975.00,USD", "FROM ABROAD": "990.00,EUR", "BRANCH": "701.71,USD", "WIRE IN INVOICE F7005": "318.33,USD"}
+    file = ("fees.csv", ("Date,Description,Amount,Currency\n" + "".join(f"{day},{text},{rest}\n" for text, rest in rows.items())).encode())
+    ended(ended(clerk.get("/money").submit("Check the bank file", statement=file)).submit("Record this file"))
+    at = {row["text"]: f"/money/entries/{row['entry']}" for row in node.ask("bank", "inbox")}
+    clerk.get(at["WIRE IN INVOICE F7001"]).has("the rest is a bank fee of 25.00").submit("Post the receipt", to1="F7001", fee="25")
+    page = clerk.get(at["FROM ABROAD"]).submit("Post the receipt", 422, to1="F7002").has("billed in USD")
+    page.submit("Post the receipt", fee="10", rate="1.1").has("is posted")
+    clerk.get(at["FROM ABROAD"]).has("$1,100.00", "After a fee of")
+    clerk.get(at["BRANCH"]).submit("Post the receipt", to1="F7003", same_as="CHK-31, CHK-32")
+    left = {number: minor for number, minor in owed(node).items() if number.startswith("F")}
+    expect(left == {"F7003": 31640, "F7004": 48189, "F7005": 26667}, left)
+
+
 def pages_money(build, _):
     with serving.Creditor(build, "--policy", "us-commercial", "--sender", "Acme Supply") as acme, serving.Server(acme.node) as server:
         acme.node.run("day", "close", "--catch-up")
@@ -234,3 +254,4 @@ def pages_money(build, _):
         bank_questions(server, clerk)
         credit_rows(server, clerk)
         shown_by_a_list(server, clerk)
+        fees_rates_and_deposits(server, clerk)

@@ -38,7 +38,9 @@ def pages_oauth(build, _):
         acme.load([("I1", "C1", 9, "100.00")])
         admin = paging.sign_in(server, "admin")
         with routine(acme):
+            tokens.more = {"refresh_token_expires_in": 86400}
             signing_in(admin, tokens, relay)
+            admin.get("/").has("when the sign-in to your mailbox runs out", "Sign in again")
             tokens.revoke()
             expect("Settings > Sending" in outcome(admin.get(SENDING), "Send a test email", to="me@example.com"), "no remedy")
         acme.node.run("run", "--once", check=False)

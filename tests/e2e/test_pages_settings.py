@@ -89,7 +89,7 @@ def sending(acme, admin, manager, file, smtp):
     page.submit("Save mail server", 422, mailbox="127.0.0.1:1").has("Enter the password")
     page.submit("Save mail server").has("Nothing was changed")
     said = outcome(manager.get(SENDING).lacks("Password"), "Save details", phone="(518) 555-0100")
-    expect("Changed: phone number" in said and "Mia Manager" in said and "Done" in said, said)
+    expect("changed “Phone”" in said and "Mia Manager" in said and "Done" in said, said)
     expect(file.read_text() == before.replace("#  phone: (518) 555-0100", '  phone: "(518) 555-0100"'), file.read_text())
     before = file.read_text()
     outcome(manager.get(SENDING), "Set mode", mode="test", test_address="me@example.com")
@@ -183,6 +183,10 @@ def schedule(acme, manager):
     expect(acme.node.ask("policy", "move", "--dry-run")["versions"] == [], "cases follow the old version")
     expect(dict(manager.get(SCHEDULE).form("Preview").pairs)["reminders"] == "3, 10, 20", "the form lacks the new days")
     page.submit("Preview the effect", 422, call="24").has("changed meanwhile")
+    for like, more in (("gentle", ()), ("no-reminders", ("--name", "Never", "--policy", "us-commercial"))):
+        expect(acme.node.ask("schedule", "add", like, *more)["state"] == "added", f"{like} was not added")
+    expect(acme.node.ask("schedule", "add", "gentle")["state"] == "unchanged", "it was added twice")
+    manager.get(f"{SCHEDULE}?policy=us-commercial:Never").has("No reminder goes out").submit("Preview the effect").has("nothing to save")
     by_hand = acme.home / "by-hand.yaml"
     by_hand.write_text(pathlib.Path(acme.node.dir, "policies/us-commercial.yaml").read_text().replace("version: 6", "version: 8")
                        .replace("offer_settlement: 90%", "offer_settlement: 95%"))
@@ -195,7 +199,7 @@ def roles(server, manager):
     clerk = paging.sign_in(server, "clerk")
     for path in ("/settings", SENDING, SCHEDULE, "/settings/templates", REMINDER):
         clerk.get(path, 403)
-    for path in (f"{SENDING}/sender", f"{SENDING}/test", f"{SENDING}/mode", SCHEDULE, REMINDER):
+    for path in ("/settings/save/sender", f"{SENDING}/test", f"{SENDING}/mode", SCHEDULE, REMINDER):
         clerk.post(path, 403)
     for form in ("mail", "login", "sign-in"):
         manager.post(f"{SENDING}/{form}", 403)

@@ -2,7 +2,7 @@
 from carding import hosted, page_for, shop
 from consortium import expect
 
-DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "A2", "B1", "C1", "D1", "E1", "F1", "F2", "G1", "G2", "H1", "H2")]
+DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "A2", "B1", "C1", "D1", "E1", "F1", "F2", "G1", "G2", "H1", "H2", "J1", "L1")]
 
 
 def name_of(s, url):
@@ -16,7 +16,7 @@ def note_of(s, number):
 def refills_the_debt_that_was_charged_back(s):
     url = page_for(s, A1="400", A2="400")
     s.node.run("pay", "A1", "400")
-    payment = s.processor.pay(url)
+    payment = s.processor.pay(url, faster=True)
     s.processor.refund(payment, 40000)
     dispute = s.processor.charge_back(payment, 40000)
     s.owes("A2", 40000)
@@ -28,7 +28,7 @@ def refills_the_debt_that_was_charged_back(s):
 def refunds_credit_once(s):
     urls = [page_for(s, B1="400") for _ in range(2)]
     for url in urls:
-        s.processor.pay(url)
+        s.processor.pay(url, faster=True)
     s.portal.stop()
     s.node.run("card", "refund", name_of(s, urls[0]))
     said = s.node.run("card", "refund", name_of(s, urls[1]), check=False).stderr
@@ -36,6 +36,22 @@ def refunds_credit_once(s):
     s.portal.start(s.portal.port)
     s.chores("B1")
     s.owes("B1", 0)
+
+
+def staff_and_the_processor_report_one_refund(s):
+    url = page_for(s, J1="400")
+    s.node.run("pay", "J1", "150")
+    payment = s.processor.pay(url, faster=True)
+    s.node.run("customer", "refund", "J1", "150")
+    s.processor.refund(payment, 15000)
+    s.owes("J1", 0)
+    url = page_for(s, L1="400")  # here the credit would cover both
+    s.node.run("pay", "L1", "300")
+    payment = s.processor.pay(url, faster=True)
+    s.node.run("customer", "refund", "L1", "100")
+    s.processor.refund(payment, 10000)
+    s.owes("L1", -20000)
+    expect("taken for the one that staff recorded" in note_of(s, "L1"), note_of(s, "L1"))
 
 
 def pays_all_with_a_settlement(s):
@@ -54,10 +70,10 @@ def keeps_disputed_shares(s):
     s.node.run("pay", "H1", "400")
     for number in ("G2", "H2"):
         s.node.run("dispute", number)
-    s.processor.charge_back(s.processor.pay(g), 2000)
+    s.processor.charge_back(s.processor.pay(g, faster=True), 2000)
     said = s.node.run("card", "close", name_of(s, g)).stderr
     expect("50.00 USD still waits" in said, said)
-    s.processor.refund(s.processor.pay(h), 40000)
+    s.processor.refund(s.processor.pay(h, faster=True), 40000)
     s.owes("H1", 0)
     for number in ("G2", "H2"):
         s.node.run("dispute", "resolve", number, "withdrawn")
@@ -82,6 +98,8 @@ def keeps_settlements(s):
     s.node.run("day", "close", until=str(s.date(6)))
     s.processor.refund(listed, 2000)
     s.owes("C1", 2000)  # and the 77.50 stay forgiven
+    rows = [(row["day"], row["kind"], row["gross"]) for row in s.node.ask("report", "payments") if row["invoice"] == "C1" and row["gross_minor"]]
+    expect([row[1:] for row in rows] == [("payment", "312.50"), ("refund", "-20.00")] and rows[0][0] < rows[1][0], f"the books get {rows}")
     dispute = s.processor.charge_back(plain)
     s.owes("D1", 40000)
     s.go(9)
@@ -101,6 +119,7 @@ def portal_card_returns(build, rng):
         tells_of_a_payment_that_a_list_absorbed(s)
         refills_the_debt_that_was_charged_back(s)
         refunds_credit_once(s)
+        staff_and_the_processor_report_one_refund(s)
         pays_all_with_a_settlement(s)
         keeps_disputed_shares(s)
         s.go(2)

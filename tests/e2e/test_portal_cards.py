@@ -109,7 +109,7 @@ def refunds_a_second_payment(s):
     ann, p = s.portal.sign_in("C-1"), s.processor
     urls = [hosted(ann.get("/pay").submit("Review payment", pick="all"), "Continue to pay") for _ in range(2)]
     late = ann.get("/pay").submit("Review payment", pick="all")
-    _, second = map(p.pay, urls)
+    _, second = (p.pay(url, faster=True) for url in urls)
     late.submit("Continue to pay").has("Nothing to pay")
     s.owes("C-1", -8000)
     ann.get(ann.debt).has("Fees + $0.00", "Payments − $160.00", "Your credit now − $80.00")
@@ -157,7 +157,7 @@ def pays_the_undisputed_part(s):
     payment = s.processor.pay(hosted(form.submit("Review payment", pick="all"), "Continue to pay"))
     s.owes("E-1", 11234)
     eve.get("/pay").has("Nothing to pay")
-    rest = s.processor.pay(whole)
+    rest = s.processor.pay(whole, faster=True)
     eve.get("/account").has("Paid in full", "We are looking into your dispute")
     return payment, rest
 
@@ -188,7 +188,7 @@ def pays_twice(s, number, amount):
     visitor = s.portal.sign_in(number)
     urls = [hosted(visitor.get(f"/pay?debt={visitor.debt[7:]}").submit("Review payment", amount=amount), "Continue to pay") for _ in range(2)]
     for url in urls:
-        s.processor.pay(url)
+        s.processor.pay(url, faster=True)
     return [s.processor.session(url)["client_reference_id"] for url in urls]
 
 
@@ -252,8 +252,8 @@ def refunds_credit_that_a_list_moved(s):
 def takes_any_order(s, rng):
     bo, p, before = s.portal.sign_in("D-1"), s.processor, s.processor.held()
     with held_back(p) as events:
-        for _ in range(sized(2, 12)):
-            payment = p.pay(page_for(bo, "600"))
+        for url in [page_for(bo, "600") for _ in range(sized(2, 12))]:
+            payment = p.pay(url, faster=True)
             p.refund(payment, rng.randrange(1, 10000))
             p.fail_refund(p.refund(payment, rng.randrange(1, 10000)))
             p.charge_back(payment, rng.randrange(1, 10000))
@@ -270,12 +270,12 @@ def catches_up(s, bo):
     urls = [page_for(bo, amount) for amount in ("1", "2")]
     s.node.stop()
     with held_back(p) as events:
-        p.pay(urls[0])
+        p.pay(urls[0], faster=True)
     expect(p.send(events[-1]) == 200, "an event is refused while the node is down")
     back(s, bo, urls[0]).has("does not show it yet")
     s.lender.start()
     with held_back(p):
-        p.pay(urls[1])
+        p.pay(urls[1], faster=True)
         for _ in range(120):  # more than one page of events
             p.tell("checkout.session.expired", {"id": "cs_other"})
     s.go(2)

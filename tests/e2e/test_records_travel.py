@@ -25,3 +25,6 @@ def records_travel(build, rng):
         fields = agency.run("vault", "get", f"{1:032x}", "--purpose", "test")
         expect("Example Works" in fields and "creditor_name" in fields, f"the vault has {fields}")
         expect(agency.load((1,), code=8)["rejected"] == 1, "the agency's own debt is mistaken for the creditor's")
+        owner.run("letterhead", "--name", "Acme Supply")
+        wait_until(lambda: "Acme Supply" in agency.run("vault", "get", "INV-2", "--purpose", "test", code=None), 30,
+                   "the creditor's name to follow the debts that were placed before")

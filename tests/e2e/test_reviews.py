@@ -31,10 +31,10 @@ def late_payments(ledger, server):
     page = sign_in(server, "manager").get("/money").follow("Record a payment")
     page = page.submit("Save payment", 422, case="R-1001", amount_minor="30.00", ref="CHK-3").has("has left you")
     page.submit("Save payment", sure="true").has("The payment is recorded")
-    ledger.run(AGENCY, "bank", ledger.write("bank.csv", f"Date,Description,Amount\n{today()},DEPOSIT R-1001,40.00\n"), code=None)
+    ledger.run(AGENCY, "bank", ledger.write("bank.csv", f"Date,Description,Amount\n{today()},DEPOSIT R-1001,75.00\n"), code=None)
     for row in ledger.ask(AGENCY, "bank", "inbox"):
         ledger.run(AGENCY, "bank", "assign", row["entry"], "R-1001")
-    same(owed(ledger, "R-1001"), 70000 - 10200, "the balance after six late payments")
+    same(owed(ledger, "R-1001"), 70000 - 13700, "the balance after six late payments")
     expect(ledger.run(AGENCY, "case", "show", "R-1001", code=None).returncode != 0, "the agency can read the debt")
 
 
@@ -54,7 +54,7 @@ def answers(ledger, server):
     page = staff.get("/").has("Recorded by other parties", "Payment of $20.00").follow("Accept or undo 3 entries")
     page.submit("Undo", reason="not-received").has("The entry is undone").submit("Accept").has("The entry is accepted")
     ledger.run(OWNER, "review", "accept", "--payments-of", AGENCY)
-    same((waiting(ledger), owed(ledger, "R-1001")), ([], 70000 - 7100), "the list and the balance after the answers")
+    same((waiting(ledger), owed(ledger, "R-1001")), ([], 70000 - 10600), "the list and the balance after the answers")
     staff.get(f"/cases/{rows[0]['case']}").has("The owner undid a payment of $10.00", "it is for another debt")
 
 
@@ -64,7 +64,7 @@ def agency_is_told(ledger, server):
          "what the agency is told")
     sign_in(server, "manager", "second").get("/").follow("See which, and why").has("not-received")
     for member in (OWNER, AGENCY):
-        same(sum(row["collected_minor"] for row in ledger.ask(member, "report", "collected")), 7100, f"money collected, says {member}")
+        same(sum(row["collected_minor"] for row in ledger.ask(member, "report", "collected")), 10600, f"money collected, says {member}")
     expect("was reversed" in ledger.run(AGENCY, "pay", "R-1001", "10.00", "--ref", "CHK-1", code=None).stderr, "an undone payment again")
 
 
@@ -112,7 +112,7 @@ def changed_data(ledger):
     expect("changed by agency-a" in ledger.run(OWNER, "case", "timeline", "V-1").stdout, "the timeline hides the change")
     expect("enter the right data" in ledger.run(OWNER, "review", "undo", str(row["record"]), "--reason", "no", code=6).stderr, "no remedy")
     said, got = invoice("V-3")
-    expect("another member" in said and "name" not in got, f"before the review: {said} {got}")
+    same(got.get("name"), "Alder", f"the name before the review: {said}")
     ledger.run(OWNER, "review", "accept", str(row["record"]))
     same(invoice("V-4")[1].get("name"), "Nobody", "after the review")
 

@@ -263,6 +263,8 @@ class Run:
             "ST-01": lambda: person.area in ("US-WA", "US-NY-NY"),
             "another message today": lambda: self.count(person, 1) > 0,
             "a message in the last 3 days": lambda: self.count(person, 4) > 0,
+            "two messages lately": lambda: self.count(person, 14) > 1 and self.count(person, 7) > 0,
+            "on a holiday": lambda: str(self.ledger.today) in ("2026-10-12", "2026-11-11", "2026-11-26", "2026-12-25", "2027-01-01"),
             "weekly cap": lambda: self.count(person, 7) >= 3,
             "has no result yet": lambda: self.count(person, 1) > 0,
         }

@@ -20,6 +20,7 @@ from routine import STAFF, START, has
 from sending import sender, text_of
 from test_bank_quarter import Truth, rows_of
 from test_quarter import minor
+from test_run_stops import SOON, STOPPED
 
 WEEKLY_CAP = 2
 ZONES = {"TX": "America/Chicago", "OK": "America/Chicago", "CO": "America/Denver", "NY": "America/New_York"}
@@ -27,6 +28,8 @@ LEVELS = {"It may simply have been overlooked": 1, "We reminded you earlier": 2,
 ROLES = ("reply", "stop", "dispute", "bounce", None, None, None, None)
 MONEY = r"\$([\d,]+\.\d\d)"
 DAY = datetime.timedelta(1)
+SECOND_REMINDER = 15 * DAY
+HOLIDAYS = [START + days * DAY for days in (17, 32, 91)]  # Juneteenth, July 4 and Labor Day
 FIRST_REMINDER = 6 * DAY  # the policy asks for it when the fifth day after the due date is closed
 
 
@@ -83,6 +86,7 @@ class Quarter:
         self.customers, self.due_on, self.credits, self.disputes = {}, {}, {}, {}
         self.unmailed, self.dropped, self.read = {}, [], 0
         self.banked_on = datetime.date.min
+        self.announced = set()
         self.moved = set()  # invoices whose steps a dispute put off
         self.counts, self.unreported, self.reasons = collections.Counter(), collections.Counter(), collections.Counter()
         self.summary_days, self.amounts, self.listed_on, self.replies_before = [], {}, START, 0
@@ -149,17 +153,16 @@ class Quarter:
         expect(heard.level == 1 or any(old.named & heard.late for old in customer.heard), "it speaks of a reminder that never came")
         if earlier and earlier[-1].late <= heard.late:
             expect(heard.level >= earlier[-1].level, f"it is milder than the reminder of {earlier[-1].day}")
-        # An invoice that was only named beside another, before its own first reminder was due, was not reminded of.
-        if any(self.due_on[number] + FIRST_REMINDER <= old.day for old in earlier for number in (old.late & heard.late) - self.moved):
-            has_predue_step = any(self.today <= self.due_on[number] + DAY for number in heard.named)  # which keeps the tone
-            expect(heard.level > 1 or has_predue_step, "it is a first reminder again")
+        # Only an invoice's own steps raise the tone, however often it was named beside others.
+        expect(heard.level == 1 or any(number in self.moved or self.due_on[number] + SECOND_REMINDER <= self.today for number in heard.late),
+               "it is sharper before any invoice's second reminder")
 
     def check_message(self, customer, text):
         words, flat = words_of(text), " ".join(text.split())
         self.check_amounts(customer, words)
         stated = {words.total, words.credit, *(amount for _, amount in (*words.asked.values(), *words.coming.values()))}
         same({minor(amount) for amount in re.findall(MONEY, text)} - stated, set(), "amounts that the table lacks")
-        expect(self.today.weekday() < 5, "it is the weekend")
+        expect(self.today.weekday() < 5 and self.today not in HOLIDAYS, "it is the weekend, or a holiday")
         expect(customer.waits is None, "the customer's reply waits")
         expect(not customer.within(self.today, 1), "it is the second of the day")
         expect(customer.within(self.today, 7) < WEEKLY_CAP, "it is above the weekly cap")
@@ -216,6 +219,27 @@ class Quarter:
         self.unreported.clear()
         self.dropped.clear()
 
+    def stops(self):
+        """What staff must know by now, as (subject, kind of file, day of the stop, day of the last file)."""
+        for kind, newest, days in (("list of invoices", self.listed_on, 10), ("bank file", self.banked_on, 5)):
+            if newest == datetime.date.min:
+                continue
+            stop_on, age = newest + (days + 1) * DAY, (self.today - newest).days
+            working_days = sum((self.today + n * DAY).weekday() < 5 for n in range(1, days + 1 - age))
+            if age > days:
+                yield STOPPED, kind, stop_on, newest
+            elif working_days < 2 and 2 * age > days:
+                yield SOON, kind, stop_on, newest
+
+    def check_alert(self, message):
+        text = " ".join(text_of(message).split())
+        new = [stop for stop in set(self.stops()) - self.announced if stop[0] == message.parsed["Subject"] and stop[1] in text]
+        expect(new, "it announces a stop that is not due, or a second time")
+        _, _, stop_on, newest = new[0]
+        has(text, f"on {stop_on:%A, %b} {stop_on.day},", f"is from {newest:%A, %b} {newest.day}", "/money")
+        self.announced.add(new[0])
+        self.counts["alerts"] += 1
+
     def judge(self, text, check, *what):
         try:
             check(*what)
@@ -236,7 +260,9 @@ class Quarter:
         for message in new:
             same([defect for part in message.parsed.walk() for defect in
                   (*part.defects, *(d for value in part.values() for d in value.defects))], [], "defects")
-            self.judge(text_of(message), self.check_summary if message.recipients == [STAFF] else self.check_email, message)
+            for_staff = self.check_alert if message.parsed["Subject"] in (SOON, STOPPED) else self.check_summary
+            self.judge(text_of(message), for_staff if message.recipients == [STAFF] else self.check_email, message)
+        same(set(self.stops()) - self.announced, set(), f"stops that staff were not told of at {self.m.now}")
 
     # ---- what does not go out ----
 
@@ -250,6 +276,8 @@ class Quarter:
                  "the deadline of a demand": any(not heard.level and heard.late and (self.today - heard.day).days <= 14
                                                  for heard in customer.heard),
                  "weekly cap": customer.within(self.today, 7) >= WEEKLY_CAP,
+                 "two messages lately": customer.within(self.today, 14) > 1 and customer.within(self.today, 7),
+                 "on a holiday": self.today in HOLIDAYS,
                  "day of the week": self.today.weekday() >= 5,
                  "sending hours are over": hour >= 19,
                  "the hour at which the person last replied": customer.replied,

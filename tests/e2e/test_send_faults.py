@@ -59,7 +59,7 @@ def the_relay_refuses_our_sender(m):
     for _ in range(2):
         m.tally("run", "--once", code=8)
     alarm, = m.server.messages
-    has(" ".join(text_of(alarm).split()), "5.2.252", "tally send start")
+    has(" ".join(text_of(alarm).split()), "5.2.252", "/sending")
     has(m.tally("run", "--summary"), "FAILED\n- Emails are held")
     refuse(m, "data", None)
     same(len(send(m, code=0)), 4, "emails after a trial succeeded")

@@ -42,6 +42,7 @@ class TokenServer(http.server.ThreadingHTTPServer):
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.codes, self.access, self.refresh, self.issued = {}, set(), set(), []
         self.lifetime, self.strict, self.delay, self.outages, self.refreshes = 3600, False, 0, 0, 0
+        self.more = {}  # further members of a grant
 
     def __enter__(self):
         threading.Thread(target=self.serve_forever, args=(0.05,), daemon=True).start()
@@ -86,7 +87,7 @@ class TokenServer(http.server.ThreadingHTTPServer):
         access, refresh = self.secret(), self.secret()
         self.access.add(access)
         self.refresh.add(refresh)
-        return 200, {"token_type": "Bearer", "access_token": access, "refresh_token": refresh, "expires_in": self.lifetime}
+        return 200, {"token_type": "Bearer", "access_token": access, "refresh_token": refresh, "expires_in": self.lifetime} | self.more
 
     def introspect(self, form):
         return 200, {"active": str(form["token"] in self.access).lower(), "email": USER}

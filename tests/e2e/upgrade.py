@@ -112,6 +112,18 @@ def one_more_person(consortium):
     people_are_there(consortium)
 
 
+def customers_have_records(consortium):
+    """What the earlier release stored becomes the customer's record, and a change of that reaches the agency."""
+    case = consortium.people[0]
+    for member in ("creditor", "agency-a"):
+        record = consortium[member].ask("customer", "record", case)
+        found = (record["name"], record["street"], record["contacts"][0]["email"])
+        expect(found == tuple(privacy.PERSON[field] for field in ("name", "address", "email")), f"the record at {member}: {record}")
+    consortium["creditor"].run("customer", "change", case, email="new@example.org")
+    wait_until(lambda: consortium["agency-a"].ask("customer", "record", case)["contacts"][0]["email"] == "new@example.org", 60,
+               "the agency's record to follow")
+
+
 def says(consortium, at, new):
     """What a node of this release says of the members' programs: those of `new` have said theirs."""
     version = json.loads(consortium.tool("version", "--json").stdout)
@@ -155,6 +167,7 @@ def upgrade(build, rng):
             export = os.path.join(consortium.base, "ledger.export")
             small.export(consortium, export)
             consortium.tool("audit", export, "--genesis", consortium.genesis)
+            customers_have_records(consortium)
         print(f"five members upgraded, {len(files)} files of {governance.ROWS} rows meanwhile, {last['height']} blocks")
 
 

@@ -34,17 +34,18 @@ static void send_all(const struct tl_processor *p)
                                   .card = "pm_1",
                                   .payment = "pi_1"};
     struct tl_card_fact fact = {.kind = TL_FACT_NONE};
+    char session[TL_CARD_NAME];
     char url[TL_CARD_URL];
 
-    report("page", p->kind->page(p, &order, url, &why));
-    report("charge", p->kind->charge(p, &order, &why));
+    report("page", p->kind->page(p, &order, url, session, &why));
+    report("charge", p->kind->charge(p, &order, &fact.failure, &why));
     report("refund", p->kind->refund(p, &order, &fact, &why));
     (void)printf("refunded: %d\n", fact.kind == TL_FACT_REFUNDED ? (int)fact.amount_minor : 0);
     report("forget", p->kind->forget(p, order.card, &why));
     report("poll", p->kind->poll(p, 1700000000, &(struct tl_fact_taker){take, NULL}, &why));
     order.amount_minor = 0;
     visit.language = "es";
-    report("save", p->kind->page(p, &order, url, &why));
+    report("save", p->kind->page(p, &order, url, session, &why));
     report("wrong path", p->kind->forget(p, "a/b", &why));
 }
 
@@ -55,7 +56,7 @@ int main(int argc, char **argv)
 
     if (argc != 2 || tl_fields_open(&fields, argv[1], &why) != TL_OK)
         return EXIT_FAILURE;
-    p = tl_processor_read(&fields, fields.doc.root);
+    p = tl_processor_parse(&fields, fields.doc.root);
     if (p != NULL)
         send_all(p);
     else

@@ -39,7 +39,7 @@ static void total_check(const struct tl_bank_file *file, const struct tl_bank_to
             continue;
         found.booked++;
         *(line->entry_minor > 0 ? &found.credits_minor : &found.debits_minor) +=
-            llabs(line->entry_minor);
+            llabs(line->detail == 0 ? line->amount_minor : line->entry_minor);
     }
     TL_CHECK(found.booked == total->booked && found.credits_minor == total->credits_minor);
     TL_CHECK(found.debits_minor == total->debits_minor &&

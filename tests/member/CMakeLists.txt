@@ -1,7 +1,7 @@
 # Tests of a whole member in one process: see member.h.
 tl_suites(member_tests LABELS member LINK tl_send tl_node PkgConfig::GMIME Threads::Threads
     HELPERS member.c node_thread.c transport.c command.c rows.c receivables.c debiting.c debit_files.c
-            sending.c ../node/scratch.c)
+            sending.c story.c telling.c clerk.c ../node/scratch.c)
 target_include_directories(member_tests PRIVATE ${CMAKE_SOURCE_DIR}/tests/node)
 set_property(SOURCE node_thread.c PROPERTY INCLUDE_DIRECTORIES ${CMAKE_SOURCE_DIR}/node)
 target_compile_definitions(member_tests PRIVATE TL_TEST_EXAMPLES="${CMAKE_SOURCE_DIR}/docs/examples")
@@ -13,3 +13,10 @@ set(replaced
     tl_request_seal tl_sign tl_sig_verify tl_sign_selftest)
 list(TRANSFORM replaced PREPEND "LINKER:--wrap=")
 target_link_options(member_tests PRIVATE ${replaced})
+
+# 10,000 histories for `make long`.  A seed is a firm with 20 of them.
+foreach(seed 1 251)
+    add_test(NAME true_stories_large_from_${seed} COMMAND member_tests test_true_stories)
+    set_tests_properties(true_stories_large_from_${seed} PROPERTIES TIMEOUT 3600 LABELS "long;part-stories"
+        ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_CONTEXT=;TALLY_CASES=5000;TALLY_SEED=${seed}")
+endforeach()

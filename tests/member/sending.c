@@ -20,7 +20,7 @@ static struct {
     unsigned received;
 } office;
 
-static const char *shipped_policy(void)
+const char *shipped_policy(void)
 {
     const char *shipped = read_file(TL_TEST_EXAMPLES "/policies/us-commercial.yaml");
     size_t len = strlen(shipped);

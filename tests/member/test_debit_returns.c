@@ -2,6 +2,8 @@
  * what follows.  One ledger has the whole story, so tests/e2e runs it on PostgreSQL too. */
 #include "debiting.h"
 
+#include <stdlib.h>
+
 #define INSTALLMENTS                                                                               \
     "NSF 10000; SHUT 10100; DENY 10200; WRNG 10300; DIED 10400; ODD 10500; MOVE 10600; LATE "      \
     "10700; BANK 10800"
@@ -285,9 +287,38 @@ static void each_answer_counts_once_and_its_code_decides(void **state)
     none(tally("decisions --type VIOLATION"));
 }
 
+/* The bank may add up a payer's returns, or a day's, before any file names them. */
+static void one_entry_returns_several_debits(void **state)
+{
+    const char *amounts = "A1 5000; A2 6100; B 7300; C 8700; D 9900";
+    const struct tl_json *sent;
+
+    (void)state;
+    debiting_start(NULL);
+    debts("A1 5000 Ann Archer; A2 6100 Ann Archer", (struct debt_kind){.customer = "ANN"});
+    debts("B 7300; C 8700; D 9900", (struct debt_kind){0});
+    EACH (row, table("ANN; B; C; D", "name")) {
+        plan(text(row, "name"), 1, "06-10", "");
+        authorize(text(row, "name"), "");
+    }
+    sent = collect("06-09", amounts);
+    on("06-12");
+    bank_file(statement(today(), "-11100 ACH RETURN ANN ARCHER; -17200 ACH RETURN"));
+    same(list(inbox(), "reason"), "only the amount ties this return to a payment");
+    owed("A1 5000; A2 6100; B 0; D 0");
+    tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
+    bank_file(returns(ANSWER(at(sent, "A2"), "R01"), ANSWER(at(sent, "B"), "R01")));
+    owed("A1 5000; A2 6100; B 7300; C 0; D 9900");
+    same(states("B"), "returned R01");
+    none(inbox());
+}
+
 int main(void)
 {
-    const struct CMUnitTest tests[] = {MEMBER_TEST(each_answer_counts_once_and_its_code_decides)};
+    const struct CMUnitTest tests[] = {MEMBER_TEST(each_answer_counts_once_and_its_code_decides),
+                                       MEMBER_TEST(one_entry_returns_several_debits)};
 
+    if (getenv("TALLY_RECORDS") != NULL) /* a server's database takes one ledger */
+        cmocka_set_test_filter("each_answer_*");
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -32,7 +32,7 @@ static const struct tl_json *first_messages(void)
     invoice(11, .customer = 8);
     load();
     sent = pass(0, "");
-    same(sorted(sent, "to"), "ap2; ap3; ap4; ap7; ap8");
+    same(sorted(sent, "to"), "ap2; ap3; ap4; ap7; ap8; lou");
     same(text(find(sent, "to", "ap2"), "language"), "es");
     same(sorted(where(at(pass_result(), "messages"), "channel", "letter"), "number step"),
          "INV-1 demand; INV-6 reminder");

@@ -75,7 +75,7 @@ static void statuses(void)
     same(changes(with_statuses(0, "90 open; 90 void; 90 paid; 90 written off", 8)),
          "S1 void; S2 marked paid; S3 written off");
     same(text(case_of("S1"), "stage"), "cancelled");
-    same_number(number(case_of("S3"), "charged_off_minor"), 9000);
+    same_number(number(case_of("S3"), "written_off_minor"), 9000);
     same_number(net("S3"), 0);
     same(changes(with_statuses(8, "90 open; 80 open; 90 paid; 90 written off", 7)),
          "S1 not recorded");
@@ -262,7 +262,8 @@ static void protected_debts(void)
     same(nets("N1; N2; N3"), "60; 60; 85");
 }
 
-static void a_denied_write_off(void)
+/* The books have written it off, so nobody may be asked for it. */
+static void a_write_off_despite_a_hold(void)
 {
     const char *csv = "Type,Number,Customer,Date,Due Date,Open Balance,Status\n"
                       "Invoice,W1,Fir,2020-01-15,2020-02-15,50.00,open\n"
@@ -270,10 +271,8 @@ static void a_denied_write_off(void)
 
     reconcile_file(0, csv, 9, "--yes --source third");
     tally("submit HOLD_SET --set hold=regulator --case W1 --date %s", ago(9));
-    has(text(reconcile_file(8, replace(csv, "open", "written off"), 8, "--yes --source third"),
-             "changes.0.note"),
-        "a hold forbids");
-    has(said(), "denied");
+    reconcile_file(0, replace(csv, "open", "written off"), 8, "--yes --source third");
+    same_number(net("W1"), 0);
 }
 
 static void doubtful_lists_stop_and_protected_debts_are_blocked(void **state)
@@ -289,7 +288,7 @@ static void doubtful_lists_stop_and_protected_debts_are_blocked(void **state)
     closing_and_older_lists();
     sources();
     protected_debts();
-    a_denied_write_off();
+    a_write_off_despite_a_hold();
     stopped("totals", format("%sTOTAL,,,,,12.00\n", invoices("T1 5; T2 6", "Teak")), 5,
             "--source fourth");
 }

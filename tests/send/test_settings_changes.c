@@ -4,10 +4,13 @@
 
 #include "base/mem.h"
 #include "dry_run/rules.h"
+#include "dry_run/stops_ahead.h"
 #include "gen.h"
 #include "policy/yaml/schedule.h"
+#include "run/rewriting.h"
 #include "settings/changes.h"
 #include "settings/course.h"
+#include "settings/forms.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -46,6 +49,81 @@ static void edits_keep_the_rest(void **state)
         assert_int_equal(status, cases[i][2] != NULL ? TL_OK : TL_ERR_ENCODING);
         tl_mem_free(text);
     }
+}
+
+static void a_section_within_a_section_is_edited(void **state)
+{
+    static const char *const cases[][3] = {{"t: 1\n", "3", "t: 1\ns:\n  in: {k: 3}\n"},
+                                           {"s:\n  in:\n    j: x # ours\n  z: 1\n", "3",
+                                            "s:\n  in:\n    j: x # ours\n    k: 3\n  z: 1\n"},
+                                           {"s: {l: [a, 'b'], in: {j: x, k: 1}}\n", "[c, d]",
+                                            "s:\n  l: [a, \"b\"]\n  in: {j: x, k: [c, d]}\n"},
+                                           {"s:\n  in: {k: 1}\n  z: 1\n", NULL, "s:\n  z: 1\n"},
+                                           {"s:\n  in: 1\n", "3", NULL},
+                                           {"t: 1\n", NULL, "t: 1\n"}};
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(cases); i++) {
+        char *text = tl_mem_copy(cases[i][0], strlen(cases[i][0]));
+        const enum tl_status status =
+            tl_fields_edit(&text, &(struct tl_fields_edit){"s.in", "k", cases[i][1], true}, NULL);
+
+        assert_string_equal(text, cases[i][cases[i][2] != NULL ? 2 : 0]);
+        assert_int_equal(status, cases[i][2] != NULL ? TL_OK : TL_ERR_ENCODING);
+        tl_mem_free(text);
+    }
+}
+
+/* A field's name and label identify it within its form, and no typed value names a file. */
+static void declared_forms_are_sound(void **state)
+{
+    (void)state;
+    for (const struct tl_setting_form *form = tl_setting_forms; form->name != NULL; form++) {
+        assert_true(form->test == NULL || tl_setting_task_named(form->test) != NULL);
+        for (const struct tl_setting_field *f = form->fields; f->key != NULL; f++) {
+            struct tl_why why = {0};
+
+            for (const struct tl_setting_field *other = f + 1; other->key != NULL; other++)
+                assert_string_not_equal(tl_setting_field_name(f), tl_setting_field_name(other));
+            if (f->kind == TL_ENTER_FIXED)
+                continue;
+            assert_true((strstr(f->key, "_file") != NULL) == (f->kind == TL_ENTER_SECRET));
+            assert_true(f->kind != TL_ENTER_SECRET || (form->admin && f->file != NULL));
+            assert_true(f->preset == NULL || tl_setting_field_check(f, f->preset, &why) == TL_OK);
+            (void)tl_setting_field_refuse(f, "no", &why);
+            assert_ptr_equal(tl_setting_field_blamed(form, why.text), f);
+        }
+    }
+}
+
+/* The routine decides this from the request alone, whatever the page has checked. */
+static void a_saved_secret_never_reaches_another_server(void **state)
+{
+    static const char text[] =
+        "provider: {description: d, base_url: 'http://127.0.0.1:1', secret_file: s}\n";
+    struct tl_setting_change change = {
+        .setting = TL_SETTING_FORM, .subject = "provider", .values = tl_json_object()};
+    struct tl_why why = {0};
+    struct tl_rewriting w = {.change = &change, .folder = "/nonexistent", .why = &why};
+
+    (void)state;
+    w.text = tl_mem_copy(text, strlen(text));
+    tl_json_set_str(change.values, "base_url", "http://127.0.0.1:2");
+    tl_form_edit(&w);
+    assert_int_equal(w.status, TL_ERR_USAGE);
+    assert_string_equal(why.field, "secret_file");
+    tl_json_free(change.values);
+    tl_mem_free(w.text);
+}
+
+static void a_stop_is_near_two_working_days_before(void **state)
+{
+    const int32_t monday = 4;
+
+    (void)state;
+    assert_true(tl_stop_is_near(monday + 3, monday + 1) && !tl_stop_is_near(monday + 3, monday));
+    assert_true(tl_stop_is_near(monday + 7, monday + 3) &&
+                !tl_stop_is_near(monday + 7, monday + 2));
 }
 
 static void number_put(struct tl_json *values, const char *key, uint64_t number, const char *end)
@@ -178,7 +256,12 @@ static void the_rehearsal_knows_of_the_portal(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(edits_keep_the_rest), cmocka_unit_test(saved_schedules_come_back),
+        cmocka_unit_test(edits_keep_the_rest),
+        cmocka_unit_test(saved_schedules_come_back),
+        cmocka_unit_test(a_section_within_a_section_is_edited),
+        cmocka_unit_test(declared_forms_are_sound),
+        cmocka_unit_test(a_saved_secret_never_reaches_another_server),
+        cmocka_unit_test(a_stop_is_near_two_working_days_before),
         cmocka_unit_test(figures_in_another_unit_are_refused),
         cmocka_unit_test(without_a_call_reporting_begins_with_the_demand),
         cmocka_unit_test(the_rehearsal_knows_of_the_portal)};

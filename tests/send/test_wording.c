@@ -72,7 +72,8 @@ static void check_collector(const struct tl_sample *s)
     if (s->medium == TL_BY_EMAIL) {
         lacks(out.subject, "Maple");
         lacks(out.subject, "ay");
-        expect_in_page(s->language == TL_SPANISH ? "cobrador" : "debt collector", true);
+        if (s->form != TL_FORM_OWN)
+            expect_in_page(s->language == TL_SPANISH ? "cobrador" : "debt collector", true);
     }
     if (s->medium == TL_BY_LETTER)
         expect_in_page("\"sender\":[\"PO Box 120\",\"Dayton, OH 45401\"]", true);
@@ -81,7 +82,8 @@ static void check_collector(const struct tl_sample *s)
 static void check_sample(const struct tl_sample *s)
 {
     assert_string_equal(out.language, s->language == TL_SPANISH ? "es" : "en");
-    assert_int_equal(out.page != NULL, s->medium == TL_BY_LETTER || s->medium == TL_BY_EMAIL);
+    assert_int_equal(out.page != NULL, s->form != TL_FORM_OWN &&
+                                           (s->medium == TL_BY_LETTER || s->medium == TL_BY_EMAIL));
     lacks(out.text, "**");
     lacks(out.text, "..");
     lacks(out.text, " .");

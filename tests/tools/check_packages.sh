@@ -213,7 +213,7 @@ routine() {
     holds "the staff get a summary" soon mailed owner@ 1
     holds "there is a backup" on sh -c 'tally backup verify /var/backups/tallystick/shop/*.backup'
     # So that this check needs neither a weekday nor minutes of waiting.
-    on sed -i 's/^run:$/days: [mon, tue, wed, thu, fri, sat, sun]\nhours: 08:00-13:00\nrun:\n  every_seconds: 5/' "$members/shop/send.yaml"
+    on sed -i 's/^run:$/days: [mon, tue, wed, thu, fri, sat, sun, holidays]\nhours: 08:00-13:00\nrun:\n  every_seconds: 5/' "$members/shop/send.yaml"
     holds "the routine stops cleanly" on systemctl stop tally-run@shop
     holds "and status says so" on sh -c 'tally status --context shop | grep "NOT RUNNING"'
     holds "root can run a round" on tally run --once --context shop

@@ -10,7 +10,7 @@
 set -u
 
 PARTS='more servers api-schema large-1 large-2 large-3 half-year portal-half-year-1 portal-half-year-2
-histories any-order-1 any-order-2 properties-1 properties-2 every-byte sim-1 sim-2 sim-3 chaos-1 chaos-2
+histories stories any-order-1 any-order-2 properties-1 properties-2 every-byte sim-1 sim-2 sim-3 chaos-1 chaos-2
 releases tidy-1 tidy-2 tidy-3 tidy-4'
 
 if [ "${1:-}" = --list ]; then

@@ -1,8 +1,11 @@
 #!/usr/bin/env python3
 """Writes docs/reference/settings.md from the tables in the files *_keys.def, which also give the readers their keys.
 
+It fails if a key is neither on a page nor among the exceptions below.
+
 Usage: make_settings.py [--check] ROOT
 """
+import fnmatch
 import pathlib
 import re
 import sys
@@ -18,7 +21,19 @@ FILES = {
 This file configures [sending](../guides/sending.md) and [the routine](../guides/routine.md). It needs no restart; check edits
 with `tally run --check`."""),
     "serve.yaml": ("TL_SERVE_KEYS", "Restart [the server](../operate/server.md) after an edit."),
-    "portal.yaml": ("TL_PORTAL_KEYS", "Restart [the portal](../operate/portal.md) after an edit."),
+    "portal.yaml": ("TL_PORTAL_KEYS", "The routine passes edits on to [the portal](../operate/portal.md); `listen` needs a restart."),
+}
+
+FORMS = "cli/outreach/settings/form_list.c"
+# Keys of portal.yaml begin with its name.  serve.yaml is the operator's alone: it decides who reaches the pages.
+OWN_FORMS = {"live", "test_address", *(f"email.{key}" for key in (
+    "from", "smtp", "user", "password_file", "mailbox", "mailbox_user", "mailbox_password_file", "login", "client_id", "tenant",
+    "client_secret_file")), "templates", "run.backup.key", "run.backup.folder"}
+ON_NO_PAGE = {
+    "it names a file or folder of the machine": ("*ca_file", "invoices", "run.in", "run.out", "run.person_key"),
+    "it needs files that the operator writes": ("run.imports", "run.metro2.*", "provider.values"),
+    "the mailbox's tokens would go there": ("email.authorize_url", "email.token_url", "email.scope"),
+    "it must fit the machine's network and proxy": ("email.resolver", "portal.yaml:listen", "portal.yaml:hosts", "portal.yaml:limits.*"),
 }
 
 Tables = dict[str, list[list[str]]]
@@ -43,6 +58,35 @@ def check_use(root: pathlib.Path, tables: Tables) -> None:
             raise Fault(f"no reader takes its keys from TL_FIELD_KEYS({name})")
 
 
+def defaults(tables: Tables, name: str, prefix: str) -> Iterator[tuple[str, str]]:
+    for key, default, _ in tables[name]:
+        if default in tables:
+            yield from defaults(tables, default, f"{prefix}{key}.")
+        else:
+            yield prefix + key, default
+
+
+def check_pages(root: pathlib.Path, tables: Tables) -> None:
+    """Each key has a field or a reason, each field has a key, and a field shows the declared default."""
+    declared = dict([*defaults(tables, "TL_SEND_KEYS", ""), *defaults(tables, "TL_PORTAL_KEYS", "portal.yaml:")])
+    originator = source(root / "cli/accounts/autopay/originator.c")
+    declared |= {f"{scheme}:{key}": "" for key, schemes in re.findall(r"\{AT\((\w+)\), ([A-Z |]+),", originator)
+                 for scheme in re.findall(r"\w+", schemes.lower())}
+    menu = source(root / "cli/formats/policy/yaml/read_menu.c")
+    declared |= {f"menu:{key}": "" for key in ("policy", *re.findall(r'node,\s+"(\w+)"', menu))}
+    fields = {key: (kind, rest) for key, kind, rest in re.findall(r'\{"([\w.:]+)", TL_ENTER_(\w+)(.*?)\},\n', source(root / FORMS), re.DOTALL)}
+    excused = [pattern for patterns in ON_NO_PAGE.values() for pattern in patterns]
+    for key in sorted(declared.keys() - fields.keys() - OWN_FORMS):
+        if not any(fnmatch.fnmatch(key, pattern) for pattern in excused):
+            raise Fault(f"the setting {key} is on no page: give it a row in {FORMS}")
+    for key, (kind, rest) in fields.items():
+        preset = re.search(r'\.preset = "([^"]*)"', rest)
+        if key not in declared and kind != "SWITCH":
+            raise Fault(f"{FORMS} has a field for {key}, which is no setting")
+        if preset and declared[key] and preset[1] != declared[key].strip("`[]"):
+            raise Fault(f"the field of {key} shows {preset[1]}, but its default is {declared[key]}")
+
+
 def section(tables: Tables, name: str, prefix: str) -> Iterator[str]:
     """A table of the map's values with the required ones first, and then its sections."""
     keys = sorted(tables[name], key=lambda key: key[1] != "required")
@@ -58,6 +102,7 @@ def section(tables: Tables, name: str, prefix: str) -> Iterator[str]:
 def page(root: pathlib.Path) -> list[str]:
     tables = read_tables(root)
     check_use(root, tables)
+    check_pages(root, tables)
     out = ["# Settings files", INTRODUCTION]
     for file, (name, introduction) in FILES.items():
         out += [f"## {file}", introduction, *section(tables, name, "")]

@@ -31,7 +31,8 @@ struct tl_act_step {
     int64_t amount_minor;
     struct tl_day due;
     char ref[TL_ACT_REF];
-    char *bytes; /* the entry; NULL: it is recorded already */
+    char same_as[TL_ACT_REF]; /* the payment of another route's that it is; or "" */
+    char *bytes;              /* the entry; NULL: it is recorded already */
     size_t len;
     enum { TL_STEP_RECORDED, TL_STEP_REPEAT, TL_STEP_FLAGGED, TL_STEP_DENIED } outcome;
     char *reason;
@@ -123,6 +124,8 @@ const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_action_session
 void tl_act_doubt_excess(struct tl_action_session *a, int64_t amount);
 /* tl_act_divide adds to the shares as a payment goes, and returns what is left. */
 int64_t tl_act_divide(struct tl_action_session *a, int64_t amount);
+/* The same for money beyond all that is owed, which recovers what was written off. */
+int64_t tl_act_recover(struct tl_action_session *a, int64_t amount);
 
 /* ---- earlier.c ---- */
 
@@ -149,8 +152,9 @@ int64_t tl_act_entries_sum(const struct tl_act_entries *entries, const struct tl
 /* What the customer has put into the debts and not taken out again: payments and credit. */
 int64_t tl_act_put_in(struct tl_action_session *a);
 /* tl_act_is_new is false for a repeat, which gets its rows; and for a conflict, which fails.  An
- * amount of 0 equals any.  For a new entry, it drops the debts that have left the member, unless
- * it is a payment on one invoice; and notes a doubt if an earlier entry may be the same one. */
+ * amount of 0 equals any.  A payment is compared only by its reference (sighted.h).  For a new
+ * entry, it drops the debts that have left the member, unless it is a payment on one invoice; and
+ * notes a doubt if an earlier entry may be the same one. */
 bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool again);
 /* tl_act_check_once follows the planning.  It fails if a customer's repeated reference would add an
  * entry of this type: the first request cannot have meant the debts that fit only now. */
@@ -180,6 +184,16 @@ void tl_act_send(struct tl_action_session *a);
 void tl_act_report(struct tl_action_session *a, struct tl_sink *sink);
 enum tl_status tl_act_end(struct tl_action_session *a, struct tl_sink *sink);
 
+/* ---- went_back.c ---- */
+
+/* The payment has the target's reference as its name, or else from a route that saw it too. */
+bool tl_act_goes_by_ref(const struct tl_action_session *a, const struct tl_act_entries *payments,
+                        const struct tl_act_entry *one);
+/* tl_act_is_new for a refund, which another route may have recorded. */
+bool tl_act_is_new_refund(struct tl_action_session *a, struct tl_act_step step, bool again);
+/* After tl_act_send, it keeps the sightings of the reversals, or of the refunds. */
+void tl_act_note_went_back(struct tl_action_session *a, uint16_t type);
+
 /* ---- stops.c ---- */
 
 /* The regime of a dispute that reaches the member about this debt. */
@@ -192,6 +206,11 @@ bool tl_act_is_disputed_so(const struct tl_case *c, const struct tl_body_dispute
 /* tl_notes_field gives the caller the notes in a person's field, from 1; NULL if it lacks that
  * field.  A note is an array: date, text, and perhaps the version of the data that added it. */
 struct tl_json *tl_notes_field(struct tl_list fields, unsigned number);
+
+/* ---- write_off.c ---- */
+
+/* After tl_act_send of a loss: it warns, if the debt is on the creditor's lists. */
+void tl_act_remind_to_book(struct tl_action_session *a, size_t debt);
 
 /* ---- credit.c ---- */
 

@@ -4,6 +4,8 @@
 #include "base/decimal.h"
 #include "base/mem.h"
 
+#include "tl/listing.h"
+
 #include <string.h>
 
 const char *tl_act_money(char out[TL_MONEY_TEXT], const struct tl_action_session *a, int64_t minor)
@@ -171,6 +173,11 @@ int64_t tl_act_new_amount(struct tl_action_session *a, const struct tl_amount *a
     return amount_read(a, amount);
 }
 
+static int64_t recoverable(const struct tl_act_debt *debt)
+{
+    return tl_listing_follows(&debt->c) ? debt->c.written_off_minor : 0;
+}
+
 void tl_act_doubt_excess(struct tl_action_session *a, int64_t amount)
 {
     char money[2][TL_MONEY_TEXT];
@@ -178,9 +185,11 @@ void tl_act_doubt_excess(struct tl_action_session *a, int64_t amount)
 
     if (a->status != TL_OK)
         return;
-    for (size_t i = 0; i < a->debts; i++)
+    for (size_t i = 0; i < a->debts; i++) {
         if (tl_act_owes(&a->debt[i]))
             owed += tl_case_owed(&a->debt[i].c, a->book->closed_on);
+        owed += recoverable(&a->debt[i]);
+    }
     if (amount > owed)
         tl_act_doubt(a, "%s is more than the %s that is owed", tl_act_money(money[0], a, amount),
                      tl_act_money(money[1], a, owed));
@@ -240,6 +249,21 @@ static int64_t within_settlement(const struct tl_action_session *a, const struct
     if (c->deal != TL_DEAL_SETTLEMENT || (a->on > c->deal_next_on && a->on > c->deal_due_on))
         return amount;
     return rest < amount ? rest : amount;
+}
+
+int64_t tl_act_recover(struct tl_action_session *a, int64_t amount)
+{
+    for (size_t i = 0; i < a->debts; i++) {
+        struct tl_act_debt *debt = &a->debt[i];
+        const int64_t lost = recoverable(debt);
+        const int64_t part = lost < amount ? lost : amount;
+
+        if (debt->c.disputes.count > 0)
+            continue;
+        debt->share += part;
+        amount -= part;
+    }
+    return amount;
 }
 
 int64_t tl_act_divide(struct tl_action_session *a, int64_t amount)

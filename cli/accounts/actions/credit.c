@@ -2,10 +2,12 @@
 #include "act.h"
 
 #include "base/mem.h"
+#include "base/tell.h"
 #include "book/rows.h"
 #include "book/table.h"
 #include "records/labels.h"
 #include "workspace/find_case.h"
+#include "workspace/taken_credit.h"
 
 #include <string.h>
 
@@ -118,6 +120,10 @@ static void place_credit(struct tl_action_session *a, const struct tl_act_step *
         debt = tl_act_credit_case(a, ref);
     else
         tl_act_doubt_excess(a, step->amount_minor);
+    if (!a->whole && a->debt[0].c.written_off_minor > 0 &&
+        step->amount_minor > tl_case_balance(&a->debt[0].c))
+        tl_act_doubt(
+            a, "it is written off or forgiven already, so this becomes the customer's credit");
     a->debt[debt].share = step->amount_minor;
     tl_act_check_unlisted(a, step);
 }
@@ -149,7 +155,11 @@ enum tl_status tl_give_credit(struct tl_workspace *ws, const struct tl_credit_re
                                                     .bucket = TL_BUCKET_PRINCIPAL,
                                                     .amount_minor = -step.amount_minor});
     }
-    return tl_act_end(&a, sink);
+    tl_act_send(&a);
+    if (reason == TL_ADJUST_GOODWILL && !a.whole && request->listed != TL_PAY_LISTED_YES)
+        tl_act_remind_to_book(&a, 0);
+    tl_act_report(&a, sink);
+    return tl_act_free(&a);
 }
 
 /* ---- using it ---- */
@@ -160,7 +170,39 @@ static int64_t credit_left(const struct tl_act_debt *debt)
     return tl_case_net(&debt->c) < 0 ? -tl_case_net(&debt->c) - debt->share : 0;
 }
 
-/* Gives the amount to use; 0 after a failure or for a repeat. */
+/* True: a list has dropped that much credit already.  The refund then explains that list, and is
+ * dated no later. */
+static bool refund_taken_credit(struct tl_action_session *a, struct tl_act_step step)
+{
+    char day[11];
+
+    for (step.debt = 0; step.debt < a->debts && step.amount_minor > 0; step.debt++) {
+        const struct tl_case *c = &a->debt[step.debt].c;
+        const struct tl_taken_credit taken = tl_taken_credit_of(c);
+
+        if (c->owner != a->self || tl_taken_credit_for(taken, a->on) != step.amount_minor)
+            continue;
+        a->on = taken.on < a->on ? taken.on : a->on;
+        tl_date_text(day, a->on);
+        tl_inform(tl_workspace_listener(a->ws), NULL,
+                  "a list has shown this refund, so the balance stays; it is dated %s", day);
+        tl_act_add(a, step, &(struct tl_body_refund){step.amount_minor});
+        return true;
+    }
+    return false;
+}
+
+/* The first debt whose credit is just this amount; or a->debts. */
+static size_t debt_with_credit(const struct tl_action_session *a, int64_t amount)
+{
+    size_t at = 0;
+
+    while (at < a->debts && credit_left(&a->debt[at]) != amount)
+        at++;
+    return at;
+}
+
+/* Gives the amount to use; 0 after a failure, for a repeat, or if a list has shown the refund. */
 static int64_t begin_use(struct tl_action_session *a, const struct tl_credit_use_request *request,
                          struct tl_act_step step)
 {
@@ -169,10 +211,14 @@ static int64_t begin_use(struct tl_action_session *a, const struct tl_credit_use
 
     step.amount_minor = tl_act_amount(a, &request->amount, false);
     tl_act_name(a, step.type == TL_ENTRY_REFUND_PAID ? "refund" : "apply", step.amount_minor);
-    if (!tl_act_is_new(a, step, request->again))
+    if (!(step.type == TL_ENTRY_REFUND_PAID ? tl_act_is_new_refund : tl_act_is_new)(a, step,
+                                                                                    request->again))
         return 0;
     for (size_t i = 0; i < a->debts; i++)
         credit += credit_left(&a->debt[i]);
+    if (step.type == TL_ENTRY_REFUND_PAID && credit != step.amount_minor &&
+        debt_with_credit(a, step.amount_minor) == a->debts && refund_taken_credit(a, step))
+        return 0;
     if (credit == 0 || credit < step.amount_minor)
         tl_act_fail(a, TL_ERR_REFUSED, NULL, "'%s' has a credit of only %s", tl_act_target_name(a),
                     tl_act_money(money, a, credit));
@@ -192,7 +238,10 @@ enum tl_status tl_refund_credit(struct tl_workspace *ws,
     tl_act_begin(&a, ws, &request->target, TL_TARGET_EITHER, why);
     if (request->invoice_count > 0)
         tl_act_fail(&a, TL_ERR_USAGE, "invoices", "a refund names no invoices");
-    for (left = begin_use(&a, request, step); left > 0; step.debt++) {
+    left = begin_use(&a, request, step);
+    if (left > 0 && debt_with_credit(&a, left) < a.debts)
+        step.debt = debt_with_credit(&a, left);
+    for (; left > 0; step.debt++) {
         const int64_t credit = credit_left(&a.debt[step.debt]);
 
         step.amount_minor = credit < left ? credit : left;
@@ -200,7 +249,10 @@ enum tl_status tl_refund_credit(struct tl_workspace *ws,
         if (step.amount_minor > 0)
             tl_act_add(&a, step, &(struct tl_body_refund){step.amount_minor});
     }
-    return tl_act_end(&a, sink);
+    tl_act_send(&a);
+    tl_act_note_went_back(&a, step.type);
+    tl_act_report(&a, sink);
+    return tl_act_free(&a);
 }
 
 /* Returns how much the invoice took. */

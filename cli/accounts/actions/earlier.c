@@ -200,7 +200,7 @@ bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool ag
     const size_t before = a->steps;
     char money[TL_MONEY_TEXT];
 
-    if (ref != NULL && again)
+    if (ref != NULL && again && step.type != TL_ENTRY_PAYMENT)
         tl_act_fail(a, TL_ERR_USAGE, NULL, "a second entry needs a reference of its own, or none");
     for (size_t i = 0; i < entries.count && a->status == TL_OK; i++) {
         const struct tl_act_entry *one = &entries.item[i];
@@ -213,7 +213,8 @@ bool tl_act_is_new(struct tl_action_session *a, struct tl_act_step step, bool ag
             known.debt = one->debt;
             known.amount_minor = one->amount_minor;
             tl_act_add(a, known, NULL);
-        } else if (ref == NULL && !again && is_equal(a, &entries, one, step.amount_minor)) {
+        } else if (ref == NULL && !again && step.type != TL_ENTRY_PAYMENT &&
+                   is_equal(a, &entries, one, step.amount_minor)) {
             tl_act_fail(a, TL_ERR_CONFLICT, "again",
                         "'%s' already has a %s of %s on that day, so nothing was recorded",
                         tl_act_target_name(a), step.what,

@@ -8,6 +8,7 @@
 #include "result/emit.h"
 #include "workspace/customer_holds.h"
 #include "workspace/find_case.h"
+#include "workspace/schedule_moves.h"
 
 #include "tl/file.h"
 
@@ -102,6 +103,8 @@ static void join(struct tl_action_session *a, const struct tl_action_session *b,
                                         .to = a->customer});
     if (a->status == TL_OK)
         tl_customer_holds_extend(a->ws);
+    if (a->status == TL_OK)
+        tl_schedules_catch_up(a->ws);
     report(a, b->target->name, "linked", sink);
 }
 

@@ -4,13 +4,11 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
+#include "workspace/same_payment.h"
 
 #include "tl/listing.h"
 
 #include <string.h>
-
-/* Lists close a customer's invoices all the time, so only recent decreases are in doubt. */
-#define DOUBT_DAYS 31
 
 /* What the lists from a day on took off a debt without explanation. */
 struct fall {
@@ -34,6 +32,17 @@ static struct fall fall_of(const struct tl_act_debt *debt, int32_t from)
             in_all -= row.unexplained_minor;
     }
     return in_all < 0 ? fall : none;
+}
+
+static bool has_row_of(const struct tl_act_debt *debt, int64_t minor, int32_t from)
+{
+    struct tl_list rows = debt->c.list_rows;
+    struct tl_list_row row;
+
+    while (tl_list_next(&rows, &tl_list_row_record, &row))
+        if (row.on >= from && row.unexplained_minor == -minor)
+            return true;
+    return false;
 }
 
 /* A list numbers its credit rows KIND-NUMBER-DIGEST (lists/open_list.h). */
@@ -63,7 +72,7 @@ static enum fit fit_of(const struct tl_action_session *a, const struct tl_act_de
         return FIT_REF;
     if (fall == 0)
         return FIT_NONE;
-    if (fall == step->amount_minor)
+    if (fall == step->amount_minor || has_row_of(debt, step->amount_minor, from))
         return FIT_AMOUNT;
     if (is_credit && (step->type != TL_ENTRY_PAYMENT || strncmp(debt->number, "payment-", 8) != 0))
         return FIT_NONE;
@@ -115,6 +124,27 @@ static void check_not_moved(struct tl_action_session *others, const struct tl_ac
     tl_mem_free(entries.item);
 }
 
+/* The decrease is what a reversed payment of this amount has left behind.  Taking it would repeat
+ * the mistake, and leaving it would count the money twice until the next list. */
+static void check_not_misplaced(struct tl_action_session *others, size_t debt, const char *named,
+                                const struct tl_act_step *step, enum tl_pay_listed listed)
+{
+    const struct tl_act_entries entries = tl_act_entries(others, step->type);
+
+    for (size_t i = 0; i < entries.count; i++) {
+        const struct tl_act_entry *one = &entries.item[i];
+
+        if (one->debt == debt && one->reversed && one->amount_minor == step->amount_minor &&
+            fall_of(&others->debt[debt], one->on).minor >= one->amount_minor)
+            tl_act_fail(others, TL_ERR_CONFLICT, listed == TL_PAY_LISTED_YES ? NULL : "listed",
+                        "nothing was recorded, because your books still have the reversed %s '%s' "
+                        "on '%s'; if this is that one, move it to '%s' in your books, load a new "
+                        "list, and then record it",
+                        step->what, one->name, others->debt[debt].number, named);
+    }
+    tl_mem_free(entries.item);
+}
+
 /* The accounting system may have put the money on another row of the invoice's customer.  That row
  * then takes the invoice's place. */
 static bool look_elsewhere(struct tl_action_session *a, const struct tl_act_step *step,
@@ -137,13 +167,21 @@ static bool look_elsewhere(struct tl_action_session *a, const struct tl_act_step
     }
     suspect = suspect_of(
         &(struct tl_action_session){.target = a->target, .debt = others.debt, .debts = kept}, step,
-        a->on - DOUBT_DAYS);
+        a->on - TL_FAR_DAYS);
     found = suspect.fit >= FIT_AMOUNT;
     if (listed == TL_PAY_LISTED_YES && (found || fall_of(&a->debt[0], TL_DATE_MIN).minor == 0))
         check_not_moved(&others, step);
+    if (found && strcmp(others.debt[suspect.debt].number, a->debt[0].number) != 0)
+        check_not_misplaced(&others, suspect.debt, a->debt[0].number, step, listed);
+    found = found && others.status == TL_OK;
     if (found) {
         const struct tl_act_debt named = a->debt[0];
 
+        if (listed == TL_PAY_LISTED_YES &&
+            strcmp(others.debt[suspect.debt].number, named.number) != 0)
+            tl_warn(tl_workspace_listener(a->ws), NULL,
+                    "your books have this %s on '%s', so it goes there, and not to '%s'",
+                    step->what, others.debt[suspect.debt].number, named.number);
         a->debt[0] = others.debt[suspect.debt];
         others.debt[suspect.debt] = named;
         tl_act_name(a, "listed", step->amount_minor);
@@ -218,6 +256,92 @@ static void divide_listed(struct tl_action_session *a, const struct tl_act_step 
                 "the %s is dated %s, the day of the list that showed it", step->what, day);
 }
 
+/* ---- a payment that needs no question ---- */
+
+/* Another payment of the amount would be welcome. */
+static bool is_asked_for(const struct tl_action_session *a, int64_t amount)
+{
+    for (size_t i = 0; i < a->debts; i++) {
+        const struct tl_act_debt *debt = &a->debt[i];
+        const int64_t open = tl_act_owes(debt) ? tl_case_net(&debt->c) : 0;
+
+        if (open == amount || (open > amount && fall_of(debt, a->on - TL_FAR_DAYS).minor > 0))
+            return true;
+    }
+    return false;
+}
+
+/* A credit row counts only if the list calls it a payment. */
+static size_t decreases_of(struct tl_action_session *a, struct tl_known_payment *known)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < a->debts; i++) {
+        struct tl_act_debt *debt = &a->debt[i];
+        struct tl_list rows = debt->c.list_rows;
+        struct tl_list_row row;
+
+        if (fall_of(debt, TL_DATE_MIN).minor == 0 ||
+            (debt->c.principal_charged_minor == 0 && strncmp(debt->number, "payment-", 8) != 0))
+            continue;
+        while (tl_list_next(&rows, &tl_list_row_record, &row) && count < TL_KNOWN_MAX)
+            if (row.unexplained_minor < 0 && tl_list_may_show(row.on, a->on, true))
+                known[count++] = (struct tl_known_payment){.kind = TL_KNOWN_DECREASE,
+                                                           .minor = -row.unexplained_minor,
+                                                           .on = row.on,
+                                                           .order = (int64_t)i,
+                                                           .host = debt};
+    }
+    return count;
+}
+
+/* True: lists have certainly shown it, and the date and the shares are those that explain that. */
+static bool is_shown(struct tl_action_session *a, const struct tl_act_step *step)
+{
+    const struct tl_payment_report report = {.route = TL_ROUTE_STAFF,
+                                             .minor = step->amount_minor,
+                                             .on = a->on,
+                                             .has_id = true,
+                                             .owed = is_asked_for(a, step->amount_minor)};
+    struct tl_known_payment *known = tl_mem_new(TL_KNOWN_MAX, sizeof *known);
+    const size_t count = decreases_of(a, known);
+    struct tl_payment_verdict verdict;
+    char day[11];
+
+    tl_same_payment(&verdict, &report, known, count);
+    for (size_t i = 0; i < count && verdict.kind == TL_PAYMENT_SAME; i++)
+        if (tl_payment_fit_has(&verdict.fit[0], i)) {
+            ((struct tl_act_debt *)known[i].host)->share += known[i].minor;
+            a->on = known[i].on < a->on ? known[i].on : a->on;
+        }
+    tl_mem_free(known);
+    if (verdict.kind != TL_PAYMENT_SAME)
+        return false;
+    tl_date_text(day, a->on);
+    tl_warn(tl_workspace_listener(a->ws), NULL,
+            "a list has shown this payment, so the balance stays; it is dated %s", day);
+    return true;
+}
+
+/* A list shows a payment whole or not at all, but a closed invoice hides any excess. */
+static bool may_hold(const struct tl_action_session *a, const struct tl_act_step *step)
+{
+    const int64_t amount = step->amount_minor;
+    int64_t fallen = 0;
+    int64_t open = 0;
+    bool pays_off = false;
+
+    for (size_t i = 0; i < a->debts; i++) {
+        const struct tl_act_debt *debt = &a->debt[i];
+        const int64_t owed = tl_act_owes(debt) ? tl_case_net(&debt->c) : 0;
+
+        open += owed;
+        pays_off = pays_off || owed == amount;
+        fallen += fall_of(debt, a->on - TL_LAG_DAYS).minor;
+    }
+    return open < amount || (5 * fallen > 4 * amount && !pays_off);
+}
+
 bool tl_act_is_listed(struct tl_action_session *a, const struct tl_act_step *step,
                       enum tl_pay_listed listed)
 {
@@ -226,13 +350,16 @@ bool tl_act_is_listed(struct tl_action_session *a, const struct tl_act_step *ste
 
     if (a->status != TL_OK || listed == TL_PAY_LISTED_NO)
         return false;
-    suspect = suspect_of(a, step, recent ? a->on - DOUBT_DAYS : TL_DATE_MIN);
+    if (step->type == TL_ENTRY_PAYMENT && listed == TL_PAY_LISTED_UNKNOWN && is_shown(a, step))
+        return true;
+    suspect = suspect_of(a, step, recent ? a->on - TL_FAR_DAYS : TL_DATE_MIN);
     if (!a->whole && a->customer != NULL && suspect.fall.minor < step->amount_minor &&
         look_elsewhere(a, step, listed))
         suspect = suspect_of(a, step, TL_DATE_MIN);
     if (listed == TL_PAY_LISTED_YES)
         divide_listed(a, step, &suspect);
-    else if (suspect.fit != FIT_NONE)
+    else if (suspect.fit > FIT_PART ||
+             (suspect.fit == FIT_PART && (step->type != TL_ENTRY_PAYMENT || may_hold(a, step))))
         ask(a, step, &suspect);
     return listed == TL_PAY_LISTED_YES;
 }

@@ -1,9 +1,13 @@
 /* Records a payment, and reverses one. */
-#include "act.h"
+#include "sighted.h"
+
+#include "move_payment.h"
+#include "retyped.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "client/names.h"
+#include "customer/copies.h"
 #include "workspace/customer_holds.h"
 
 #include "tl/contract.h"
@@ -14,7 +18,7 @@
 
 static void divide(struct tl_action_session *a, int64_t amount)
 {
-    const int64_t left = a->whole ? tl_act_divide(a, amount) : amount;
+    const int64_t left = a->whole ? tl_act_recover(a, tl_act_divide(a, amount)) : amount;
     size_t last = a->debts - 1u;
 
     while (a->whole && last > 0 && a->debt[last].share == 0)
@@ -55,34 +59,53 @@ static void pay_late(struct tl_action_session *a, const struct tl_pay_request *r
     tl_act_doubt(a, "%s has left you, so its owner may review this payment", a->debt[0].number);
 }
 
+static void plan(struct tl_action_session *a, const struct tl_pay_request *request,
+                 struct tl_act_step step)
+{
+    const int64_t amount = step.amount_minor;
+
+    if (a->debt[0].former) {
+        pay_late(a, request, amount);
+    } else if (!tl_act_is_listed(a, &step, request->listed) && a->status == TL_OK) {
+        tl_act_doubt_excess(a, amount);
+        doubt_date(a);
+        divide(a, amount);
+        tl_act_check_unlisted(a, &step);
+    }
+    for (step.debt = 0; step.debt < a->debts; step.debt++) {
+        step.amount_minor = a->debt[step.debt].share;
+        if (step.amount_minor > 0)
+            tl_act_add(a, step,
+                       &(struct tl_body_payment){.amount_minor = step.amount_minor,
+                                                 .method = (uint8_t)request->method});
+    }
+}
+
 enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *request,
                       struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_act_step step = {.type = TL_ENTRY_PAYMENT, .what = "payment"};
+    struct tl_act_sighted sighted = {.count = 0};
     struct tl_action_session a;
-    int64_t amount;
 
     tl_act_begin_money(&a, ws, &request->target, why);
-    amount = step.amount_minor = tl_act_amount(&a, &request->amount, true);
-    tl_act_name(&a, "pay", amount);
-    if (!tl_act_is_new(&a, step, request->again))
-        return tl_act_end(&a, sink);
-    if (a.debt[0].former) {
-        pay_late(&a, request, amount);
-    } else if (!tl_act_is_listed(&a, &step, request->listed) && a.status == TL_OK) {
-        tl_act_doubt_excess(&a, amount);
-        doubt_date(&a);
-        divide(&a, amount);
-        tl_act_check_unlisted(&a, &step);
-    }
-    for (step.debt = 0; step.debt < a.debts; step.debt++) {
-        step.amount_minor = a.debt[step.debt].share;
+    step.amount_minor = tl_act_amount(&a, &request->amount, true);
+    tl_act_name(&a, "pay", step.amount_minor);
+    if (a.status == TL_OK)
+        tl_act_sighted_open(&sighted, &a, request, step.amount_minor);
+    if (a.status == TL_OK && (sighted.repeat || tl_act_is_new(&a, step, request->again))) {
+        step.amount_minor = tl_act_sight(&sighted);
         if (step.amount_minor > 0)
-            tl_act_add(&a, step,
-                       &(struct tl_body_payment){.amount_minor = step.amount_minor,
-                                                 .method = (uint8_t)request->method});
+            plan(&a, request, step);
+        tl_act_sighted_keep(&sighted);
     }
-    return tl_act_end(&a, sink);
+    tl_act_send(&a);
+    tl_act_follow_retyped(&a, sighted.report.minor, sighted.report.check);
+    tl_act_report(&a, sink);
+    if (a.status == TL_OK && !a.whole && sighted.linked_minor == 0 && !sighted.repeat)
+        tl_move_payment_aside(ws, &a.debt[0].c.id);
+    tl_act_sighted_free(&sighted);
+    return tl_act_free(&a);
 }
 
 /* ---- reversing ---- */
@@ -102,12 +125,13 @@ static int64_t whole_of(const struct tl_act_entries *entries, const struct tl_ac
     return sum;
 }
 
-static bool is_meant(const struct tl_pay_reverse_request *request,
+static bool is_meant(const struct tl_action_session *a,
+                     const struct tl_pay_reverse_request *request,
                      const struct tl_act_entries *entries, const struct tl_act_entry *one,
                      int64_t amount)
 {
     return one->name[0] != '\0' &&
-           (request->target.ref == NULL || strcmp(one->name, request->target.ref) == 0) &&
+           (request->target.ref == NULL || tl_act_goes_by_ref(a, entries, one)) &&
            (!request->paid_on.given || one->on == request->paid_on.days) &&
            (amount == 0 || whole_of(entries, one) == amount);
 }
@@ -145,7 +169,7 @@ static const struct tl_act_entry *choose(struct tl_action_session *a,
         char money[TL_MONEY_TEXT];
         char day[11];
 
-        if (!is_meant(request, entries, one, amount))
+        if (!is_meant(a, request, entries, one, amount))
             continue;
         several = several || (found != NULL && !is_same(found, one));
         found = one;
@@ -180,7 +204,7 @@ static void check_one_currency(struct tl_action_session *a,
     for (size_t i = 0; i < entries.count; i++) {
         const uint16_t currency = a->debt[entries.item[i].debt].c.currency;
 
-        if (!is_meant(request, &entries, &entries.item[i], 0))
+        if (!is_meant(a, request, &entries, &entries.item[i], 0))
             continue;
         if (found != 0 && found != currency)
             tl_act_fail(a, TL_ERR_USAGE, "currency", "payments in several currencies fit");
@@ -261,6 +285,7 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
             tl_act_add(&a, step, one->reversed ? NULL : &body);
     }
     tl_act_send(&a);
+    tl_act_note_went_back(&a, TL_ENTRY_PAYMENT_REVERSAL);
     if (a.status == TL_OK && meant != NULL && a.whole)
         warn_of_other_days(&a, &entries, meant);
     else if (a.status == TL_OK && meant != NULL && a.customer != NULL)
@@ -269,5 +294,7 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
     if (a.status == TL_OK) /* a paid invoice may be open again */
         tl_customer_holds_extend(ws);
     tl_act_report(&a, sink);
+    if (a.status == TL_OK)
+        tl_customers_follow_reopened(ws);
     return tl_act_free(&a);
 }

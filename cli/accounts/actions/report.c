@@ -17,6 +17,7 @@ static const struct tl_column entry_columns[] = {
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
     TL_COLUMN("outcome", "result", WORD, .rank = 1),
     TL_COLUMN("ref", "reference", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("same_as", "same as", TEXT, .in = TL_IN_JSON),
     TL_COLUMN("reason", "reason", TEXT, .in = TL_IN_DATA),
     TL_COLUMN("rule", "rule", TEXT, .in = TL_IN_JSON),
     TL_COLUMN_END};
@@ -85,6 +86,8 @@ static struct tl_json *entry_row(const struct tl_action_session *a,
     tl_json_set_str(row, "outcome", outcomes[step->outcome]);
     if (step->ref[0] != '\0')
         tl_json_set_str(row, "ref", step->ref);
+    if (step->same_as[0] != '\0')
+        tl_json_set_str(row, "same_as", step->same_as);
     if (step->rule[0] != '\0')
         tl_json_set_str(row, "rule", step->rule);
     if (step->reason != NULL) {

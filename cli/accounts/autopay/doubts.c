@@ -1,4 +1,4 @@
-/* Looks through the bank register and the portal's payments. */
+/* Looks through the bank register and the lists. */
 #include "doubts.h"
 
 #include "bank_files/statement.h"
@@ -17,7 +17,7 @@
     " t.id = q.debit" WAITS
 #define BY_CANDIDATE                                                                               \
     "SELECT s.case_id FROM bank_entry e JOIN bank_share s ON s.entry = e.id" WAITS                 \
-    " AND s.case_id <> '' AND (s.named <> 0 OR" NO_DEBITS ")"
+    " AND s.case_id <> '' AND (s.named <> 0 OR (e.kind = ? AND" NO_DEBITS "))"
 /* The inbox keeps only a few candidates. */
 #define BY_AMOUNT                                                                                  \
     "SELECT t.case_id FROM bank_entry e JOIN debit t ON t.amount_minor IN (-e.amount_minor,"       \
@@ -40,12 +40,13 @@ static bool take_key(void *host, const struct tl_db_row *row)
 
 struct tl_json *tl_debits_in_doubt(struct tl_debiting *d)
 {
-    const struct tl_cell cells[] = {tl_cell_int(UNNAMED_DAYS), tl_cell_int(TL_LINE_RETURN)};
+    const struct tl_cell cells[] = {tl_cell_int(TL_LINE_RETURN), tl_cell_int(UNNAMED_DAYS),
+                                    tl_cell_int(TL_LINE_RETURN)};
     struct tl_json *named = tl_json_array();
     struct tl_json *all = tl_json_object();
 
     if (tl_register_exists(d->records))
-        tl_db_each(d->db, BY_DEBIT " UNION " BY_CANDIDATE " UNION " BY_AMOUNT, cells, 2,
+        tl_db_each(d->db, BY_DEBIT " UNION " BY_CANDIDATE " UNION " BY_AMOUNT, cells, 3,
                    &(struct tl_db_visitor){take_case, named});
     for (size_t i = 0; i < tl_json_count(named); i++) {
         const char *hex = tl_json_chars(tl_json_at(named, i));
@@ -61,22 +62,6 @@ struct tl_json *tl_debits_in_doubt(struct tl_debiting *d)
     return all;
 }
 
-/* A receipt that may be a payment on the ledger, such as an earlier debit, or a decrease in a list,
- * is most likely in the balance already. */
-int64_t tl_debit_receipts_wait(struct tl_debiting *d, const struct tl_cell *case_id)
-{
-    if (!tl_register_exists(d->records))
-        return 0;
-    return tl_db_number(
-        d->db,
-        "SELECT CAST(coalesce(sum(minor), 0) AS BIGINT) FROM (SELECT max(s.amount_minor) AS minor"
-        " FROM bank_share s JOIN bank_entry e ON e.id = s.entry WHERE s.case_id = ? AND s.named <> "
-        "0"
-        " AND e.state = 'waiting' AND e.amount_minor > 0 AND NOT EXISTS (SELECT 1 FROM bank_share o"
-        " WHERE o.entry = e.id AND (o.payment <> '' OR o.listed_on <> 0)) GROUP BY e.id) t",
-        case_id, 1, 0);
-}
-
 bool tl_debit_listed_early(const struct tl_case *c, const struct tl_debit *debit)
 {
     struct tl_listing listing;
@@ -87,17 +72,4 @@ bool tl_debit_listed_early(const struct tl_case *c, const struct tl_debit *debit
             row->on >= debit->settle_on - FILE_DAYS)
             return true;
     return false;
-}
-
-/* It is pending, has facts that are not posted yet, or is paid while this debt's share is held. */
-bool tl_debit_portal_pays(struct tl_debiting *d, const struct tl_cell *case_id)
-{
-    return tl_db_has(d->db, "card_share") &&
-           tl_db_number(
-               d->db,
-               "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout WHERE"
-               " s.case_id = ? AND (c.state = 1 OR (c.state = 0 AND c.due <> c.done) OR"
-               " (c.paid_minor > 0 AND c.again_s > 0 AND NOT EXISTS (SELECT 1 FROM card_entry e"
-               " WHERE e.checkout = c.id AND e.place = s.place)))",
-               case_id, 1, 0) > 0;
 }

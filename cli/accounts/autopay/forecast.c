@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "book/policies.h"
 #include "records/labels.h"
+#include "records/on_way.h"
 
 #include "tl/law.h"
 #include "tl/return_codes.h"
@@ -484,9 +485,10 @@ static void forecast_case(struct forecasting *f)
     f->stop = f->authority.ours ? stop_of(f) : "the debtor authorized another member";
     if (f->stop == NULL && tl_json_get(f->in_doubt, hex) != NULL)
         f->stop = "a return that may be this debtor's waits in the bank inbox";
-    if (f->stop == NULL && tl_debit_portal_pays(f->d, &id))
+    if (f->stop == NULL &&
+        tl_on_way_minor(f->d->records, &c->id, TL_ON_WAY_CARDS & ~TL_ON_WAY(PAGE)) > 0)
         f->stop = "a payment on the portal is on its way";
-    f->waiting_minor = tl_debit_receipts_wait(f->d, &id);
+    f->waiting_minor = tl_on_way_minor(f->d->records, &c->id, TL_ON_WAY(RECEIPT));
     f->rows = tl_debits_where(f->d, "case_id = ?", &id, 1);
     f->parts = tl_installments_of(f->d->book, c);
     take_rows(f);

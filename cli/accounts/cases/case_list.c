@@ -4,6 +4,7 @@
 #include "base/currency.h"
 #include "base/date_read.h"
 #include "base/today.h"
+#include "book/receivables.h"
 #include "db/db_json.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
@@ -26,6 +27,7 @@ static const struct tl_column columns[] = {
     TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
     TL_COLUMN("strategy", "strategy", TEXT, .in = TL_IN_DATA),
     TL_COLUMN("customer", "customer", TEXT, .personal = true),
+    TL_COLUMN("written_off_minor", "written off", MONEY, .in = TL_IN_DATA),
     TL_COLUMN_END};
 static const struct tl_column end_columns[] = {TL_COLUMN("next", "next page", TEXT), TL_COLUMN_END};
 const struct tl_shape tl_case_list_shape = {
@@ -36,6 +38,7 @@ const struct tl_shape tl_case_list_shape = {
 
 struct listing {
     const struct tl_case_list_request *request;
+    struct tl_casebook *book;
     bool by_days;
     int32_t today;
     int64_t lag; /* from the last closed day, to which the database counts, to today */
@@ -184,12 +187,37 @@ static void plan(struct listing *l, const struct tl_case_list_request *r)
         filter(l, " LIMIT ?", tl_cell_int((int64_t)r->limit + 1));
 }
 
+static void add_written_off(struct tl_casebook *book, struct tl_json *row)
+{
+    const int64_t minor = tl_json_has_str(row, "stage", "paid")
+                              ? tl_receivable_written_off(book, tl_json_get_str(row, "case"))
+                              : 0;
+
+    if (minor > 0)
+        tl_json_set_int(row, "written_off_minor", minor);
+}
+
+void tl_case_list_add_written_off(struct tl_workspace *ws, const struct tl_json *rows)
+{
+    struct tl_casebook *book;
+
+    if (tl_json_count(rows) == 0 || tl_workspace_book(ws, &book, &(struct tl_why){0}) != TL_OK)
+        return;
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
+
+        add_written_off(book, row);
+        tl_json_free(row);
+    }
+}
+
 static struct tl_json *row_of_today(const struct listing *l, const struct tl_db_row *row)
 {
     enum { OWED = 1, DAYS = 2, DUE = 6 };
     struct tl_json *json = tl_db_json(row);
     int32_t due_on;
 
+    add_written_off(l->book, json);
     if (row->cell[DAYS].number > 0)
         tl_json_set_int(json, "days_past_due", row->cell[DAYS].number + l->lag);
     else if (row->cell[OWED].number > 0 && tl_date_parse(row->cell[DUE].bytes, &due_on) &&
@@ -221,6 +249,7 @@ enum tl_status tl_case_list(struct tl_workspace *ws, const struct tl_case_list_r
     l.status = tl_workspace_book(ws, &book, why);
     if (l.status != TL_OK)
         return l.status;
+    l.book = book;
     l.today = tl_today();
     l.lag = tl_casebook_lag(book);
     plan(&l, request);

@@ -29,6 +29,7 @@ static const struct {
     {"DUE_DATE", "The due date changes"},
     {"PAYMENT", "A payment is received"},
     {"POSTDATED", "A postdated payment is taken"},
+    {"PAYMENT_STARTED", "A payment is on its way, or no longer"},
     {"PAYMENT_SHARE", "A share of a payment is received"},
     {"ALLOCATION", "The payment is applied"},
     {"PAYMENT_REVERSAL", "A payment is taken back"},

@@ -1,4 +1,5 @@
 /* A customer's one name and address, from the vault. */
+#include "details.h"
 #include "find.h"
 
 #include "base/mem.h"
@@ -55,6 +56,33 @@ static void set_person(struct tl_json *row, const struct tl_work_person *p)
     tl_wipe(city, sizeof city);
 }
 
+#define TAKE(MEMBER, FIELD)                                                                        \
+    (void)snprintf(person->MEMBER, sizeof person->MEMBER, "%s", tl_draft_text(&d, FIELD))
+
+/* A paid invoice keeps the details that it had last. */
+static void catch_up(struct tl_records *records, const struct tl_id *id,
+                     struct tl_work_person *person)
+{
+    struct tl_customer_copy copy;
+    struct tl_customer_draft d;
+
+    if (!tl_customer_tables_exist(records))
+        return;
+    copy = tl_customer_copy_of(records, id);
+    tl_draft_open(&d, records, &copy.customer);
+    if (copy.state == TL_COPY_KNOWN && d.record.stored && copy.revision < d.record.revision) {
+        TAKE(name, "name");
+        TAKE(street, "street");
+        TAKE(city, "city");
+        TAKE(state, "state");
+        TAKE(postcode, "zip");
+        TAKE(country, "country");
+        TAKE(phone, "phone");
+        TAKE(email, "email");
+    }
+    tl_draft_fini(&d);
+}
+
 /* The first party's cases, then those that a link brought. */
 static enum tl_status put_in_order(struct tl_workspace *ws, const struct tl_customer *customer,
                                    const struct tl_case **order, struct tl_why *why)
@@ -91,6 +119,8 @@ enum tl_status tl_customer_address(struct tl_workspace *ws, struct tl_casebook *
          status == TL_OK && i < customer->count && i < TRIES && person[0].street[0] == '\0'; i++) {
         cause = (struct tl_why){0};
         status = tl_work_person_read(&person[1], book->client, &order[i]->id, purpose, &cause);
+        if (status == TL_OK)
+            catch_up(&ws->records, &order[i]->id, &person[1]);
         if (status == TL_OK && (!found || person[1].street[0] != '\0'))
             person[0] = person[1];
         found = found || status == TL_OK;

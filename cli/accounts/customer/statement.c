@@ -6,11 +6,13 @@
 #include "base/mem.h"
 #include "base/pay_reference.h"
 #include "base/tell.h"
+#include "book/posting.h"
 #include "report/aged.h"
 #include "report/report.h"
 #include "result/emit.h"
 #include "show/next_words.h"
-#include "workspace/inside.h"
+#include "vault/invoice_fields.h"
+#include "workspace/creditor.h"
 
 #include <string.h>
 
@@ -31,7 +33,10 @@ static const struct tl_column lines[] = {
     TL_COLUMN("balance_minor", "balance", MONEY, .rank = 3),
     TL_COLUMN_END};
 static const struct tl_column items[] = {
-    TL_ITEM_COLUMNS, TL_COLUMN("net_minor", "balance", MONEY, .rank = 2), TL_COLUMN_END};
+    TL_ITEM_COLUMNS, TL_COLUMN("net_minor", "balance", MONEY, .rank = 2),
+    TL_COLUMN("po_number", "PO number", TEXT, .in = TL_IN_JSON, .personal = true),
+    TL_COLUMN("description", "description", TEXT, .in = TL_IN_JSON, .personal = true),
+    TL_COLUMN_END};
 static const struct tl_column aging[] = {TL_CURRENCY_COLUMN, TL_AGED_COLUMNS, TL_COLUMN_END};
 
 enum { HEAD, LINES, ITEMS, AGING, SECTIONS };
@@ -49,7 +54,10 @@ const char *tl_posting_words(const char *kind, int64_t amount)
         {"invoice", "Invoice", "Invoice"},
         {"payment", "Payment reversed", "Payment"},
         {"returned_payment", "Returned payment", "Payment"},
+        {"refunded_payment", "Refund", "Refund reversed"},
         {"credit_note", "Credit note", "Credit note"},
+        {"write_off", "Write-off reversed", "Written off"},
+        {"recovery", "Write-off reversed", "Written off"},
         {"credit_applied", "Credit moved", "Credit applied"},
         {"unexplained", "Adjustment", "Payment or credit"},
         {"refund", "Refund", "Refund reversed"},
@@ -135,7 +143,8 @@ static bool add_posting(void *host, const struct tl_db_row *found)
 /* What cancels out was a mistake, or was explained later; the customer does not see it. */
 #define POSTINGS(OF)                                                                               \
     "SELECT p.kind, p.day, CAST(sum(p.amount_minor) AS BIGINT), coalesce(n.number, c.case_id),"    \
-    " p.ref" OF " AND c.currency = ? AND p.day BETWEEN ? AND ? GROUP BY p.day, c.case_id,"         \
+    " nullif(p.ref, '" TL_POSTING_FORGIVEN "')" OF                                                 \
+    " AND c.currency = ? AND p.day BETWEEN ? AND ? GROUP BY p.day, c.case_id,"                     \
     " n.number, p.kind, p.ref HAVING sum(p.amount_minor) <> 0 ORDER BY p.day, min(p.leaf)"
 #define SPAN(OF) "SELECT min(p.day), max(p.day)" OF " AND p.amount_minor <> 0"
 
@@ -280,6 +289,25 @@ static void set_reference(struct tl_json *top, const struct tl_customer *custome
     }
 }
 
+static struct tl_json *sender_of(struct tl_workspace *ws, const char *given)
+{
+    struct tl_records *records;
+    struct tl_json *name = given != NULL ? tl_json_str(given) : NULL;
+
+    if (name == NULL && tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK)
+        name = tl_own_name(ws);
+    return name != NULL ? name : tl_json_str(ws->key.member);
+}
+
+/* A consumer's statement says no more of a debt than its number. */
+static bool is_business(const struct tl_customer *customer)
+{
+    for (size_t i = 0; i < customer->count; i++)
+        if (customer->item[i].c.debt_class == TL_DEBT_CONSUMER)
+            return false;
+    return true;
+}
+
 static enum tl_status send(struct statement *s, const struct tl_customer_statement_request *request,
                            struct tl_sink *sink, struct tl_why *why)
 {
@@ -289,9 +317,7 @@ static enum tl_status send(struct statement *s, const struct tl_customer_stateme
     for (size_t i = LINES; i < SECTIONS; i++)
         s->take[i] = tl_json_array();
     choose_days(s, request);
-    tl_json_set_str(top, "sender",
-                    request->sender != NULL ? request->sender
-                                            : tl_client_config(s->book->client)->key->member);
+    tl_json_set(top, "sender", sender_of(s->ws, request->sender));
     tl_json_set_str(top, "customer", s->customer->number);
     tl_report_set_date(top, "since", s->since);
     tl_report_set_date(top, "until", s->until);
@@ -302,6 +328,10 @@ static enum tl_status send(struct statement *s, const struct tl_customer_stateme
         status = tl_customer_address(
             s->ws, s->book, s->customer,
             request->reader.purpose != NULL ? request->reader.purpose : "statement", top, why);
+    if (status == TL_OK && tl_json_get(top, "name") != NULL && is_business(s->customer))
+        status = tl_invoice_fields_read(
+            s->ws->client, s->take[ITEMS],
+            request->reader.purpose != NULL ? request->reader.purpose : "statement", why);
     if (status == TL_OK) {
         warn_of_holds(s);
         return tl_emit(sink, &s->shape.shape, s->take, why);

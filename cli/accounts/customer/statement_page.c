@@ -107,6 +107,10 @@ static void put_cells(FILE *to, const struct tl_section *section, const struct t
             continue;
         (void)fprintf(to, "<%s%s>", tag, tl_column_is_figure(c) ? " class=\"n\"" : style);
         put_text(to, row != NULL ? tl_cell_words(room, section, c, row) : c->title);
+        if (strcmp(section->key, "open_items") == 0 && strcmp(c->key, "number") == 0) {
+            put_field(to, "<br><small>PO ", row, "po_number", "</small>");
+            put_field(to, "<br><small>", row, "description", "</small>");
+        }
         (void)fprintf(to, "</%s>", tag);
     }
     (void)fputs("</tr>\n", to);

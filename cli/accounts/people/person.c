@@ -1,6 +1,8 @@
 /* Reads a person from the vault, and says what tells one person from another. */
 #include "person.h"
 
+#include "contacts.h"
+
 #include "tl/hash.h"
 #include "tl/vault_record.h"
 
@@ -9,6 +11,7 @@
 #include "base/words.h"
 #include "client/requests.h"
 #include "import/own_data.h"
+#include "vault/invoice_fields.h"
 
 #include <stddef.h>
 #include <stdio.h>
@@ -35,7 +38,25 @@ static const struct {
     {FIELD(phone), {"phone", "telephone", "mobile", "cell"}},
     {FIELD(language), {"language", "preferred_language"}},
     {FIELD(email), {"email", "e_mail", "mail"}},
+    {FIELD(contact), {TL_FIELD_CONTACT_NAME}},
 };
+
+const char *tl_work_person_field_alias(const char *field, size_t index)
+{
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0] && index < 5; i++)
+        if (strcmp(field, fields[i].names[0]) == 0)
+            return fields[i].names[index];
+    return NULL;
+}
+
+const char *tl_work_person_field(const char *field)
+{
+    for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
+        for (size_t k = 0; k < 5 && fields[i].names[k] != NULL; k++)
+            if (tl_word_same(tl_bytes_str(field), tl_bytes_str(fields[i].names[k])))
+                return fields[i].names[0];
+    return field;
+}
 
 bool tl_work_person_has(const char *field)
 {
@@ -150,6 +171,35 @@ static void hash_name(struct tl_work_person *person)
     }
     tl_wipe(word, sizeof word);
     tl_wipe(plain, sizeof plain);
+}
+
+static struct tl_hash called_of(struct tl_bytes name)
+{
+    struct tl_work_person person = {.name = ""};
+    struct tl_hash called;
+
+    (void)take(person.name, sizeof person.name, name);
+    hash_name(&person);
+    called = person.called;
+    tl_wipe(person.name, sizeof person.name);
+    return called;
+}
+
+struct tl_hash tl_work_person_called(const char *name)
+{
+    return called_of(tl_bytes_str(name));
+}
+
+/* Accounting systems write a job as "Acme:Warehouse". */
+static struct tl_hash family_of(const struct tl_work_person *person, const struct values *data)
+{
+    const struct tl_bytes parent = value_of(data, TL_FIELD_PARENT_NAME);
+    const size_t len = strcspn(person->name, ":");
+
+    if (parent.len > 0)
+        return called_of(parent);
+    return len > 0 && person->name[len] == ':' ? called_of(tl_bytes(person->name, len))
+                                               : person->called;
 }
 
 /* As people in the United States write it.  A system's stand-in for "unknown" is none. */
@@ -288,6 +338,19 @@ static void take_values(struct tl_work_person *person, const struct values *data
         tl_wipe(last, sizeof last);
     }
     take_keys(person, data);
+    person->family = family_of(person, data);
+    person->more_contacts = value_of(data, TL_FIELD_CONTACTS).len > 0 ||
+                            strchr(person->email, '@') != strrchr(person->email, '@');
+}
+
+/* An import may have stored more, which must not keep a message from going out. */
+static void take_start(char *out, size_t cap, struct tl_bytes value)
+{
+    size_t len = value.len < cap ? value.len : cap - 1u;
+
+    while (len > 0 && len < value.len && (value.ptr[len] & 0xc0u) == 0x80u)
+        len--;
+    (void)take(out, cap, tl_bytes(value.ptr, len));
 }
 
 void tl_work_person_take(struct tl_work_person *person, const struct tl_personal *data)
@@ -302,6 +365,9 @@ void tl_work_person_take(struct tl_work_person *person, const struct tl_personal
         values.count++;
     }
     take_values(person, &values);
+    take_start(person->po_number, sizeof person->po_number, value_of(&values, TL_FIELD_PO_NUMBER));
+    take_start(person->description, sizeof person->description,
+               value_of(&values, TL_FIELD_DESCRIPTION));
     tl_wipe(values.field, values.count * sizeof values.field[0]); /* the salts */
 }
 

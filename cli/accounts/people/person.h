@@ -30,10 +30,15 @@ struct tl_work_person {
     char phone[80];
     char email[200];
     char language[40];
+    char contact[100];  /* the main contact's name, for the greeting */
+    bool more_contacts; /* the vault has others (contacts.h) */
     char original_creditor[200];
+    char po_number[65]; /* these two are the debt's own (vault/invoice_fields.h) */
+    char description[201];
     char joint[620];       /* the names of the other debtors (joint.h) */
     bool cut;              /* there was no room for all of a field */
     struct tl_hash called; /* of the name, however it is written; zero: none */
+    struct tl_hash family; /* likewise of the parent's name, for a job; else the same */
     struct tl_hash given;  /* of the given name */
     struct tl_identity identity;
     /* Hashes of the number, and of the name with the place, the email address and the phone number
@@ -50,6 +55,12 @@ TL_MUST_USE enum tl_status tl_work_person_read(struct tl_work_person *out, struc
 void tl_work_person_take(struct tl_work_person *person, const struct tl_personal *data);
 /* The field is one of those for a name or a way to reach the person. */
 bool tl_work_person_has(const char *field);
+/* The other names of a field such as "zip", from 1 on; NULL after the last. */
+const char *tl_work_person_field_alias(const char *field, size_t index);
+/* The name that tl_work_person_take prefers for such a field; else the field itself. */
+const char *tl_work_person_field(const char *field);
+/* `called` of a person with this name. */
+struct tl_hash tl_work_person_called(const char *name);
 /* tl_work_person_address hashes where a letter goes, however it is written, or else a mail. */
 void tl_work_person_address(struct tl_hash *out, const struct tl_work_person *person, bool mail);
 /* "en" or "es"; NULL: it is not known. */

@@ -20,7 +20,8 @@ struct tl_debt_of {
     bool consumer;
 };
 
-/* tl_person_marks writes the marks of a debt, at most TL_PERSON_MARKS, and returns how many. */
+/* tl_person_marks writes the marks of a debt, at most TL_PERSON_MARKS, and returns how many.  A
+ * business leaves room for one more. */
 #define TL_PERSON_MARKS (TL_PERSON_KEYS + 3u)
 size_t tl_person_marks(struct tl_mark_of *out, const struct tl_work_person *person,
                        const struct tl_debt_of *debt);

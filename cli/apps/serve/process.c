@@ -65,3 +65,10 @@ void tl_process_await_signal(void)
 
     (void)sigwait(&signals, &caught);
 }
+
+bool tl_process_signal_came(void)
+{
+    const sigset_t signals = last_signals();
+
+    return sigtimedwait(&signals, NULL, &(struct timespec){.tv_sec = 1}) > 0;
+}

@@ -1,6 +1,8 @@
 /* Edits by lines, where the parser says that a key stands. */
 #include "edit.h"
 
+#include "fields.h"
+
 #include "base/mem.h"
 #include "base/words.h"
 
@@ -25,6 +27,30 @@ void tl_fields_quote(FILE *to, const char *text)
             (void)fwrite(at, 1, (size_t)(rest.ptr - at), to);
     }
     (void)fputc('"', to);
+}
+
+/* NOLINTNEXTLINE(misc-no-recursion): as deep as the parser allows */
+static void flow_write(FILE *to, const struct tl_yaml_node *node)
+{
+    const bool map = node->kind == TL_YAML_MAP;
+
+    if (node->kind == TL_YAML_SCALAR) {
+        const char *text = node->text.len > 0 ? (const char *)node->text.ptr : "";
+
+        if (node->quoted || strpbrk(text, ",[]{}\n") != NULL)
+            tl_fields_quote(to, text);
+        else
+            (void)fputs(text, to);
+        return;
+    }
+    (void)fputc(map ? '{' : '[', to);
+    for (const struct tl_yaml_node *at = node->first; at != NULL; at = at->next) {
+        if (map)
+            (void)fprintf(to, "%.*s: ", (int)at->key.len, (const char *)at->key.ptr);
+        flow_write(to, at);
+        (void)fputs(at->next != NULL ? ", " : "", to);
+    }
+    (void)fputc(map ? '}' : ']', to);
 }
 
 /* ---- lines ---- */
@@ -123,16 +149,21 @@ static void cut(struct editing *e, const char *from, const char *end)
     e->kept = end;
 }
 
+static void value_write(FILE *to, const struct tl_fields_edit *entry)
+{
+    if (entry->bare)
+        (void)fputs(entry->value, to);
+    else
+        tl_fields_quote(to, entry->value);
+}
+
 static void entry_write(FILE *to, size_t indent, const struct tl_fields_edit *entry,
                         struct tl_bytes remark)
 {
     if (entry->value == NULL)
         return;
     (void)fprintf(to, "%*s%s: ", (int)indent, "", entry->key);
-    if (entry->bare)
-        (void)fputs(entry->value, to);
-    else
-        tl_fields_quote(to, entry->value);
+    value_write(to, entry);
     (void)fprintf(to, "%.*s\n", (int)remark.len, remark.len > 0 ? (const char *)remark.ptr : "");
 }
 
@@ -170,14 +201,11 @@ static void section_unfold(struct editing *e, const struct tl_yaml_node *map)
     cut(e, line_at(e->text, map->key_line), entry_end(e->text, map));
     (void)fprintf(e->to, "%s:\n", e->edit->section);
     for (const struct tl_yaml_node *at = map->first; at != NULL; at = at->next) {
-        char *key = tl_mem_copy((const char *)at->key.ptr, at->key.len);
-
-        if (strcmp(key, e->edit->key) != 0 && at->kind == TL_YAML_SCALAR)
-            entry_write(
-                e->to, 2,
-                &(struct tl_fields_edit){NULL, key, (const char *)at->text.ptr, !at->quoted},
-                TL_BYTES_NONE);
-        tl_mem_free(key);
+        if (tl_bytes_eq(at->key, tl_bytes_str(e->edit->key)))
+            continue;
+        (void)fprintf(e->to, "  %.*s: ", (int)at->key.len, (const char *)at->key.ptr);
+        flow_write(e->to, at);
+        (void)fputc('\n', e->to);
     }
     entry_write(e->to, 2, e->edit, TL_BYTES_NONE);
 }
@@ -185,7 +213,7 @@ static void section_unfold(struct editing *e, const struct tl_yaml_node *map)
 static const struct tl_yaml_node *map_of(const struct tl_yaml_node *root,
                                          const struct tl_fields_edit *edit)
 {
-    return edit->section != NULL ? tl_yaml_get(root, edit->section) : root;
+    return edit->section != NULL ? tl_fields_at(root, edit->section) : root;
 }
 
 static void change(struct editing *e, const struct tl_yaml_node *root)
@@ -197,7 +225,7 @@ static void change(struct editing *e, const struct tl_yaml_node *root)
         return;
     if (map == NULL)
         section_add(e);
-    else if (map != root && e->edit->value == NULL && map->count == 1)
+    else if (map != root && e->edit->value == NULL && node != NULL && map->count == 1)
         cut(e, line_at(e->text, map->key_line), entry_end(e->text, map));
     else if (map != root && (map->first == NULL || map->line == map->key_line))
         section_unfold(e, map);
@@ -230,18 +258,44 @@ static bool are_same(const struct tl_yaml_node *a, const struct tl_yaml_node *b,
     return a == b;
 }
 
-static bool only_that_differs(const struct tl_yaml_node *old, const struct tl_yaml_node *new,
+static bool says(const struct tl_yaml_node *node, const struct tl_fields_edit *edit)
+{
+    struct tl_why ignored = {0};
+    struct tl_yaml doc;
+    bool same;
+
+    if (node == NULL || edit->value == NULL)
+        return node == NULL && edit->value == NULL;
+    if (!edit->bare || node->kind == TL_YAML_SCALAR)
+        return tl_bytes_eq(node->text, tl_bytes_str(edit->value));
+    if (tl_yaml_parse(&doc, "value", tl_bytes_str(edit->value), &ignored) != TL_OK)
+        return false;
+    same = doc.root != NULL && are_same(doc.root->first, node->first, NULL);
+    tl_yaml_free(&doc);
+    return same;
+}
+
+static const struct tl_yaml_node *first_of(const struct tl_yaml_node *node)
+{
+    return node != NULL ? node->first : NULL;
+}
+
+static bool only_that_differs(const struct tl_yaml_node *was, const struct tl_yaml_node *is,
                               const struct tl_fields_edit *edit)
 {
-    const struct tl_yaml_node *was = map_of(old, edit);
-    const struct tl_yaml_node *is = map_of(new, edit);
-    const struct tl_yaml_node *node = is != NULL ? tl_yaml_get(is, edit->key) : NULL;
+    bool same = true;
 
-    if (edit->value == NULL ? node != NULL
-                            : node == NULL || !tl_bytes_eq(node->text, tl_bytes_str(edit->value)))
-        return false;
-    return (edit->section == NULL || are_same(old->first, new->first, edit->section)) &&
-           are_same(was != NULL ? was->first : NULL, is != NULL ? is->first : NULL, edit->key);
+    for (const char *at = edit->section != NULL ? edit->section : ""; *at != '\0' && same;) {
+        char *name = tl_mem_copy(at, strcspn(at, "."));
+
+        same = are_same(first_of(was), first_of(is), name);
+        was = tl_fields_at(was, name);
+        is = tl_fields_at(is, name);
+        at += strlen(name) + (at[strlen(name)] == '.');
+        tl_mem_free(name);
+    }
+    return same && says(tl_fields_at(is, edit->key), edit) &&
+           are_same(first_of(was), first_of(is), edit->key);
 }
 
 static bool is_sound(const char *text, const struct tl_yaml_node *old,
@@ -268,7 +322,7 @@ static bool has_plain_line_ends(const char *text)
            strstr(text, "\xe2\x80\xa9") == NULL;
 }
 
-enum tl_status tl_fields_edit(char **text, const struct tl_fields_edit *edit, struct tl_why *why)
+static enum tl_status lines_edit(char **text, const struct tl_fields_edit *edit, struct tl_why *why)
 {
     struct editing e = {edit, *text, *text, NULL};
     const struct tl_yaml_node *map;
@@ -303,4 +357,63 @@ enum tl_status tl_fields_edit(char **text, const struct tl_fields_edit *edit, st
                               "cannot write '%s' into the settings: it must be UTF-8 text, and the "
                               "file must have one key on each line",
                               edit->key);
+}
+
+/* ---- a section within a section ---- */
+
+/* The caller's text (free) of the map in braces, after the edit.  NULL: it has no key left. */
+static char *braces_of(const struct tl_yaml_node *map, const struct tl_fields_edit *edit)
+{
+    const char *before = "{";
+    char *text = NULL;
+    size_t len = 0;
+    FILE *to = open_memstream(&text, &len);
+
+    if (to == NULL)
+        tl_mem_out();
+    for (const struct tl_yaml_node *at = first_of(map); at != NULL; at = at->next) {
+        if (tl_bytes_eq(at->key, tl_bytes_str(edit->key)))
+            continue;
+        (void)fprintf(to, "%s%.*s: ", before, (int)at->key.len, (const char *)at->key.ptr);
+        flow_write(to, at);
+        before = ", ";
+    }
+    if (edit->value != NULL) {
+        (void)fprintf(to, "%s%s: ", before, edit->key);
+        value_write(to, edit);
+    }
+    if (fputc('}', to) < 0 || fclose(to) != 0)
+        tl_mem_out();
+    if (len > 1)
+        return text;
+    free(text);
+    return NULL;
+}
+
+/* One that is new or in braces is written whole, as a value of the section around it. */
+enum tl_status tl_fields_edit(char **text, const struct tl_fields_edit *edit, struct tl_why *why)
+{
+    const char *dot = edit->section != NULL ? strrchr(edit->section, '.') : NULL;
+    const struct tl_yaml_node *map;
+    struct tl_yaml doc;
+    char *outer;
+    char *braces;
+    bool whole;
+    enum tl_status status;
+
+    if (dot == NULL)
+        return lines_edit(text, edit, why);
+    status = tl_yaml_parse(&doc, "settings", tl_bytes_str(*text), why);
+    if (status != TL_OK)
+        return status;
+    map = tl_fields_at(doc.root, edit->section);
+    whole = map == NULL || (map->kind == TL_YAML_MAP && map->line == map->key_line);
+    braces = whole ? braces_of(map, edit) : NULL;
+    tl_yaml_free(&doc);
+    outer = tl_mem_copy(edit->section, (size_t)(dot - edit->section));
+    status = lines_edit(text, whole ? &(struct tl_fields_edit){outer, dot + 1, braces, true} : edit,
+                        why);
+    tl_mem_free(outer);
+    free(braces);
+    return status;
 }

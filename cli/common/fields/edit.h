@@ -9,10 +9,10 @@
 #include <stdio.h>
 
 struct tl_fields_edit {
-    const char *section; /* NULL: the key is at the top */
+    const char *section; /* such as run.backup; NULL: the key is at the top */
     const char *key;
     const char *value; /* NULL removes the key, and then a section that is empty */
-    bool bare;         /* it is a word such as true, and gets no quotes */
+    bool bare;         /* it is YAML already, such as true or [a, b] */
 };
 
 /* tl_fields_edit replaces *text (tl_mem_free), whose lines end with \n.  A new key takes the place

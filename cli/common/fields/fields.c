@@ -78,6 +78,19 @@ static const struct tl_yaml_node *find(const struct tl_fields *fields,
     return fields->status == TL_OK && map != NULL ? tl_yaml_get(map, key) : NULL;
 }
 
+const struct tl_yaml_node *tl_fields_at(const struct tl_yaml_node *root, const char *path)
+{
+    while (root != NULL && *path != '\0') {
+        const struct tl_bytes key = tl_bytes(path, strcspn(path, "."));
+
+        root = root->kind == TL_YAML_MAP ? root->first : NULL;
+        while (root != NULL && !tl_bytes_eq(root->key, key))
+            root = root->next;
+        path += key.len + (path[key.len] == '.');
+    }
+    return root;
+}
+
 void tl_fields_need(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key)
 {
     const struct tl_yaml_node *node;

@@ -84,6 +84,7 @@ struct reading {
     size_t cell_style;
     char kind[KIND_MAX];
     bool in_value;
+    bool has_value; /* it may be empty */
     bool formula;
     bool in_formula;
     char formula_text[32]; /* its beginning */
@@ -149,7 +150,7 @@ static void cell_begin(struct reading *r, const char *const *attributes)
     r->kind[0] = '\0';
     if (kind != NULL && strlen(kind) < KIND_MAX)
         (void)memcpy(r->kind, kind, strlen(kind) + 1u);
-    r->formula = false;
+    r->formula = r->has_value = false;
     r->formula_text[0] = '\0';
     r->value_at = r->len;
 }
@@ -250,7 +251,8 @@ static void cell_end(struct reading *r)
         value_settle(r);
     text_unescape(r);
     r->xml->status = expansion_check(r);
-    if (r->formula && r->len == r->value_at && !is_kind(r, "str"))
+    /* Only a formula that gives a text can have an empty result. */
+    if (r->formula && r->len == r->value_at && !(is_kind(r, "str") && r->has_value))
         r->fault = "a formula has no value: open the workbook, save it and try again";
     if (r->len == r->value_at)
         return;
@@ -301,7 +303,7 @@ static void on_open(void *context, const char *name, const char *const *attribut
     else if (strcmp(name, "f") == 0)
         r->formula = r->in_formula = true;
     else if (strcmp(name, "v") == 0 || strcmp(name, "t") == 0)
-        r->in_value = true;
+        r->in_value = r->has_value = true;
 }
 
 static void on_close(void *context, const char *name)

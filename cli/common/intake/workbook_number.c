@@ -56,6 +56,10 @@ static int field_write(char *out, size_t cap, const char *format, const char day
         return snprintf(out, cap, "%.3s", months + 3 * (month - 1));
     case 'H':
         return snprintf(out, cap, "%02d", (int)(second / 3600));
+    case 'I':
+        return snprintf(out, cap, "%02d", (int)((second / 3600 + 11) % 12 + 1));
+    case 'p':
+        return snprintf(out, cap, second < DAY_S / 2 ? "AM" : "PM");
     case 'M':
         return snprintf(out, cap, "%02d", (int)(second / 60 % 60));
     case 'S':
@@ -72,6 +76,7 @@ static int field_write(char *out, size_t cap, const char *format, const char day
 static void date_write(char out[TL_BOOK_NUMBER_MAX], const char *format,
                        const char day[TL_DATE_TEXT], int32_t second)
 {
+    const bool halves = strstr(format, "%p") != NULL;
     size_t at = 0;
 
     out[0] = '\0';
@@ -84,7 +89,8 @@ static void date_write(char out[TL_BOOK_NUMBER_MAX], const char *format,
         format += format[1] == '-' ? 2 : 1;
         if (*format == '\0')
             return;
-        at += (size_t)field_write(out + at, TL_BOOK_NUMBER_MAX - at, format, day, second);
+        at += (size_t)field_write(out + at, TL_BOOK_NUMBER_MAX - at,
+                                  halves && *format == 'H' ? "I" : format, day, second);
     }
 }
 

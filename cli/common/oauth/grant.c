@@ -105,6 +105,18 @@ static int64_t lifetime_s(const struct tl_json *answer)
     return seconds < 0 ? 0 : seconds > LONGEST_S ? LONGEST_S : seconds;
 }
 
+/* Google states an end for an application that is in testing, and for access that a person limited.
+ */
+static void end_take(const struct tl_json *answer, struct tl_json *tokens)
+{
+    const int64_t seconds = tl_json_get_int(answer, "refresh_token_expires_in");
+
+    if (seconds > 0 && seconds <= INT32_MAX)
+        tl_json_set_int(tokens, "ends_s", tl_now_s() + seconds);
+    else if (tl_json_get(answer, "refresh_token") != NULL)
+        tl_json_set_int(tokens, "ends_s", 0);
+}
+
 static enum tl_status answer_take(const struct tl_http_response *response, struct tl_json *tokens,
                                   struct tl_why *why)
 {
@@ -117,6 +129,7 @@ static enum tl_status answer_take(const struct tl_http_response *response, struc
         (type == NULL || strcasecmp(type, "bearer") == 0)) {
         tl_json_set_str(tokens, "access", tl_json_get_str(answer, "access_token"));
         tl_json_set_int(tokens, "expires_s", tl_now_s() + lifetime_s(answer));
+        end_take(answer, tokens);
         if (is_token(tl_json_get_str(answer, "refresh_token")))
             tl_json_set_str(tokens, "refresh", tl_json_get_str(answer, "refresh_token"));
     } else {

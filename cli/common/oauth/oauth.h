@@ -43,6 +43,8 @@ TL_MUST_USE enum tl_status tl_oauth_finish(const struct tl_oauth_app *app, const
 
 /* Whether there are tokens that the server has not called invalid.  It asks no server. */
 bool tl_oauth_is_signed_in(const struct tl_oauth_app *app);
+/* When the server said that the sign-in ends, as Unix time; 0: it did not say. */
+int64_t tl_oauth_ends_s(const struct tl_oauth_app *app);
 /* tl_oauth_token gives an access token.  It gets a new one first if under five minutes remain, or
  * if the stored one is `refused` (optional).  What it gives is on the disk, with its refresh token.
  * Wipe *out and free it with tl_mem_free. */

@@ -19,6 +19,17 @@ bool tl_oauth_is_signed_in(const struct tl_oauth_app *app)
     return signed_in;
 }
 
+int64_t tl_oauth_ends_s(const struct tl_oauth_app *app)
+{
+    struct tl_json *tokens = NULL;
+    const int64_t ends_s = tl_oauth_load(app, TL_OAUTH_TOKENS, &tokens, NULL) == TL_OK
+                               ? tl_json_get_int(tokens, "ends_s")
+                               : 0;
+
+    tl_json_free(tokens);
+    return ends_s;
+}
+
 static bool is_usable(const struct tl_json *tokens, const char *refused)
 {
     return !tl_json_get_bool(tokens, "ended") &&

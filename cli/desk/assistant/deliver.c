@@ -10,6 +10,7 @@
 #include "debtor/links.h"
 #include "messages/faults.h"
 #include "result/emit.h"
+#include "work/contacts.h"
 #include "workspace/inside.h"
 
 #include "tl/file.h"
@@ -99,7 +100,7 @@ static enum tl_status check_leave(struct delivery *d, struct tl_why *why)
 {
     struct tl_pass *p = d->p;
     const enum tl_way way = d->message.way;
-    const struct tl_delay hours = tl_timing_hours(p, d->due, way, tl_now_s());
+    const struct tl_delay hours = tl_timing_clock(p, d->due, way, tl_now_s());
     struct tl_permission permission;
     enum tl_status status;
 
@@ -142,6 +143,8 @@ static enum tl_status find_address(struct delivery *d, struct tl_why *why)
         drop(d, "the vault does not have the customer");
         return TL_OK;
     }
+    if (status == TL_OK)
+        status = tl_outgoing_find_contact(d->o, d->due, &d->reply.address, &d->person, why);
     if (status != TL_OK)
         return status;
     if (!tl_message_address(d->to, &d->person, d->due, m->way))
@@ -192,6 +195,8 @@ static struct tl_json *facts_of(struct delivery *d)
     tl_json_set_str(facts, "channel", tl_ways[d->message.way].word);
     tl_json_set_str(facts, "step", d->message.step);
     tl_json_set_str(facts, "name", d->person.name);
+    if (d->due->business && d->person.contact[0] != '\0')
+        tl_json_set_str(facts, "contact", d->person.contact);
     tl_json_set(facts, "collector", tl_json_bool(d->due->collector && d->due->consumer));
     tl_json_set(facts, "thread", tl_json_keep(tl_json_get(d->reply.words, "thread")));
     set_subject(d, facts);

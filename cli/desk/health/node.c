@@ -12,9 +12,12 @@ struct tl_node_health tl_node_health(struct tl_workspace *ws)
     struct tl_why ignored = {0};
     struct tl_list members;
     struct tl_peer peer;
+    enum tl_status status = tl_workspace_reach(ws, &ignored);
 
-    if (tl_workspace_reach(ws, &ignored) != TL_OK ||
-        tl_ask_status(ws->client, &node.status, &ignored) != TL_OK)
+    if (status == TL_OK)
+        status = tl_ask_status(ws->client, &node.status, &ignored);
+    node.late = status == TL_ERR_TIMEOUT || status == TL_ERR_FULL;
+    if (status != TL_OK)
         return node;
     node.up = true;
     node.quorum = tl_names(ws->client)->quorum;
@@ -38,6 +41,7 @@ static uint64_t counter_of(const struct tl_node_health *node, const char *name)
 void tl_node_checks(const struct tl_node_health *node, struct tl_health *health)
 {
     health->members = node->up ? (uint32_t)node->status.members.count : 0;
+    health->late = node->late;
     health->members_up = node->reachable;
     health->passed[TL_HEALTH_NODE] = node->up;
     health->passed[TL_HEALTH_QUORUM] = node->up && node->reachable >= node->quorum;

@@ -12,7 +12,7 @@
 
 static const struct tl_column node_columns[] = {
     TL_COLUMN("member", "member", MEMBER), TL_COLUMN("ledger", "ledger", TEXT),
-    /* up, down, no_quorum, stopped or behind */
+    /* up, down, slow, no_quorum, stopped or behind */
     TL_COLUMN("state", "state", WORD), TL_COLUMN("cause", "cause", TEXT),
     TL_COLUMN("version", "version", TEXT), TL_COLUMN("height", "height", NUMBER),
     TL_COLUMN("records", "records", NUMBER), TL_COLUMN("closed_on", "days are closed until", DATE),
@@ -139,7 +139,7 @@ enum tl_status tl_node_overview(struct tl_workspace *ws, struct tl_sink *sink, s
     take[1] = tl_json_array();
     tl_json_set_str(take[0], "member", ws->key.member);
     tl_json_set(take[0], "ledger", tl_json_text(ws->genesis.genesis.name));
-    tl_json_set_str(take[0], "state", "down");
+    tl_json_set_str(take[0], "state", node.late ? "slow" : "down");
     if (node.up) {
         describe(take[0], &node);
         add_members(take, ws, node.status.members);

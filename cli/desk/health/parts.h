@@ -9,6 +9,7 @@
 /* `status` borrows from the client until its next request. */
 struct tl_node_health {
     bool up;
+    bool late; /* it is not up, but something listens at its address */
     uint32_t quorum;
     uint32_t reachable;
     struct tl_node_status status;

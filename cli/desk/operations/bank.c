@@ -49,9 +49,17 @@ static const struct tl_param assign_params[] = {
     ENTRY_PARAM,
     TL_PARAM("candidate", "its place in the inbox's row, from 1", NUMBER, .min = 1, .max = 3),
     TL_PARAM("targets", "instead of a candidate", LIST, .element = &target, .max = TARGETS_MAX),
+    TL_PARAM("fee_minor", "what a bank kept, in the entry's currency; the debts fall by it too",
+             AMOUNT, .min = 1, .max = TL_AMOUNT_MINOR_MAX, .field = "fee"),
+    TL_PARAM("rate", "what one unit of the entry is worth in the debts' currency, such as 1.0842",
+             TEXT, .max = 24),
+    TL_PARAM("currency", "of the targets' debts and amounts, if not the entry's", TEXT, .max = 3),
     TL_PARAM("rest_aside", "set aside what the targets do not take", FLAG),
     TL_PARAM("in_list", "whether a list of open items has shown it; needed if one may have", FLAG,
              .field = "listed"),
+    TL_PARAM("same_as", "recorded payments that it holds, with commas between them", TEXT,
+             .max = 4000),
+    TL_PARAM("again", "the targets get new money, although a recorded payment fits", FLAG),
     TL_PARAM("once", "do not remember the payer", FLAG),
     TL_PARAM("payer", "words of the entry to remember; default: the payer's name", TEXT),
     TL_PURPOSE_PARAM(true),
@@ -61,6 +69,7 @@ static enum tl_status assign(struct tl_workspace *ws, const struct tl_arguments 
                              struct tl_sink *sink, struct tl_why *why)
 {
     struct tl_bank_target targets[TARGETS_MAX];
+    const char *fee = tl_in_text(in, "fee_minor");
     const enum tl_pay_listed listed =
         tl_in_flag(in, "in_list") ? TL_PAY_LISTED_YES : TL_PAY_LISTED_NO;
     const struct tl_bank_assign_request request = {
@@ -68,8 +77,13 @@ static enum tl_status assign(struct tl_workspace *ws, const struct tl_arguments 
         .candidate = (uint32_t)tl_in_number(in, "candidate"),
         .targets = targets,
         .target_count = tl_json_count(tl_in(in, "targets")),
+        .fee = {fee, fee == NULL ? tl_in_number(in, "fee_minor") : 0},
+        .rate = tl_in_text(in, "rate"),
+        .currency = tl_in_text(in, "currency"),
         .rest_aside = tl_in_flag(in, "rest_aside"),
         .listed = tl_in(in, "in_list") != NULL ? listed : TL_PAY_LISTED_UNKNOWN,
+        .same_as = tl_in_text(in, "same_as"),
+        .again = tl_in_flag(in, "again"),
         .once = tl_in_flag(in, "once"),
         .payer = tl_in_text(in, "payer")};
 

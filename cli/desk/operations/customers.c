@@ -5,8 +5,8 @@
 #include "people/person.h"
 #include "workspace/inside.h"
 
+#include "tl/customer_records.h"
 #include "tl/customers.h"
-#include "tl/personal.h"
 
 #define NAMED "With a `purpose` the result has the name and address, which needs the right `vault`."
 
@@ -107,7 +107,7 @@ static enum tl_status update(struct tl_workspace *ws, const struct tl_arguments 
 {
     const struct tl_personal_put_request request = {
         .case_name = tl_in_case(in), .object = tl_in(in, "fields"), .add = true};
-    const enum tl_status status = tl_personal_put(ws, &request, sink, why);
+    const enum tl_status status = tl_customer_person_put(ws, &request, sink, why);
 
     if (status == TL_OK)
         tl_json_each(request.object, warn_of_field, ws);
@@ -117,7 +117,8 @@ static enum tl_status update(struct tl_workspace *ws, const struct tl_arguments 
 const struct tl_operation tl_op_person_update = {
     .name = "update_person",
     .summary = "Change personal data of a case, and keep its other fields",
-    .about = "It changes this case alone. Repeat it for the customer's other open cases.",
+    .about = "A name, address, email, phone or language also changes the customer's record, and so "
+             "its open, later and reopened cases.",
     .params = update_params,
     .needs = TL_MAY_SUBMIT | TL_MAY_VAULT,
     .writes = true,

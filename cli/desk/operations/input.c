@@ -120,6 +120,7 @@ struct tl_target tl_in_target(const struct tl_arguments *in)
                                .on = tl_in_day(in, "date"),
                                .ref = tl_in_text(in, "ref"),
                                .not_personal = tl_in_flag(in, "not_personal"),
+                               .by_program = in->by_program,
                                .doubts = in->doubts};
 
     if (!target.on.given && in->operation->writes)

@@ -2,7 +2,9 @@
 #include "input.h"
 
 #include "tl/agency.h"
+#include "tl/bank.h"
 #include "tl/entry.h"
+#include "tl/write_off.h"
 
 #define INVOICES_MAX 100
 
@@ -32,7 +34,9 @@ static const struct tl_param pay_params[] = {
     TL_PARAM("method", "how it was paid; default: other", WORD, .words = &tl_pay_method_names),
     TL_ENTRY_PARAMS,
     LISTED_PARAM,
-    AGAIN_PARAM,
+    TL_PARAM("same_as", "the recorded payment that it is; several have commas between them", TEXT),
+    TL_PARAM("again", "it is another payment than those that are recorded", FLAG,
+             .field = "paid_before"),
     TL_PARAM_END};
 
 static enum tl_status pay(struct tl_workspace *ws, const struct tl_arguments *in,
@@ -42,15 +46,28 @@ static enum tl_status pay(struct tl_workspace *ws, const struct tl_arguments *in
                                            .amount = tl_in_amount(in),
                                            .method = tl_in_word(in, "method"),
                                            .listed = listed(in),
-                                           .again = again(in)};
+                                           .again = tl_in_flag(in, "again"),
+                                           .same_as = tl_in_text(in, "same_as"),
+                                           .candidates = in->candidates};
+    const enum tl_status status = tl_pay(ws, &request, sink, why);
 
-    return tl_pay(ws, &request, sink, why);
+    if (status == TL_OK)
+        tl_bank_follow_payment(ws, &request);
+    return status;
 }
 
 const struct tl_operation tl_op_pay = {
     TL_ACTION("record_payment", pay, pay_params), .summary = "Record a payment",
     .about = "A customer's payment covers the next installment of a plan, then the oldest "
              "undisputed invoices. The rest becomes credit."};
+
+/* The bank's entry for a reversal or refund may wait in the inbox. */
+static enum tl_status followed(struct tl_workspace *ws, enum tl_status status)
+{
+    if (status == TL_OK)
+        tl_bank_follow_return(ws);
+    return status;
+}
 
 static const struct tl_param reverse_params[] = {
     TL_TARGET_PARAMS,
@@ -72,7 +89,7 @@ static enum tl_status reverse(struct tl_workspace *ws, const struct tl_arguments
 
     request.target.ref = tl_in_text(in, "payment");
     request.target.not_personal = true; /* it must be on the ledger already */
-    return tl_pay_reverse(ws, &request, sink, why);
+    return followed(ws, tl_pay_reverse(ws, &request, sink, why));
 }
 
 const struct tl_operation tl_op_pay_reverse = {
@@ -157,11 +174,53 @@ static enum tl_status refund(struct tl_workspace *ws, const struct tl_arguments 
     const struct tl_credit_use_request request = {
         .target = tl_in_target(in), .amount = tl_in_amount(in), .again = again(in)};
 
-    return tl_refund_credit(ws, &request, sink, why);
+    return followed(ws, tl_refund_credit(ws, &request, sink, why));
 }
 
 const struct tl_operation tl_op_refund = {TL_ACTION("record_refund", refund, refund_params),
                                           .summary = "Record that credit was paid out"};
+
+static const struct tl_param write_off_params[] = {
+    TL_CASE_PARAM,
+    TL_AMOUNT_PARAM("default: all that is owed, or what the list that closed it took off", false),
+    TL_ENTRY_PARAMS,
+    LISTED_PARAM,
+    AGAIN_PARAM,
+    TL_PARAM_END};
+
+static enum tl_status write_off(struct tl_workspace *ws, const struct tl_arguments *in,
+                                struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_write_off_request request = {.target = tl_in_target(in),
+                                                 .amount = tl_in_amount(in),
+                                                 .listed = listed(in),
+                                                 .again = tl_in_flag(in, "again")};
+
+    return tl_write_off(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_write_off = {
+    TL_ACTION("write_off_invoice", write_off, write_off_params),
+    .summary = "Write off an invoice, or a part of it",
+    .about = "The amount becomes a loss. Later money is a recovery."};
+
+static const struct tl_param write_off_undo_params[] = {
+    TL_CASE_PARAM,
+    TL_PARAM("write_off", "its reference; default: the last one", TEXT, .max = TL_EXT_REF_MAX),
+    TL_PARAM_END};
+
+static enum tl_status write_off_undo(struct tl_workspace *ws, const struct tl_arguments *in,
+                                     struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_write_off_undo_request request = {tl_in_target(in), tl_in_text(in, "write_off")};
+
+    request.target.not_personal = true; /* the reference is on the ledger already */
+    return tl_write_off_undo(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_write_off_undo = {
+    TL_ACTION("undo_write_off", write_off_undo, write_off_undo_params),
+    .summary = "Undo a write-off"};
 
 /* ---- terms ---- */
 

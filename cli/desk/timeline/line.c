@@ -35,6 +35,7 @@ const char *tl_stage_title(const char *stage)
                                             {"charged_off", "Charged off"},
                                             {"reactivated", "Reactivated"},
                                             {"paid", "Paid"},
+                                            {"written_off", "Written off"},
                                             {"settled", "Settled"},
                                             {"sold", "Sold"},
                                             {"discharged", "Discharged"},

@@ -7,6 +7,7 @@
 #include "book/waiting_reports.h"
 #include "db/db_json.h"
 #include "records/complaints.h"
+#include "records/on_way.h"
 
 #include "book/table.h"
 
@@ -46,6 +47,7 @@ static const char *const waits[][2] = {
     {"promise", "The customer promised to pay[ by {until_on}]."},
     {"plan", "A payment plan is running.[ It is checked on {until_on}.]"},
     {"settlement", "A settlement waits for payment[ until {until_on}]."},
+    {"payment_on_way", "Reminders and later steps wait for a payment."},
     {"deadline", "The demand's deadline has not passed.[ It is {until_on}.]"},
     {"agency_answer", "The agency has not answered the offer yet."},
     {"with_agency", "The agency is working the case."},
@@ -138,6 +140,27 @@ static void say_wait(const struct tl_timeline *t, struct tl_line *line, const st
                  next);
 }
 
+static void say_on_way(struct tl_timeline *t, struct tl_line *line)
+{
+    static const struct {
+        uint32_t kinds;
+        const char *words;
+    } parts[] = {
+        {TL_ON_WAY_SURE, " On its way: {amount_minor}."},
+        {TL_ON_WAY(PAGE), " A payment page for {amount_minor} is open."},
+        {TL_ON_WAY(RECEIPT), " In the bank inbox, perhaps for this debt: {amount_minor}."}};
+    struct tl_json *sum = tl_json_object();
+
+    for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++) {
+        const int64_t minor = tl_on_way_minor(&t->ws->records, &t->c.id, parts[i].kinds);
+
+        tl_json_set_int(sum, "amount_minor", minor);
+        if (minor > 0)
+            tl_line_fill(line, parts[i].words, sum);
+    }
+    tl_json_free(sum);
+}
+
 void tl_standing_next(struct tl_timeline *t, struct tl_json *row)
 {
     struct tl_json *rows =
@@ -160,6 +183,7 @@ void tl_standing_next(struct tl_timeline *t, struct tl_json *row)
     }
     tl_line_set(&line, row, "next_title");
     say_wait(t, &line, next);
+    say_on_way(t, &line);
     if (now != NULL)
         tl_line_fill(&line, "[ Due since {due_on}.][ The deadline is {deadline_on}.]", now);
     else if (step[0] != '\0' && !disputed)

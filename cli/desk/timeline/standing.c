@@ -34,6 +34,8 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("held", "your member holds it", FLAG),
     TL_COLUMN("currency", "currency", CURRENCY),
     TL_COLUMN("net_minor", "balance", MONEY),
+    TL_COLUMN("written_off_minor", "written off", MONEY),
+    TL_COLUMN("fee_minor", "fees owed", MONEY),
     TL_COLUMN("closed_on", "last closed day", DATE),
     TL_COLUMN("due_on", "due on", DATE),
     TL_COLUMN("days_past_due", "days past due", NUMBER),
@@ -52,10 +54,17 @@ static const struct tl_column case_columns[] = {
     TL_COLUMN("disputes", "open disputes", TREE),
     TL_COLUMN("agencies", "the ledger's agencies", TREE),
     TL_COLUMN_END};
-static const struct tl_column person_columns[] = {
-    PERSONAL("name", "name"),     PERSONAL("phone", "phone"),  PERSONAL("email", "email"),
-    PERSONAL("street", "street"), PERSONAL("street2", "unit"), PERSONAL("city", "city"),
-    PERSONAL("state", "state"),   PERSONAL("zip", "ZIP code"), TL_COLUMN_END};
+static const struct tl_column person_columns[] = {PERSONAL("name", "name"),
+                                                  PERSONAL("phone", "phone"),
+                                                  PERSONAL("email", "email"),
+                                                  PERSONAL("street", "street"),
+                                                  PERSONAL("street2", "unit"),
+                                                  PERSONAL("city", "city"),
+                                                  PERSONAL("state", "state"),
+                                                  PERSONAL("zip", "ZIP code"),
+                                                  PERSONAL("po_number", "PO number"),
+                                                  PERSONAL("description", "description"),
+                                                  TL_COLUMN_END};
 static const struct tl_column flag_columns[] = {TL_COLUMN("kind", "kind", WORD),
                                                 TL_COLUMN("key", "which", WORD),
                                                 TL_COLUMN("text", "what", TEXT), TL_COLUMN_END};
@@ -142,6 +151,10 @@ static void set_money(const struct tl_timeline *t, struct tl_json *row)
 
     tl_json_set_int(row, "currency", t->c.currency);
     tl_json_set_int(row, "net_minor", tl_case_net(&t->c) + accrued(t));
+    if (t->c.written_off_minor > 0 && !t->c.rest_forgiven)
+        tl_json_set_int(row, "written_off_minor", t->c.written_off_minor);
+    if (t->c.fee_minor > 0 && !tl_case_ended(&t->c))
+        tl_json_set_int(row, "fee_minor", t->c.fee_minor);
     tl_report_set_date(row, "closed_on", t->book->closed_on);
     tl_report_set_date(row, "due_on", t->c.due_on);
     if (!tl_case_ended(&t->c) &&
@@ -296,6 +309,8 @@ static enum tl_status add_person(struct tl_timeline *t, const struct tl_standing
     set_text(take[PERSON], "city", p.city);
     set_text(take[PERSON], "state", p.state);
     set_text(take[PERSON], "zip", p.postcode);
+    set_text(take[PERSON], "po_number", p.po_number);
+    set_text(take[PERSON], "description", p.description);
     if (status == TL_OK && !request->brief && !tl_case_ended(&t->c) && t->c.holder == t->self)
         status = tl_standing_channels(t, &p, take[CASE], take[CHANNELS], why);
     tl_wipe(&p, sizeof p);

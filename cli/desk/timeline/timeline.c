@@ -5,6 +5,7 @@
 #include "client/names.h"
 #include "client/requests.h"
 #include "db/db_json.h"
+#include "records/drafts.h"
 #include "show/show.h"
 #include "workspace/find_case.h"
 
@@ -342,6 +343,9 @@ void tl_event_explain(struct tl_timeline *t, struct tl_json *event)
     tl_json_free(shown);
     if (strcmp(tl_json_get_str(event, "kind"), "decision") == 0)
         explain_decision(t, event);
+    else if (tl_drafts_author(t->records, tl_json_get_str(event, "case"),
+                              tl_json_get_str(event, "ref"), &authorship.author))
+        name_key(t, event, &authorship.author);
     else if (tl_list_next(&receipt.authorship, &tl_authorship_record, &authorship))
         name_key(t, event, &authorship.author);
 }

@@ -4,6 +4,8 @@
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "base/today.h"
+#include "book/receivables.h"
+#include "db/db_json.h"
 #include "messages/journal.h"
 #include "records/register.h"
 #include "records/routine.h"
@@ -16,6 +18,9 @@
 
 #define ROUTINE_ROWS 3u
 #define LOOK_AHEAD   10u /* times the rows wanted, for items that are done by now */
+/* Items of a kind that are looked at for their customer: always, and to find enough customers. */
+#define ITEMS_MIN 200u
+#define ITEMS_MAX 2000u
 
 enum rank { SAFETY, PROTECTED, DEADLINE_NEAR, REPLY, DEADLINE, PROMISE, REVIEW, CALL };
 
@@ -35,8 +40,11 @@ static const struct {
 
 struct need {
     struct tl_json *row;
+    struct tl_json *customer; /* customer_of */
     enum rank rank;
     size_t place;
+    int64_t items; /* that the row stands for */
+    bool shown;
 };
 
 struct ranking {
@@ -56,9 +64,63 @@ static bool is_near(const struct tl_json *row)
            deadline <= tl_today() + TL_DEADLINE_NEAR_DAYS;
 }
 
+static bool take_row(void *out, const struct tl_db_row *row)
+{
+    *(struct tl_json **)out = tl_db_json(row);
+    return false;
+}
+
+/* The caller gets {owner, currency, customer, case_id}, or NULL if there is no such case. */
+static struct tl_json *customer_of(const struct ranking *r, const char *case_id)
+{
+    struct tl_json *customer = NULL;
+
+    tl_db_few(r->reading.book->db,
+              "SELECT c.owner, c.currency, n.customer, c.case_id FROM case_now c LEFT JOIN name n "
+              "ON n.case_id ="
+              " c.case_id WHERE c.case_id = ?",
+              (const struct tl_cell[]){tl_cell_text(case_id)}, 1,
+              &(struct tl_db_visitor){take_row, &customer});
+    return customer;
+}
+
+static bool is_same(const struct tl_json *a, const struct tl_json *b)
+{
+    const char *key = tl_json_get_chars(a, "customer") != NULL ? "customer" : "case_id";
+
+    return a != NULL && tl_json_has_str(b, key, tl_json_get_str(a, key)) &&
+           tl_json_has_str(b, "owner", tl_json_get_str(a, "owner"));
+}
+
+/* Among the needs from `from` up to `end`; NULL: there is none. */
+static struct need *need_of(const struct ranking *r, size_t from, size_t end,
+                            const struct tl_json *customer)
+{
+    for (size_t i = from; i < end; i++)
+        if (is_same(r->need[i].customer, customer))
+            return &r->need[i];
+    return NULL;
+}
+
+/* True: a need from `first` on is that customer's, and now stands for this item too. */
+static bool joins(struct ranking *r, size_t first, const char *case_id)
+{
+    struct tl_json *customer = customer_of(r, case_id);
+    struct need *need = need_of(r, first, r->count, customer);
+
+    tl_json_free(customer);
+    if (need != NULL)
+        need->items++;
+    return need != NULL;
+}
+
 static void add(struct ranking *r, const struct tl_json *row, enum rank rank)
 {
-    struct need need = {.row = tl_json_keep(row), .rank = rank, .place = r->count};
+    struct need need = {.row = tl_json_keep(row),
+                        .customer = customer_of(r, tl_json_get_str(row, "case")),
+                        .rank = rank,
+                        .place = r->count,
+                        .items = 1};
 
     if (is_near(row)) {
         need.rank = DEADLINE_NEAR;
@@ -86,16 +148,28 @@ static void add_kind(struct ranking *r, const struct tl_json *kind, enum rank ra
 {
     /* Routine work of one kind must not hide the next kind. */
     const uint64_t wanted = rank > DEADLINE && r->wanted > ROUTINE_ROWS ? ROUTINE_ROWS : r->wanted;
+    const size_t first = r->count;
+    uint64_t checked = 0;
 
-    r->reading.rows = tl_json_array();
     r->total += (int64_t)tl_items_count(kind);
-    for (uint64_t at = 0; at < tl_items_count(kind) && at < r->wanted * LOOK_AHEAD &&
-                          tl_json_count(r->reading.rows) < wanted;
-         at++)
-        r->total -= (int64_t)tl_survey_still_due(&r->reading, kind, at, 1);
-    for (size_t i = 0; i < tl_json_count(r->reading.rows); i++)
-        add(r, tl_json_at(r->reading.rows, i), rank);
-    tl_json_free(r->reading.rows);
+    for (uint64_t at = 0; at < tl_items_count(kind) && at < ITEMS_MAX; at++) {
+        const bool enough = r->count - first >= wanted || checked >= r->wanted * LOOK_AHEAD;
+        const struct tl_item item = tl_items_at(kind, at);
+        char hex[2u * TL_ID_BYTES + 1u];
+
+        if (enough && at >= ITEMS_MIN)
+            break;
+        tl_hex(hex, tl_bytes(item.case_id.b, TL_ID_BYTES));
+        if (joins(r, first, hex) || enough)
+            continue;
+        checked++;
+        r->reading.rows = tl_json_array();
+        if (tl_survey_still_due(&r->reading, kind, at, 1) == 0)
+            add(r, tl_json_at(r->reading.rows, 0), rank);
+        else
+            r->total--;
+        tl_json_free(r->reading.rows);
+    }
 }
 
 /* The survey has those with a deadline first. */
@@ -135,7 +209,7 @@ static enum tl_status add_replies(struct tl_workspace *ws, struct ranking *r, st
     struct tl_json *replies;
     const enum tl_status status = tl_replies_ranked(ws, &replies, why);
 
-    for (size_t i = 0; i < tl_json_count(replies) && i < r->wanted; i++) {
+    for (size_t i = 0; i < tl_json_count(replies) && i < r->wanted * LOOK_AHEAD; i++) {
         struct tl_json *row = tl_json_keep(tl_json_at(replies, i));
         const char *urgency = tl_json_get_str(row, "urgency");
 
@@ -158,7 +232,7 @@ static enum tl_status add_complaints(struct tl_workspace *ws, struct ranking *r,
     struct tl_json *complaints;
     const enum tl_status status = tl_today_complaints(ws, &complaints, why);
 
-    for (size_t i = 0; i < tl_json_count(complaints) && i < r->wanted; i++)
+    for (size_t i = 0; i < tl_json_count(complaints) && i < r->wanted * LOOK_AHEAD; i++)
         add(r, tl_json_at(complaints, i), DEADLINE);
     r->total += (int64_t)tl_json_count(complaints);
     tl_json_set_int(needs, "complaints", (int64_t)tl_json_count(complaints));
@@ -189,29 +263,108 @@ static enum tl_status add_records(struct tl_workspace *ws, struct tl_json *needs
     return tl_db_status(records->db, why);
 }
 
+/* ---- one row for each customer ---- */
+
+struct owing {
+    int64_t currency;
+    const struct tl_genesis *names;
+    const char *owner;
+    struct tl_receivable_sums sums;
+};
+
+static bool take_debt(void *host, const struct tl_receivable *item)
+{
+    struct owing *o = host;
+    struct tl_member owner;
+
+    if (item->c.currency == o->currency && tl_genesis_member(o->names, item->c.owner, &owner) &&
+        tl_bytes_eq(owner.id, tl_bytes_str(o->owner)))
+        tl_receivable_add(&o->sums, item);
+    return true;
+}
+
+static void add_balance(struct tl_casebook *book, const struct need *need)
+{
+    const struct tl_receivables_query query = {
+        .customer = tl_json_get_chars(need->customer, "customer"), .nonzero = true};
+    struct owing o = {.currency = tl_json_get_int(need->customer, "currency"),
+                      .names = book->names,
+                      .owner = tl_json_get_str(need->customer, "owner")};
+    struct tl_json *whole;
+
+    if (query.customer != NULL)
+        tl_receivables_each(book, &query, take_debt, &o);
+    if (o.sums.open < 2)
+        return;
+    whole = tl_json_object();
+    tl_json_set_int(whole, "open", o.sums.open);
+    tl_json_set_int(whole, "currency", o.currency);
+    tl_json_set_int(whole, "net_minor", o.sums.owed_minor - o.sums.credit_minor);
+    tl_json_set(need->row, "whole", whole);
+}
+
+static void add_other(struct need *to, const struct need *other)
+{
+    struct tl_json *others = tl_json_keep(tl_json_get(to->row, "others"));
+
+    if (others == NULL)
+        others = tl_json_array();
+    tl_json_add(others, tl_json_keep(other->row));
+    tl_json_set(to->row, "others", others);
+}
+
+/* A customer's most urgent need gets the row. */
+static void add_rows(struct ranking *r, struct tl_json *needs)
+{
+    struct tl_json *rows = tl_json_array();
+    int64_t shown = 0;
+
+    if (r->count > 0)
+        qsort(r->need, r->count, sizeof *r->need, by_rank);
+    for (size_t i = 0; i < r->count; i++) {
+        struct need *need = &r->need[i];
+        struct need *first = need_of(r, 0, i, need->customer);
+
+        if (first == NULL && tl_json_count(rows) < r->wanted) {
+            add_balance(r->reading.book, need);
+            tl_json_add(rows, tl_json_keep(need->row));
+            need->shown = true;
+        } else if (first != NULL && first->shown) {
+            add_other(first, need);
+            need->shown = true;
+        }
+        shown += need->shown ? need->items : 0;
+    }
+    tl_json_set(needs, "rows", rows);
+    tl_json_set_int(needs, "shown", shown);
+    tl_json_set_int(needs, "total", r->total);
+}
+
 enum tl_status tl_today_needs(struct tl_workspace *ws, const struct tl_json *survey, uint32_t count,
                               struct tl_json **out, struct tl_why *why)
 {
     struct ranking r = {.wanted = count};
     struct tl_json *needs = tl_json_object();
-    struct tl_json *rows = tl_json_array();
-    enum tl_status status = add_replies(ws, &r, needs, why);
+    enum tl_status status = tl_workspace_book(ws, &r.reading.book, why);
 
+    if (status == TL_OK)
+        status = add_replies(ws, &r, needs, why);
     if (status == TL_OK)
         status = add_complaints(ws, &r, needs, why);
     if (status == TL_OK)
         status = add_work(ws, &r, survey, why);
+    if (status == TL_OK) {
+        add_rows(&r, needs);
+        status = tl_casebook_status(r.reading.book, why);
+    }
     if (status == TL_OK)
         status = add_records(ws, needs, why);
-    if (r.count > 0)
-        qsort(r.need, r.count, sizeof *r.need, by_rank);
-    for (size_t i = 0; i < r.count; i++)
-        if (i < count)
-            tl_json_add(rows, r.need[i].row);
-        else
-            tl_json_free(r.need[i].row);
+    if (status == TL_OK)
+        status = tl_today_unbooked(ws, needs, why);
+    for (size_t i = 0; i < r.count; i++) {
+        tl_json_free(r.need[i].row);
+        tl_json_free(r.need[i].customer);
+    }
     tl_mem_free(r.need);
-    tl_json_set(needs, "rows", rows);
-    tl_json_set_int(needs, "total", r.total);
     return tl_survey_give(needs, status, out);
 }

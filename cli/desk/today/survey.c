@@ -347,13 +347,24 @@ enum tl_status tl_today_survey(struct tl_workspace *ws, struct tl_json **out, st
                           out);
 }
 
-enum tl_status tl_today_has_debts(struct tl_workspace *ws, bool *out, struct tl_why *why)
+static enum tl_status has_row(struct tl_workspace *ws, const char *sql, bool *out,
+                              struct tl_why *why)
 {
     struct tl_casebook *book;
     const enum tl_status status = tl_workspace_book(ws, &book, why);
 
     if (status != TL_OK)
         return status;
-    *out = tl_db_number(book->db, "SELECT 1 FROM case_now LIMIT 1", NULL, 0, 0) != 0;
+    *out = tl_db_number(book->db, sql, NULL, 0, 0) != 0;
     return tl_db_status(book->db, why);
+}
+
+enum tl_status tl_today_has_debts(struct tl_workspace *ws, bool *out, struct tl_why *why)
+{
+    return has_row(ws, "SELECT 1 FROM case_now LIMIT 1", out, why);
+}
+
+enum tl_status tl_today_has_consumers(struct tl_workspace *ws, bool *out, struct tl_why *why)
+{
+    return has_row(ws, "SELECT 1 FROM case_now WHERE debt_class = 'consumer' LIMIT 1", out, why);
 }

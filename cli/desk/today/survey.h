@@ -53,4 +53,8 @@ struct tl_survey_reading {
 uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const struct tl_json *kind,
                              uint64_t from, uint64_t count);
 
+/* unbooked.c: it adds `unbooked_count`, and the oldest few as `unbooked`, to `needs`. */
+TL_MUST_USE enum tl_status tl_today_unbooked(struct tl_workspace *ws, struct tl_json *needs,
+                                             struct tl_why *why);
+
 #endif

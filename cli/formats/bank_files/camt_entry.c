@@ -82,6 +82,63 @@ static int64_t charges_of(struct tl_bank_reading *r, const struct tl_element *pa
     return sum;
 }
 
+struct borne {
+    int64_t minor;
+    bool deducted; /* a record says so, or says that the creditor bears it */
+};
+
+static void borne_add(struct tl_bank_reading *r, const struct tl_element *record, uint32_t currency,
+                      struct borne *borne)
+{
+    const char *bearer = tl_element_text(record, "Br");
+
+    if (strcmp(bearer, "DEBT") != 0)
+        charge_add(r, record, currency, &borne->minor);
+    borne->deducted = borne->deducted || strcmp(bearer, "CRED") == 0 ||
+                      strcmp(tl_element_text(record, "ChrgInclInd"), "true") == 0;
+}
+
+/* The charges that are not the payer's. */
+static struct borne borne_by_us(struct tl_bank_reading *r, const struct tl_element *parent,
+                                uint32_t currency)
+{
+    struct borne borne = {0};
+
+    for (const struct tl_element *all = NULL;
+         (all = tl_element_next(parent, all, "Chrgs")) != NULL;) {
+        const int64_t total = amount_at(r, all, "TtlChrgsAndTaxAmt", currency);
+
+        borne_add(r, all, currency, &borne);
+        for (const struct tl_element *one = NULL;
+             (one = tl_element_next(all, one, "Rcrd")) != NULL;)
+            borne_add(r, one, currency, &borne);
+        if (total > 0 && tl_element_at(all, "Rcrd") == NULL && tl_element_at(all, "Amt") == NULL)
+            tl_bank_sum(r, &borne.minor, total);
+    }
+    return borne;
+}
+
+/* A bank also lists charges that it books apart, so something must show that they came off.
+ * `entry` is NULL for one of several details. */
+static int64_t fee_of(struct tl_bank_reading *r, const struct tl_element *entry,
+                      const struct tl_element *detail, const struct tl_bank_line *line)
+{
+    const int64_t stated = detail_amount(r, detail, line->currency);
+    int64_t sent = amount_at(r, detail, "AmtDtls/InstdAmt/Amt", line->currency);
+    struct borne borne = borne_by_us(r, detail, line->currency);
+
+    if (borne.minor == 0)
+        borne = borne_by_us(r, entry, line->currency);
+    if (sent < 0)
+        sent = amount_at(r, entry, "AmtDtls/InstdAmt/Amt", line->currency);
+    if (line->amount_minor <= 0 || sent == line->amount_minor)
+        return 0;
+    return borne.deducted || stated < 0 || stated == line->amount_minor + borne.minor ||
+                   sent >= line->amount_minor + borne.minor
+               ? borne.minor
+               : 0;
+}
+
 /* ---- what a detail says ---- */
 
 static void code_read(const struct tl_element *parent, struct tl_bank_line *line)
@@ -260,6 +317,7 @@ static void split(struct tl_bank_reading *r, const struct tl_element *entry,
         line.amount_minor = signed_as(d.at, whole.amount_minor, line.original_minor) -
                             (net ? charges_of(r, d.at, line.currency) : 0);
         left -= line.amount_minor;
+        line.fee_minor = fee_of(r, NULL, d.at, &line);
         detail_read(r, d.at, &line);
         text_join(r, d.at);
         line_add(r, line, type);
@@ -286,10 +344,11 @@ static void add_single(struct tl_bank_reading *r, const struct tl_element *entry
     (void)detail_next(&d);
     if (charges > 0 && (before > 0) == (line.amount_minor > 0))
         line.original_minor = tl_bank_abs(before);
+    line.fee_minor = fee_of(r, entry, d.at, &line);
     detail_read(r, d.at, &line);
     if (sums->count == 1 && sums->complete &&
         tl_bank_abs(sums->amounts_minor) != tl_bank_abs(line.amount_minor) &&
-        sums->amounts_minor != before)
+        sums->amounts_minor != before && sums->amounts_minor != tl_bank_line_gross(&line))
         line.doubt = "its detail has another amount than the entry";
     if (sums->count == 1 && !sums->complete && line.amount_minor > 0 &&
         tl_bank_number(tl_bytes_str(tl_element_text(entry, "NtryDtls/Btch/NbOfTxs"))) > 1)

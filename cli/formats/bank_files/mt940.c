@@ -207,16 +207,42 @@ static void entry_read(struct mt940 *m, struct tl_bytes field)
     m->has_entry = true;
 }
 
-/* "/OCMT/EUR11,85/" is the amount before charges. */
-static void original_read(struct mt940 *m, struct tl_bytes text)
+/* The amount behind a tag such as "/OCMT/", if it is in the entry's currency; else 0. */
+static int64_t tagged_in(const struct mt940 *m, struct tl_bytes text, const char *tag)
 {
-    const struct tl_bytes at = tl_bank_from(text, tl_bank_find(text, "/OCMT/") + 6u);
+    const struct tl_bytes at = tl_bank_from(text, tl_bank_find(text, tag) + strlen(tag));
     const struct tl_currency *currency = tl_currency_coded(tl_bank_part(at, 0, 3));
-    const struct tl_bytes number = tl_bank_from(at, 3);
+    struct tl_bytes number = tl_bank_from(at, 3);
 
-    if (currency != NULL && currency->number == m->line.currency)
-        m->line.original_minor =
-            tl_mt940_stated(tl_bank_part(number, 0, tl_bank_find(number, "/")), currency->number);
+    if (currency == NULL || currency->number != m->line.currency)
+        return 0;
+    number = tl_bank_trim(tl_bank_part(number, 0, tl_bank_find(number, "/")));
+    number = tl_bank_part(number, 0, tl_bank_find(number, " "));
+    return tl_mt940_stated(tl_trimmed(number, "", ","), currency->number);
+}
+
+static int64_t tagged(const struct mt940 *m, const char *tag)
+{
+    const int64_t amount = tagged_in(m, m->extra, tag);
+
+    return amount != 0 ? amount : tagged_in(m, m->details, tag);
+}
+
+/* /OCMT/ is the amount before charges, and /CHGS/ the charges.  A payer can write them too, so a
+ * person looks at a large fee. */
+static void charges_read(struct mt940 *m)
+{
+    struct tl_bank_line *line = &m->line;
+
+    line->original_minor = tagged(m, "/OCMT/");
+    if (line->amount_minor <= 0)
+        return;
+    if (line->original_minor == 0)
+        line->fee_minor = tagged(m, "/CHGS/");
+    else if (line->original_minor > line->amount_minor)
+        line->fee_minor = line->original_minor - line->amount_minor;
+    if (line->fee_minor > tl_bank_line_gross(line) / 10)
+        line->doubt = "its charges are more than a tenth of it";
 }
 
 static void entry_end(struct mt940 *m)
@@ -230,8 +256,7 @@ static void entry_end(struct mt940 *m)
         return;
     m->has_entry = false;
     extra = tl_bank_text(r, m->extra);
-    original_read(m, m->details);
-    original_read(m, m->extra);
+    charges_read(m);
     type = tl_mt940_details(r, line, m->details);
     if (tl_bank_is_iban(extra)) {
         line->payer_account = extra;

@@ -191,19 +191,30 @@ static const char *unless_unstable(const struct tl_bank_reading *r, const char *
     return strstr(ref, "E+") != NULL && ref[strspn(ref, "0123456789.,E+")] == '\0' ? "" : ref;
 }
 
+static void fillers_drop(struct tl_bank_reading *r, struct tl_bank_line *line)
+{
+    line->bank_ref = unless_unstable(r, unless_filler(r, line->bank_ref));
+    line->our_ref = unless_filler(r, line->our_ref);
+    line->batch_ref = unless_filler(r, line->batch_ref);
+    line->reference = unless_filler(r, line->reference);
+    line->check = unless_filler(r, line->check);
+    line->payer = unless_filler(r, line->payer);
+    line->payer_account = unless_filler(r, line->payer_account);
+}
+
 static void entry_count(struct tl_bank_reading *r, const struct tl_bank_line *line)
 {
     struct tl_bank_statement *statement = tl_bank_statement_last(r);
     struct tl_bank_total *total = total_of(r, line->currency);
+    const int64_t minor = line->detail == 0 ? line->amount_minor : line->entry_minor;
 
     r->entries++;
     total->booked++;
-    tl_bank_sum(r, line->entry_minor > 0 ? &total->credits_minor : &total->debits_minor,
-                tl_bank_abs(line->entry_minor));
+    tl_bank_sum(r, minor > 0 ? &total->credits_minor : &total->debits_minor, tl_bank_abs(minor));
     if (statement->currency == 0)
         statement->currency = line->currency;
     if (statement->currency == line->currency)
-        tl_bank_sum(r, &r->sum_minor, line->entry_minor);
+        tl_bank_sum(r, &r->sum_minor, minor);
     else
         tl_bank_hold(r, "an entry is in %s, but the account is in %s",
                      tl_currency_numbered(line->currency)->code,
@@ -219,21 +230,29 @@ void tl_bank_line_add(struct tl_bank_reading *r, struct tl_bank_line line)
         tl_bank_refuse(r, "the entry has no booking date that can be read");
     if (r->status != TL_OK)
         return;
-    if (line.detail == 0)
+    if (line.detail == 0 && line.entry_minor == 0)
         line.entry_minor = line.amount_minor;
+    if (line.amount_minor > 0 && line.fee_minor > line.amount_minor && line.doubt[0] == '\0')
+        line.doubt = "its fee is more than half of it";
     if (line.detail <= 1 && line.kind != TL_LINE_REJECTED)
         entry_count(r, &line);
     if (line.original_minor == tl_bank_abs(line.amount_minor) && line.kind != TL_LINE_REJECTED)
         line.original_minor = 0;
-    line.bank_ref = unless_unstable(r, unless_filler(r, line.bank_ref));
-    line.our_ref = unless_filler(r, line.our_ref);
-    line.batch_ref = unless_filler(r, line.batch_ref);
-    line.reference = unless_filler(r, line.reference);
-    line.check = unless_filler(r, line.check);
-    line.payer = unless_filler(r, line.payer);
-    line.payer_account = unless_filler(r, line.payer_account);
+    fillers_drop(r, &line);
     file->line = tl_mem_grow(file->line, &r->line_cap, file->lines + 1u, sizeof *file->line);
     file->line[file->lines++] = line;
+}
+
+void tl_bank_failed_add(struct tl_bank_reading *r, struct tl_bank_line line)
+{
+    struct tl_bank_file *file = r->file;
+
+    if (line.booked_on == TL_DATE_NONE || line.amount_minor <= 0)
+        return;
+    fillers_drop(r, &line);
+    file->failed =
+        tl_mem_grow(file->failed, &r->failed_cap, file->failures + 1u, sizeof *file->failed);
+    file->failed[file->failures++] = line;
 }
 
 void tl_bank_not_booked(struct tl_bank_reading *r, uint32_t currency)

@@ -30,6 +30,7 @@ struct tl_bank_reading {
     struct tl_texts *texts;
     size_t statement_cap;
     size_t line_cap;
+    size_t failed_cap;
     size_t total_cap;
     size_t entries;
     int64_t sum_minor; /* of the last statement's entries in its own currency */
@@ -55,8 +56,10 @@ struct tl_bank_statement *tl_bank_statement_last(const struct tl_bank_reading *r
 /* Checks opening + entries = closing, where it has both. */
 void tl_bank_statement_close(struct tl_bank_reading *r);
 struct tl_bank_line tl_bank_line_blank(const struct tl_bank_reading *r);
-/* Sets entry_minor of a whole entry, and drops references like NONREF. */
+/* Sets entry_minor of a whole entry if it is 0, and drops references like NONREF. */
 void tl_bank_line_add(struct tl_bank_reading *r, struct tl_bank_line line);
+/* Keeps a receipt that failed, because an earlier file may have had it as money. */
+void tl_bank_failed_add(struct tl_bank_reading *r, struct tl_bank_line line);
 void tl_bank_not_booked(struct tl_bank_reading *r, uint32_t currency);
 
 /* With sums kept below TL_BANK_SUM_MAX, no arithmetic on a file's amounts overflows. */

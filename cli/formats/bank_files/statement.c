@@ -128,6 +128,7 @@ void tl_bank_file_free(struct tl_bank_file *file)
     tl_mem_free(file->own);
     tl_mem_free(file->statement);
     tl_mem_free(file->line);
+    tl_mem_free(file->failed);
     tl_mem_free(file->total);
     *file = (struct tl_bank_file){0};
 }

@@ -33,6 +33,22 @@ enum tl_bank_line_kind {
     TL_LINE_ORDER     /* of a file that was meant for the bank: nothing has happened yet */
 };
 
+/* What a table's status or type says of a row.  The register does not keep it.  Where cells
+ * disagree, the later one here counts. */
+enum tl_bank_standing {
+    TL_ROW_BOOKED,
+    TL_ROW_UNKNOWN,   /* a status that may or may not mean money; it has a doubt */
+    TL_ROW_CONTESTED, /* disputed or partly refunded; it has a doubt */
+    TL_ROW_GONE,      /* it came, and was refunded or reversed in full; it has a doubt */
+    TL_ROW_INTERNAL,  /* a processor holds, releases or converts the member's own money */
+    TL_ROW_TRANSFER,  /* from a processor to the member's bank */
+    TL_ROW_PENDING,   /* these two are not booked */
+    TL_ROW_FAILED
+};
+
+/* How the doubt of TL_ROW_UNKNOWN begins. */
+#define TL_BANK_UNKNOWN_STATUS "its status "
+
 /* A booked entry.  One whose details add up to it comes as a line for each detail instead. */
 struct tl_bank_line {
     size_t statement; /* its place in the file's statements */
@@ -43,17 +59,23 @@ struct tl_bank_line {
     int32_t booked_on;
     int32_t value_on;     /* or TL_DATE_NONE */
     int64_t amount_minor; /* into the account: above zero.  An entry's lines add up to it. */
-    int64_t entry_minor;  /* of the whole entry */
+    int64_t entry_minor;  /* of the whole entry, for its identity: gross where a table has it so */
     uint32_t detail;      /* 0: the whole entry; else its position, from 1 */
     /* What the payer sent, or what a return takes back, where the file states it apart from the
      * bank's charges: without a sign, in `currency`.  Otherwise 0. */
     int64_t original_minor;
-    const char *bank_ref;      /* the bank's own, of the entry */
-    const char *our_ref;       /* end-to-end id; NACHA's identification number */
-    const char *batch_ref;     /* of the batch or file that we sent */
-    const char *trace;         /* NACHA: of the original entry */
-    const char *reference;     /* structured, as the payer gave it: RF..., invoice numbers */
-    const char *payer;         /* the other party's name, also on a return */
+    /* What the file says that the bank or processor kept of it, which is the member's cost.  Below
+     * zero only on money out, where a fee comes back with a refund.  See tl_bank_line_gross. */
+    int64_t fee_minor;
+    enum tl_bank_standing standing;
+    int64_t
+        refunded_minor;    /* of a contested row, if the file says; the register does not keep it */
+    const char *bank_ref;  /* the bank's own, of the entry */
+    const char *our_ref;   /* end-to-end id; NACHA's identification number */
+    const char *batch_ref; /* of the batch or file that we sent */
+    const char *trace;     /* NACHA: of the original entry */
+    const char *reference; /* structured, as the payer gave it: RF..., invoice numbers */
+    const char *payer;     /* the other party's name, also on a return */
     const char *payer_account; /* the other party's */
     const char *check;         /* the check's number, if it has a field of its own */
     const char *text;          /* all free text */
@@ -61,6 +83,12 @@ struct tl_bank_line {
     const char *corrected;     /* of a change: the corrected data, as the file has it */
     const char *doubt;         /* why a person must look at it, such as an unknown type; or "" */
 };
+
+/* What the payer paid, and so what the debt falls by.  Below zero: what is taken back. */
+static inline int64_t tl_bank_line_gross(const struct tl_bank_line *line)
+{
+    return line->amount_minor + line->fee_minor;
+}
 
 /* One account in one currency, for one period. */
 struct tl_bank_statement {
@@ -91,6 +119,9 @@ struct tl_bank_file {
     size_t statements;
     struct tl_bank_line *line; /* in the order of the file; oldest first where that can be told */
     size_t lines;
+    struct tl_bank_line *failed; /* a table's rows that brought no money; in no total */
+    size_t failures;
+    bool of_processor;           /* a payment processor's export, and no bank's */
     struct tl_bank_total *total; /* by currency */
     size_t totals;
     enum tl_bank_check balances; /* opening + entries = closing; a table's running balance */

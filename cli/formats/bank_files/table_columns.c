@@ -98,7 +98,8 @@ static const char *const names[TL_BANK_ROLES] = {
     [TL_BANK_IGNORED] =
         "account name|account type|bank name|bank id|sort code|routing number|bezeichnung "
         "auftragskonto|"
-        "bankname auftragskonto|tag|tags|labels|note|notes|notiz|time|code|id|no|nr|row|line",
+        "bankname auftragskonto|tag|tags|labels|note|notes|notiz|time|code|id|no|nr|row|line|"
+        "amount tip|amount tax|refunded date utc|dispute date utc|disputed amount|dispute amount",
     [TL_BANK_OF_INVOICES] =
         "due date|invoice date|open balance|open amount|amount due|balance due|days past due|"
         "days overdue|amount outstanding|outstanding amount|offener betrag|"
@@ -125,7 +126,14 @@ static const struct {
     {"description|memo|verwendungszweck|libelle|omschrijving|concepto|invoice|reference|referencia",
      TL_BANK_TEXT}};
 
-#define BY_HINT    (SIZE_MAX - 1u)
+/* Whole names that count only where no other column has the role, so that they change no entry's
+ * identity.  The value date stands in for a booking date that a file lacks. */
+static const char *const last_names[TL_BANK_ROLES] = {
+    [TL_BANK_VALUE_ON] =
+        "finished on|completed on|created utc|created|created on|created at|datetime",
+    [TL_BANK_AMOUNT] = "net total|target amount after fees"};
+
+#define BY_HINT    (SIZE_MAX / 2u)
 #define NAME_BYTES 64u
 
 struct meaning {
@@ -164,6 +172,18 @@ static const char *name_words(struct tl_bank_buffer *scratch, struct tl_bytes na
     return words;
 }
 
+static const char *words_of(struct tl_bank_buffer *scratch, struct tl_bytes name)
+{
+    uint8_t spaced[2u * NAME_BYTES];
+
+    return name.len <= NAME_BYTES ? name_words(scratch, with_blanks(spaced, name)) : "";
+}
+
+const char *tl_bank_column_words(const struct tl_bank_table *t, size_t column)
+{
+    return words_of(&t->r->folded, tl_bytes_str(tl_bank_cell(t->header, column)));
+}
+
 static size_t rank_in(const char *list, const char *words)
 {
     const size_t len = strlen(words);
@@ -176,13 +196,14 @@ static size_t rank_in(const char *list, const char *words)
 
 static struct meaning meaning_of(struct tl_bank_buffer *scratch, struct tl_bytes name)
 {
-    uint8_t spaced[2u * NAME_BYTES];
-    const char *words =
-        name.len <= NAME_BYTES ? name_words(scratch, with_blanks(spaced, name)) : "";
+    const char *words = words_of(scratch, name);
 
-    for (enum tl_bank_role role = TL_BANK_BOOKED_ON; role < TL_BANK_ROLES; role++)
+    for (enum tl_bank_role role = TL_BANK_BOOKED_ON; role < TL_BANK_ROLES; role++) {
         if (tl_bank_among(words, names[role]))
             return (struct meaning){role, rank_in(names[role], words)};
+        if (last_names[role] != NULL && tl_bank_among(words, last_names[role]))
+            return (struct meaning){role, BY_HINT + 1u + rank_in(last_names[role], words)};
+    }
     for (size_t i = 0; i < sizeof hints / sizeof hints[0]; i++)
         if (tl_bank_says(words, hints[i].words) != NULL)
             return (struct meaning){hints[i].role, BY_HINT};
@@ -257,7 +278,17 @@ static struct meaning column_meaning(struct tl_bank_table *t, size_t column)
 
     if (meaning.role == TL_BANK_VALUE_ON && tl_currency_coded(tl_bytes_str(first)) != NULL)
         meaning.role = TL_BANK_CURRENCY;
+    if (meaning.rank > BY_HINT && first[0] != '\0' && !tl_bank_is_day(first) &&
+        !tl_bank_is_amount(first))
+        meaning.role = TL_BANK_UNKNOWN;
     return meaning;
+}
+
+/* Square has "Deposit ID" and "Deposit Details" beside its amount. */
+static bool is_used(const struct tl_bank_table *t, enum tl_bank_role role)
+{
+    return role != TL_BANK_CREDIT || t->of[TL_BANK_AMOUNT] == TL_BANK_NO_COLUMN ||
+           t->of[TL_BANK_DEBIT] != TL_BANK_NO_COLUMN;
 }
 
 static void by_names(struct tl_bank_table *t)
@@ -287,7 +318,7 @@ static void by_names(struct tl_bank_table *t)
                        "it has a column \"%s\", so it is a list of invoices and not a bank's file",
                        name[t->of[TL_BANK_OF_INVOICES]]);
     for (enum tl_bank_role role = TL_BANK_BOOKED_ON; role <= TL_BANK_CREDIT; role++)
-        if (rival[role] > 0 && role != TL_BANK_VALUE_ON &&
+        if (rival[role] > 0 && role != TL_BANK_VALUE_ON && is_used(t, role) &&
             columns_differ(t, t->of[role], rival[role]))
             tl_bank_refuse(t->r,
                            "columns \"%s\" and \"%s\" could both hold the %s; remove or rename one",

@@ -53,18 +53,6 @@ static const char *party_of(const struct tl_bank_table *t, const struct tl_bank_
                : tl_bank_cell_of(t, entry->row, t->of[own] != TL_BANK_NO_COLUMN ? own : other);
 }
 
-static const char *status_doubt(const struct tl_bank_table *t, const struct tl_bank_row *row)
-{
-    const char *words = tl_bank_cell_words(t, tl_bank_cell_of(t, row, TL_BANK_STATUS));
-
-    if (tl_bank_says(
-            words,
-            "not|nicht|non|no|returned|reversed|rejected|hold|held|scheduled|pending|storniert") !=
-        NULL)
-        return "its status says that it may not be booked";
-    return "";
-}
-
 /* Chase numbers these in its column for checks. */
 static bool is_deposit_slip(const struct tl_bank_row *row)
 {
@@ -74,7 +62,7 @@ static bool is_deposit_slip(const struct tl_bank_row *row)
     return false;
 }
 
-static void line_add(struct tl_bank_table *t, const struct tl_bank_entry *entry)
+static struct tl_bank_line line_of(struct tl_bank_table *t, const struct tl_bank_entry *entry)
 {
     const struct tl_bank_row *row = entry->row;
     const char *original = tl_bank_cell_of(t, row, TL_BANK_ORIGINAL);
@@ -86,7 +74,13 @@ static void line_add(struct tl_bank_table *t, const struct tl_bank_entry *entry)
     line.booked_on = entry->booked_on;
     line.value_on = entry->value_on;
     line.amount_minor = entry->amount_minor;
-    if (tl_bank_is_amount(original))
+    /* The running balance may have turned the row into money out since. */
+    line.fee_minor =
+        entry->amount_minor < 0 && entry->fee_minor > -entry->amount_minor ? 0 : entry->fee_minor;
+    line.entry_minor = entry->known_by_gross ? tl_bank_line_gross(&line) : line.amount_minor;
+    if (line.amount_minor < 0 && line.fee_minor != 0)
+        line.original_minor = -tl_bank_line_gross(&line);
+    else if (tl_bank_is_amount(original))
         line.original_minor = tl_bank_abs(tl_bank_cell_amount(t, original, line.currency));
     line.bank_ref = tl_bank_cell_of(t, row, TL_BANK_BANK_REF);
     line.our_ref = tl_bank_cell_of(t, row, TL_BANK_OUR_REF);
@@ -99,14 +93,16 @@ static void line_add(struct tl_bank_table *t, const struct tl_bank_entry *entry)
     line.payer_account =
         tl_bank_account(t->r, tl_bytes_str(tl_bank_cell_of(t, row, TL_BANK_PARTY_ACCOUNT)));
     line.text = text_of(t, entry);
-    line.doubt = status_doubt(t, row);
+    line.doubt = entry->doubt;
+    line.standing = entry->standing;
+    line.refunded_minor = entry->refunded_minor;
     line.code = tl_bank_cell_of(t, row, TL_BANK_RETURN_CODE);
     if (strpbrk(line.code, "123456789") != NULL || strlen(line.code) > 4)
         line.kind = TL_LINE_RETURN;
     if (line.kind != TL_LINE_RETURN || strlen(line.code) > 4)
         line.code = "";
     tl_bank_meaning(t->r, &line, type);
-    tl_bank_line_add(t->r, line);
+    return line;
 }
 
 /* ---- statements ---- */
@@ -194,7 +190,9 @@ static void statement_write(struct tl_bank_table *t, struct tl_bank_entry *entry
         if (entry[i].pending)
             tl_bank_not_booked(r, entry[i].currency);
         else
-            line_add(t, &entry[i]);
+            tl_bank_line_add(r, line_of(t, &entry[i]));
+        if (entry[i].standing == TL_ROW_FAILED)
+            tl_bank_failed_add(r, line_of(t, &entry[i]));
     }
     tl_bank_statement_close(r);
 }
@@ -241,9 +239,9 @@ static void statements_write(struct tl_bank_table *t)
 
 void tl_bank_table_read(struct tl_bank_reading *r, const char *path)
 {
-    static void (*const steps[])(struct tl_bank_table *) = {tl_bank_columns_find, tl_bank_rows_sort,
-                                                            tl_bank_values_read,
-                                                            tl_bank_signs_settle, statements_write};
+    static void (*const steps[])(struct tl_bank_table *) = {
+        tl_bank_columns_find, tl_bank_extras_find, tl_bank_rows_sort,        tl_bank_values_read,
+        tl_bank_signs_settle, tl_bank_fees_read,   tl_bank_standings_settle, statements_write};
     struct tl_bank_table t = {.r = r, .account = ""};
 
     tl_bank_cells_load(&t, path);

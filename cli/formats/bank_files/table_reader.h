@@ -2,7 +2,8 @@
  *
  * In order: table_cells.c loads the rows; table_columns.c finds what each column is; table_rows.c
  * finds the entries; table_values.c reads their days and amounts; table_signs.c settles their
- * direction; table_order.c follows the running balance; table_lines.c writes the result. */
+ * direction; table_extras.c takes fees out; table_status.c reads statuses; table_order.c follows
+ * the running balance; table_lines.c writes the result. */
 #ifndef TL_BANK_FILES_TABLE_READER_H
 #define TL_BANK_FILES_TABLE_READER_H
 
@@ -42,6 +43,26 @@ enum tl_bank_role {
     TL_BANK_ROLES
 };
 
+/* Columns that are read beside their role. */
+enum tl_bank_extra {
+    TL_BANK_FEE,
+    TL_BANK_FEE_CURRENCY,
+    TL_BANK_GROSS,
+    TL_BANK_NET,
+    TL_BANK_REFUNDED,
+    TL_BANK_CAPTURED,
+    TL_BANK_DISPUTE,
+    TL_BANK_OUTCOME, /* a status */
+    TL_BANK_IMPACT,  /* on the balance */
+    TL_BANK_EVENT,   /* a type */
+    TL_BANK_EXTRAS
+};
+
+#define TL_BANK_PENDING_WORDS                                                                      \
+    "in process|in progress|unposted|memo|pending|processing|authorized|authorised|memo "          \
+    "post|memo "                                                                                   \
+    "posted|uncleared|vorgemerkt|umsatz vorgemerkt|offen|en attente|pendiente|in behandeling"
+
 struct tl_bank_row {
     const char **cell;
     size_t count;
@@ -57,6 +78,11 @@ struct tl_bank_entry {
     int32_t value_on;
     int64_t amount_minor;
     int64_t balance_minor;
+    int64_t fee_minor;
+    int64_t refunded_minor;
+    enum tl_bank_standing standing;
+    const char *doubt;
+    bool known_by_gross; /* the table calls that its amount */
     bool has_balance;
     bool pending;
     bool sign_open; /* nothing tells its direction, but the running balance may */
@@ -82,7 +108,9 @@ struct tl_bank_table {
     size_t columns;
     enum tl_bank_role role[TL_CSV_FIELDS_MAX];
     size_t of[TL_BANK_ROLES]; /* the best column of a role */
-    bool is_american;         /* the layout of a bank in the US: dollars, and the month first */
+    size_t extra[TL_BANK_EXTRAS];
+    bool amount_is_net; /* by its name or the layout */
+    bool is_american;   /* the layout of a bank in the US: dollars, and the month first */
     struct tl_bank_entry *entry;
     size_t entries;
     const char *account;
@@ -120,6 +148,22 @@ bool tl_bank_is_amount(const char *cell);
 /* For tl_table_wants: over 1 for a header, 1 for a row with a day and an amount. */
 size_t tl_bank_columns_named(struct tl_bank_buffer *scratch, const struct tl_csv_row *row);
 void tl_bank_columns_find(struct tl_bank_table *t);
+/* The folded name of a column, without its currency.  The table has a header. */
+const char *tl_bank_column_words(const struct tl_bank_table *t, size_t column);
+
+/* The first column with one of the names. */
+size_t tl_bank_column_named(const struct tl_bank_table *t, const char *list);
+void tl_bank_extras_find(struct tl_bank_table *t);
+/* Without a sign; 0 if the cell has none. */
+int64_t tl_bank_extra_amount(struct tl_bank_table *t, const struct tl_bank_entry *entry,
+                             enum tl_bank_extra extra);
+/* Makes each amount net. */
+void tl_bank_fees_read(struct tl_bank_table *t);
+
+/* By its words alone.  tl_bank_standings_settle adds what the amounts and types say. */
+enum tl_bank_standing tl_bank_row_status(const struct tl_bank_table *t,
+                                         const struct tl_bank_row *row);
+void tl_bank_standings_settle(struct tl_bank_table *t);
 
 void tl_bank_rows_sort(struct tl_bank_table *t);
 void tl_bank_values_read(struct tl_bank_table *t);

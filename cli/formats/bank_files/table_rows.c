@@ -4,13 +4,6 @@
 #include "base/mem.h"
 #include "base/tell.h"
 
-#define PENDING_WORDS                                                                              \
-    "in process|in progress|unposted|memo|"                                                        \
-    "pending|processing|authorized|authorised|memo post|memo posted|uncleared|vorgemerkt|umsatz "  \
-    "vorgemerkt|offen|en attente|pendiente|in behandeling"
-#define FAILED_WORDS                                                                               \
-    "failed|declined|denied|reverted|canceled|cancelled|void|voided|abgelehnt|refuse|annule|"      \
-    "rechazado"
 #define TOTAL_WORDS                                                                                \
     "total|totals|subtotal|grand "                                                                 \
     "total|sum|summe|gesamt|totaux|totaal|balance|saldo|solde|kontostand|nouveau solde"
@@ -155,11 +148,10 @@ static bool is_pending(const struct tl_bank_table *t, const struct tl_bank_row *
     const char *day = tl_bank_cell_of(t, row, TL_BANK_BOOKED_ON);
     const char *text = tl_bank_cell_of(t, row, TL_BANK_TEXT);
 
-    return tl_bank_among(tl_bank_cell_words(t, tl_bank_cell_of(t, row, TL_BANK_STATUS)),
-                         PENDING_WORDS "|" FAILED_WORDS) ||
-           tl_bank_opens(tl_bank_cell_words(t, day), PENDING_WORDS) > 0 ||
+    return tl_bank_row_status(t, row) >= TL_ROW_PENDING ||
+           tl_bank_opens(tl_bank_cell_words(t, day), TL_BANK_PENDING_WORDS) > 0 ||
            tl_bank_among(tl_bank_cell_words(t, tl_bank_cell_of(t, row, TL_BANK_BALANCE)),
-                         PENDING_WORDS) ||
+                         TL_BANK_PENDING_WORDS) ||
            (tl_bank_cell_of(t, row, TL_BANK_BALANCE)[0] == '\0' &&
             tl_bank_opens(tl_bank_cell_words(t, text), "pending|" TL_BANK_HOLD_WORDS) > 0);
 }
@@ -272,7 +264,10 @@ static void entry_add(struct tl_bank_table *t, const struct tl_bank_row *row)
                        "the row has %zu cells, but the header has %zu; put quotes around the cell "
                        "that holds a delimiter",
                        row->count, t->columns);
-    t->entry[t->entries++] = (struct tl_bank_entry){.row = row, .pending = is_pending(t, row)};
+    t->entry[t->entries++] = (struct tl_bank_entry){.row = row,
+                                                    .pending = is_pending(t, row),
+                                                    .standing = tl_bank_row_status(t, row),
+                                                    .doubt = ""};
 }
 
 /* Between two entries, and without a running balance, such a row may be a receipt. */

@@ -46,7 +46,8 @@ static int side_of_cell(const struct tl_bank_table *t, const char *cell)
 {
     if (strcmp(cell, "+") == 0 || strcmp(cell, "-") == 0)
         return cell[0] == '+' ? 1 : -1;
-    return tl_bank_side_word(tl_bank_cell_words(t, cell));
+    /* Wise's word for a conversion, which is set aside. */
+    return strcmp(cell, "NEUTRAL") == 0 ? 1 : tl_bank_side_word(tl_bank_cell_words(t, cell));
 }
 
 static bool is_check(const struct tl_bank_table *t, const char *cell)
@@ -157,12 +158,31 @@ static void by_types(struct tl_bank_table *t, size_t column)
                       "out; such rows are read as money in";
 }
 
-/* A checking account may have a column for the card as well, but has a minus somewhere. */
+/* A card's statement names the card on its purchases.  So does a checking account, where they are
+ * money out, and where a refund to the card is rare among the money in. */
+static bool names_card_on_money_in(const struct tl_bank_table *t, size_t column)
+{
+    size_t named_in = 0;
+    size_t named_out = 0;
+    size_t in = 0;
+
+    for (size_t i = 0; i < t->entries; i++) {
+        const char *words = tl_bank_cell_words(t, tl_bank_cell(t->entry[i].row, column));
+        const bool named = words[0] != '\0' && !tl_bank_among(words, "n a|na|none");
+
+        in += t->entry[i].amount_minor > 0;
+        *(t->entry[i].amount_minor > 0 ? &named_in : &named_out) += named;
+    }
+    return 2u * named_in > in && (named_in >= named_out || named_in + named_out == t->entries);
+}
+
 static bool is_of_card(const struct tl_bank_table *t, bool is_signed)
 {
     for (size_t c = 0; c < t->columns && t->header != NULL; c++)
         if (tl_bank_says(tl_bank_cell_words(t, t->header->cell[c]),
-                         is_signed ? "card member|cardholder" : "card|cardholder") != NULL)
+                         is_signed ? "card member|cardmember|cardholder|card holder|purchased by"
+                                   : "card|cardmember|cardholder|purchased by") != NULL &&
+            names_card_on_money_in(t, c))
             return true;
     for (size_t i = 0; i < t->entries; i++) {
         const char *words =
@@ -192,7 +212,9 @@ static void by_signs(struct tl_bank_table *t, size_t column)
 void tl_bank_signs_settle(struct tl_bank_table *t)
 {
     const size_t column = side_column(t);
-    bool is_signed = t->is_american;
+    /* For a processor, a charge is money in, and the card is the customer's. */
+    const bool of_processor = t->r->file->of_processor;
+    bool is_signed = t->is_american || (of_processor && column == TL_BANK_NO_COLUMN);
 
     if (t->of[TL_BANK_AMOUNT] == TL_BANK_NO_COLUMN) {
         by_columns(t);
@@ -206,6 +228,6 @@ void tl_bank_signs_settle(struct tl_bank_table *t)
         by_signs(t, column);
     else
         by_types(t, column);
-    if (column == TL_BANK_NO_COLUMN && is_of_card(t, is_signed))
+    if (column == TL_BANK_NO_COLUMN && !of_processor && is_of_card(t, is_signed))
         t->unproven = "it is a card's statement, where an amount above zero may be a purchase";
 }

@@ -1,6 +1,7 @@
 /* Customers' addresses, from the list's own columns or from a file of customers. */
 #include "reader.h"
 
+#include "base/mem.h"
 #include "base/tell.h"
 #include "base/words.h"
 #include "intake/column.h"
@@ -21,17 +22,31 @@ static void fill(const char **field, const char *text)
     *field = (*field)[0] != '\0' ? *field : text;
 }
 
-/* The column has no role, because only its heading can tell it. */
-static const char *language_of(const struct tl_cells *cells, size_t row)
-{
-    static const char *const headings[] = {"language", "preferred language", "idioma"};
+/* These columns have no role, because only their headings can tell them. */
+static const char *const languages[] = {"language", "preferred language", "idioma", NULL};
+static const char *const contacts[] = {
+    "contact", "contact name", "contact person", "primary contact", "attention", "attn", NULL};
+static const char *const groups[] = {"group", "customer group", "customer type", NULL};
 
+static size_t column_headed(const struct tl_cells *cells, const char *const *headings)
+{
     for (size_t c = 0; c < cells->columns; c++)
-        for (size_t i = 0; i < sizeof headings / sizeof headings[0]; i++)
+        for (size_t i = 0; headings[i] != NULL; i++)
             if ((cells->column[c].name[0] | 0x20) == headings[i][0] &&
                 tl_word_same(tl_bytes_str(cells->column[c].name), tl_bytes_str(headings[i])))
-                return tl_cell(&cells->rows[row], c);
-    return "";
+                return c;
+    return TL_NO_COLUMN;
+}
+
+static const char *cell_headed(const struct tl_cells *cells, size_t row,
+                               const char *const *headings)
+{
+    return tl_cell(&cells->rows[row], column_headed(cells, headings));
+}
+
+size_t tl_addresses_language_column(const struct tl_cells *cells)
+{
+    return column_headed(cells, languages);
 }
 
 static const char *phone_of(const struct tl_cells *cells, size_t row)
@@ -51,7 +66,7 @@ void tl_addresses_take(const struct tl_cells *cells, size_t row, struct tl_open_
     if (customer->phone[0] == '\0')
         customer->phone = phone_of(cells, row);
     if (customer->language[0] == '\0')
-        customer->language = language_of(cells, row);
+        customer->language = cell_headed(cells, row, languages);
     if (customer->street[0] != '\0' || (street[0] == '\0' && more[0] == '\0' &&
                                         (customer->city[0] != '\0' || customer->state[0] != '\0')))
         return;
@@ -62,6 +77,23 @@ void tl_addresses_take(const struct tl_cells *cells, size_t row, struct tl_open_
     customer->state = cell(cells, row, TL_LIST_STATE);
     customer->postcode = cell(cells, row, TL_LIST_POSTCODE);
     customer->country = cell(cells, row, TL_LIST_COUNTRY);
+}
+
+/* "Contact" may also be the heading of the customer's own name, or of its phone or email. */
+static void take_from_file(const struct tl_cells *cells, size_t row,
+                           struct tl_open_customer *customer)
+{
+    const char *contact = cell_headed(cells, row, contacts);
+    const char *group = cell_headed(cells, row, groups);
+    const char *email = cell(cells, row, TL_LIST_EMAIL);
+
+    if (strpbrk(contact, "@0123456789#") == NULL &&
+        strcmp(contact, cell(cells, row, TL_LIST_CUSTOMER_NAME)) != 0 &&
+        (customer->email[0] == '\0' || strcmp(customer->email, email) == 0))
+        customer->contact = contact;
+    if (tl_cell_error(tl_bytes_str(group)) == NULL)
+        customer->group = group;
+    tl_addresses_take(cells, row, customer);
 }
 
 static bool same_contact(const struct tl_cells *cells, size_t a, size_t b)
@@ -106,11 +138,50 @@ static size_t row_of(const struct tl_index *index, const struct tl_cells *cells,
                                             by_name));
 }
 
+static struct tl_digest key_of(const struct tl_open_customer *customer)
+{
+    return tl_digest_of(customer->number, customer->number[0] != '\0' ? "" : customer->name);
+}
+
+/* A customer who owes nothing today needs the address with the next invoice. */
+static void add_unlisted(struct tl_open_list *list, const struct tl_cells *cells,
+                         const struct tl_index *index)
+{
+    struct tl_index known = {0};
+    bool numbered = list->customer_count == 0;
+    size_t cap = 0;
+
+    for (size_t i = 0; i < list->customer_count; i++) {
+        numbered = numbered || list->customers[i].number[0] != '\0';
+        *tl_index_at(&known, key_of(&list->customers[i])) = 1;
+        *tl_index_at(&known, tl_digest_of("", list->customers[i].name)) = 1;
+    }
+    for (size_t i = 0; i < cells->count; i++) {
+        const char *number = numbered ? cell(cells, i, TL_LIST_CUSTOMER_NUMBER) : "";
+        struct tl_open_customer one = {
+            number, cell(cells, i, TL_LIST_CUSTOMER_NAME), "", "", "", "", "", "", "", "", "", ""};
+        size_t *seen = tl_index_at(&known, key_of(&one));
+
+        if (*seen != 0 || (number[0] | one.name[0]) == 0 || row_of(index, cells, &one) == SEVERAL)
+            continue;
+        *seen = 1;
+        take_from_file(cells, i, &one);
+        /* A total or a footer has no address. */
+        if ((one.street[0] | one.email[0] | one.phone[0]) == 0)
+            continue;
+        list->unlisted =
+            tl_mem_grow(list->unlisted, &cap, list->unlisted_count + 1u, sizeof *list->unlisted);
+        list->unlisted[list->unlisted_count++] = one;
+    }
+    tl_index_free(&known);
+}
+
 static void join(struct tl_open_reader *r, const struct tl_cells *cells)
 {
     struct tl_index index = {0};
     size_t missing = 0;
     size_t doubtful = 0;
+    const char *first[2] = {"", ""};
 
     for (size_t i = 0; i < cells->count; i++) {
         index_add(&index, cells, i, TL_LIST_CUSTOMER_NUMBER);
@@ -118,22 +189,24 @@ static void join(struct tl_open_reader *r, const struct tl_cells *cells)
     }
     for (size_t i = 0; i < r->list->customer_count; i++) {
         size_t at = row_of(&index, cells, &r->list->customers[i]);
+        const struct tl_open_customer *customer = &r->list->customers[i];
 
-        missing += at == 0;
-        doubtful += at == SEVERAL;
+        if (at == 0 ? missing++ == 0 : at == SEVERAL && doubtful++ == 0)
+            first[at != 0] = customer->name[0] != '\0' ? customer->name : customer->number;
         if (at != 0 && at != SEVERAL)
-            tl_addresses_take(cells, at - 1u, &r->list->customers[i]);
+            take_from_file(cells, at - 1u, &r->list->customers[i]);
     }
+    add_unlisted(r->list, cells, &index);
     tl_index_free(&index);
     if (missing > 0)
         tl_warn(r->request->listener, "customers_path",
-                "the file of customers lacks %zu of the list's %zu customers", missing,
-                r->list->customer_count);
+                "the file of customers lacks %zu of the list's %zu customers, such as '%s'",
+                missing, r->list->customer_count, first[0]);
     if (doubtful > 0)
         tl_warn(r->request->listener, "customers_path",
                 "the file of customers has different addresses for %zu of the list's customers; "
-                "none of those addresses is used",
-                doubtful);
+                "none of those addresses is used; the first is '%s'",
+                doubtful, first[1]);
 }
 
 static enum tl_status columns_check(const struct tl_cells *cells, struct tl_why *why)
@@ -147,6 +220,33 @@ static enum tl_status columns_check(const struct tl_cells *cells, struct tl_why 
         return tl_why_set(why, TL_ERR_ENCODING,
                           "it has no column \"Street\", \"Email\" or \"Phone\"");
     return TL_OK;
+}
+
+/* The columns of balances and dates get roles too, but nothing reads them here. */
+static const char *unused_of(const struct tl_cells *cells)
+{
+    const size_t *of = cells->of;
+    const size_t read[] = {of[TL_LIST_CUSTOMER_NUMBER],
+                           of[TL_LIST_CUSTOMER_NAME],
+                           of[TL_LIST_EMAIL],
+                           of[TL_LIST_PHONE],
+                           of[TL_LIST_STREET],
+                           of[TL_LIST_STREET_2],
+                           of[TL_LIST_CITY],
+                           of[TL_LIST_STATE],
+                           of[TL_LIST_POSTCODE],
+                           of[TL_LIST_COUNTRY],
+                           column_headed(cells, languages),
+                           column_headed(cells, contacts),
+                           column_headed(cells, groups)};
+    bool *used = tl_texts_room(cells->texts, (cells->columns + 1u) * sizeof *used);
+
+    for (size_t c = 0; c < cells->columns; c++)
+        used[c] = tl_name_columns_have(&cells->name, c);
+    for (size_t i = 0; i < sizeof read / sizeof read[0]; i++)
+        if (read[i] != TL_NO_COLUMN)
+            used[read[i]] = true;
+    return tl_columns_left(cells, used);
 }
 
 enum tl_status tl_addresses_read(struct tl_open_reader *r)
@@ -164,8 +264,10 @@ enum tl_status tl_addresses_read(struct tl_open_reader *r)
                      ? columns_check(&cells, r->why)
                      : tl_name_refuse_unclear(cells.column[cells.name.unclear].name, r->why);
     }
-    if (status == TL_OK)
+    if (status == TL_OK) {
         join(r, &cells);
+        r->list->unused_of_customers = unused_of(&cells);
+    }
     tl_cells_free(&cells);
     return tl_why_wrap(r->why, status, "the file of customers \"%s\"", r->request->customers_path);
 }

@@ -357,6 +357,18 @@ static void drop_idle(struct tl_open_reader *r)
         of[TL_LIST_SIDE] = of[TL_LIST_AMOUNT] = TL_NO_COLUMN;
 }
 
+/* A bare "Write-off" over whole numbers may be a flag. */
+static bool is_written_off(const struct tl_open_reader *r, size_t c)
+{
+    const struct tl_cells_column *column = &r->cells.column[c];
+
+    return tl_columns_unused(&r->cells, c) && tl_says_write_off(column->name) &&
+           tl_name_only_words(tl_bytes_str(column->name),
+                              "write*|written|off|offs|forgiven|bad|debt|debts|amount|amt|total") &&
+           (tl_says(column->name, "amount|amt") ? is_money(column) || column->values.filled == 0
+                                                : is_money(column) && column->values.decimals > 0);
+}
+
 enum tl_status tl_amount_columns_find(struct tl_open_reader *r)
 {
     enum tl_status status = TL_OK;
@@ -374,5 +386,7 @@ enum tl_status tl_amount_columns_find(struct tl_open_reader *r)
         status = currency_check(r);
     r->subtract_paid = !tl_open_states_open(r) || tl_layout_is(r, "subtract_paid", "yes");
     drop_idle(r);
+    for (size_t c = 0; c < r->cells.columns; c++)
+        r->cells.column[c].written_off = is_written_off(r, c);
     return status;
 }

@@ -5,6 +5,7 @@
 #include "base/words.h"
 #include "intake/table.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define SAMPLE_ROWS 2000u
@@ -33,6 +34,35 @@ bool tl_columns_unused(const struct tl_cells *cells, size_t column)
         if (cells->of[role] == column)
             return false;
     return !tl_name_columns_have(&cells->name, column);
+}
+
+static bool is_filled(const struct tl_cells *cells, size_t column)
+{
+    for (size_t i = 0; i < cells->count; i++)
+        if (tl_cell(&cells->rows[i], column)[0] != '\0')
+            return true;
+    return false;
+}
+
+const char *tl_columns_left(const struct tl_cells *cells, const bool *used)
+{
+    char names[1024] = "";
+    size_t len = 0;
+    size_t more = 0;
+
+    for (size_t c = 0; c < cells->columns; c++) {
+        const char *name = cells->column[c].name;
+
+        if (used[c] || name[0] == '\0' || !is_filled(cells, c))
+            continue;
+        if (len + strlen(name) + sizeof ", " > sizeof names)
+            more++;
+        else
+            len += (size_t)snprintf(names + len, sizeof names - len, "%s%s", len > 0 ? ", " : "",
+                                    name);
+    }
+    return more > 0 ? tl_texts_print(cells->texts, "%s and %zu more", names, more)
+                    : tl_texts_copy(cells->texts, names, len);
 }
 
 static bool is_day(struct tl_bytes text)

@@ -346,6 +346,10 @@ enum tl_status tl_forms_item(struct tl_open_reader *r, size_t row)
         status = date_take(r, row, TL_LIST_DUE_ON, &entry->due_on);
     if (status == TL_OK)
         status = add_cell(r, row, original, 1, &entry->original_minor);
+    for (size_t c = 0; c < r->cells.columns && status == TL_OK; c++)
+        if (r->cells.column[c].written_off) /* with or without a minus sign */
+            status = add_cell(r, row, c, tl_forms_rough(r, row, c) < 0 ? -1 : 1,
+                              &entry->written_off_minor);
     entry->has_amount = has_amount;
     return status;
 }

@@ -64,7 +64,10 @@ static void item_add(struct writing *w, size_t row)
                                   .original_minor =
                                       opposite ? -entry->original_minor : entry->original_minor,
                                   .currency = entry->currency->number,
-                                  .line = w->r->cells.rows[row].line};
+                                  .line = w->r->cells.rows[row].line,
+                                  .written_off_minor = entry->written_off_minor,
+                                  .po_number = "",
+                                  .description = ""};
     item->key = key_of(w, entry, item);
 }
 
@@ -112,8 +115,8 @@ static void closed_add(struct writing *w, size_t row)
         return;
     list->closed =
         tl_mem_grow(list->closed, &w->closed_cap, list->closed_count + 1u, sizeof *list->closed);
-    list->closed[list->closed_count++] =
-        (struct tl_open_closed){number, entry->reason, w->r->cells.rows[row].line};
+    list->closed[list->closed_count++] = (struct tl_open_closed){
+        number, entry->reason, w->r->cells.rows[row].line, entry->written_off_minor};
 }
 
 void tl_items_write(struct tl_open_reader *r)

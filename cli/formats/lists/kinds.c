@@ -86,6 +86,8 @@ static enum tl_status status_read(struct meanings *m, size_t row, enum tl_list_r
                 "line %u is partly paid, but no column tells how much is left; export "
                 "the list with the open balance",
                 r->cells.rows[row].line);
+        if (entry->written_off_minor == 0 && tl_says_write_off(text) && !tl_says_not_yet(text))
+            entry->written_off_minor = TL_WRITTEN_OFF_SOME;
         break;
     case TL_ROW_PAID:
         skip(entry, TL_SKIP_PAID);

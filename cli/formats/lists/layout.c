@@ -91,6 +91,11 @@ static const char *column_value(struct tl_open_reader *r, size_t column)
     return tl_texts_print(&r->list->texts, "#%zu", column + 1u);
 }
 
+void tl_layout_found_column(struct tl_open_reader *r, const char *key, size_t column)
+{
+    tl_layout_found(r, key, column_value(r, column));
+}
+
 /* ---- reading ---- */
 
 static bool is_listed(const char *value, const char *values)
@@ -118,7 +123,8 @@ static enum tl_status check(const struct tl_open_reader *r, struct tl_setting s,
 {
     size_t role = role_of(s.key);
 
-    if (role < TL_LIST_ALL_ROLES) {
+    if (role < TL_LIST_ALL_ROLES || strcmp(s.key, TL_KEY_PO_NUMBER) == 0 ||
+        strcmp(s.key, TL_KEY_DESCRIPTION) == 0) {
         if (strcmp(s.value, "none") == 0 || tl_layout_column(r, s.value) != TL_NO_COLUMN ||
             (role == TL_LIST_OPEN_AMOUNT && strcmp(s.value, "aging") == 0))
             return TL_OK;

@@ -19,6 +19,7 @@ static enum tl_status steps_run(struct tl_open_reader *r)
         return status;
     tl_totals_check(r);
     tl_items_write(r);
+    tl_other_columns_read(r);
     tl_layout_write(r);
     if (!tl_open_has(r, TL_LIST_DUE_ON))
         tl_warn(r->request->listener, NULL, "the list has no due dates");
@@ -32,8 +33,11 @@ enum tl_status tl_open_list_read(struct tl_open_list *list,
         .request = request, .list = list, .why = why, .cells = {.texts = &list->texts}};
     enum tl_status status;
 
-    *list = (struct tl_open_list){
-        .as_of = TL_DATE_NONE, .layout = "", .question = {.key = "", .text = ""}};
+    *list = (struct tl_open_list){.as_of = TL_DATE_NONE,
+                                  .layout = "",
+                                  .unused = "",
+                                  .unused_of_customers = "",
+                                  .question = {.key = "", .text = ""}};
     status = tl_cells_read(&r.cells, request->path, request->sheet, why);
     if (status == TL_OK)
         status = steps_run(&r);
@@ -49,6 +53,7 @@ void tl_open_list_free(struct tl_open_list *list)
 {
     tl_mem_free(list->items);
     tl_mem_free(list->customers);
+    tl_mem_free(list->unlisted);
     tl_mem_free(list->skipped);
     tl_mem_free(list->closed);
     tl_texts_free(list->texts);

@@ -27,12 +27,15 @@
 
 #define TL_OPEN_LIST_CHOICES_MAX 12u
 #define TL_OPEN_LIST_FINGERPRINT 17u /* 16 hex digits */
+#define TL_PO_NUMBER_MAX         64u /* bytes */
+#define TL_DESCRIPTION_MAX       200u
 
 struct tl_open_list_request {
     const char *path;
     const char *sheet;          /* of a workbook; NULL: the one that has the table */
     const char *customers_path; /* addresses, by customer number or name; may be NULL */
     uint32_t currency;          /* ISO 4217 number, where the file states none; or 0 */
+    bool of_consumers;          /* a description may be private, so only an answer makes it count */
     const char *answers;        /* may be NULL; they win over a remembered layout */
     /* Returns the layout that was stored under this fingerprint, or NULL.  May be NULL itself. */
     const char *(*recall)(void *context, const char *fingerprint);
@@ -52,9 +55,14 @@ struct tl_open_customer {
     const char *email;
     const char *phone;
     const char *language;
+    const char *contact; /* these two are only in a file of customers: a person's name, */
+    const char *group;   /* and the customer's type */
 };
 
 enum tl_open_kind { TL_OPEN_INVOICE, TL_OPEN_CREDIT_MEMO, TL_OPEN_PAYMENT /* not applied */ };
+
+/* The row's status says that a part was written off, and not how much. */
+#define TL_WRITTEN_OFF_SOME (-1)
 
 struct tl_open_item {
     enum tl_open_kind kind;
@@ -63,13 +71,16 @@ struct tl_open_item {
      * (check numbers repeat) and for a row without a number it is made of the kind, the number or
      * date, and a digest of the customer: "payment-5521-9f3c01ab". */
     const char *key;
-    size_t customer;        /* index into `customers` */
-    int32_t issued_on;      /* or TL_DATE_NONE */
-    int32_t due_on;         /* or TL_DATE_NONE */
-    int64_t open_minor;     /* above zero for an invoice, below zero for the other kinds */
-    int64_t original_minor; /* with the same sign; 0: not stated */
-    uint32_t currency;      /* ISO 4217 number */
-    size_t line;            /* of its first row */
+    size_t customer;           /* index into `customers` */
+    int32_t issued_on;         /* or TL_DATE_NONE */
+    int32_t due_on;            /* or TL_DATE_NONE */
+    int64_t open_minor;        /* above zero for an invoice, below zero for the other kinds */
+    int64_t original_minor;    /* with the same sign; 0: not stated */
+    uint32_t currency;         /* ISO 4217 number */
+    size_t line;               /* of its first row */
+    int64_t written_off_minor; /* in all, as far as the row says; or TL_WRITTEN_OFF_SOME */
+    const char *po_number;     /* these two are an invoice's, and are cut to their limits */
+    const char *description;
 };
 
 enum tl_open_skip {
@@ -102,6 +113,7 @@ struct tl_open_closed {
     const char *number;
     enum tl_open_skip reason; /* PAID, VOID, WRITTEN_OFF or ZERO */
     size_t line;
+    int64_t written_off_minor; /* as an item's */
 };
 
 enum tl_open_tie {
@@ -136,6 +148,9 @@ struct tl_open_list {
     size_t item_count;
     struct tl_open_customer *customers;
     size_t customer_count;
+    /* Those that only the file of customers has.  They have no number if the list's have none. */
+    struct tl_open_customer *unlisted;
+    size_t unlisted_count;
     struct tl_open_skipped *skipped;
     size_t skipped_count;
     struct tl_open_closed *closed;
@@ -144,7 +159,10 @@ struct tl_open_list {
     struct tl_open_totals totals;
     char fingerprint[TL_OPEN_LIST_FINGERPRINT]; /* of the column headings */
     const char *layout;                         /* to show, and to store under the fingerprint */
-    bool remembered;                            /* `recall` had a layout */
+    /* The headings of the columns that have values and are not read, with commas between them. */
+    const char *unused;
+    const char *unused_of_customers;
+    bool remembered; /* `recall` had a layout */
     struct tl_open_question question;
     struct tl_texts *texts; /* private */
 };

@@ -36,6 +36,7 @@ struct tl_cells_column {
     size_t days;                    /* values in that sample that are dates */
     bool band;                      /* an aging band, such as "31 - 60" */
     bool deducted;                  /* from the amount: a deposit, credit or further payment */
+    bool written_off;               /* what was written off of each invoice */
 };
 
 struct tl_cells {
@@ -58,6 +59,8 @@ TL_MUST_USE enum tl_status tl_cells_read(struct tl_cells *cells, const char *pat
                                          const char *sheet, struct tl_why *why);
 void tl_cells_free(struct tl_cells *cells);
 bool tl_columns_unused(const struct tl_cells *cells, size_t column);
+/* As tl_open_list's `unused`; `used` has a flag for each column. */
+const char *tl_columns_left(const struct tl_cells *cells, const bool *used);
 /* Trimmed and on one line; "" for TL_NO_COLUMN and past the end of the row. */
 const char *tl_cell(const struct tl_cells_row *row, size_t column);
 
@@ -117,6 +120,8 @@ enum tl_row_type tl_says_type(const char *text);
 enum tl_row_status tl_says_status(const char *text);
 /* A word that casts doubt on a credit's type, as in "Late Payment Fee". */
 bool tl_says_charge(const char *text);
+/* A status or a heading, such as "Partly written off" or "Bad debt". */
+bool tl_says_write_off(const char *text);
 /* A word that casts doubt on a status that ends a debt, as in "Deposit Paid". */
 bool tl_says_not_yet(const char *text);
 /* Whether the text labels a total; `of` is what is left: "Alder" of "Total for Alder". */
@@ -152,6 +157,7 @@ struct tl_entry_row {
     int64_t signed_minor;               /* what the row adds to the list */
     int64_t open_minor;                 /* of the item, with the rows that were merged into it */
     int64_t original_minor;
+    int64_t written_off_minor; /* as an item's */
     int32_t issued_on;
     int32_t due_on;
     size_t customer;
@@ -206,6 +212,7 @@ const char *tl_layout_get(const struct tl_open_reader *r, const char *key);
 bool tl_layout_is(const struct tl_open_reader *r, const char *key, const char *value);
 /* Keeps what the file proves, in place of what was remembered but not of an answer. */
 void tl_layout_found(struct tl_open_reader *r, const char *key, const char *value);
+void tl_layout_found_column(struct tl_open_reader *r, const char *key, size_t column);
 /* The column that a value names, or TL_NO_COLUMN. */
 size_t tl_layout_column(const struct tl_open_reader *r, const char *value);
 /* A question is its choices, then tl_layout_ask, which returns TL_ERR_ENCODING. */
@@ -244,6 +251,14 @@ TL_MUST_USE enum tl_status tl_forms_amount(struct tl_open_reader *r, size_t row)
 /* Sets the entry's dates and original amount, and checks its currency. */
 TL_MUST_USE enum tl_status tl_forms_item(struct tl_open_reader *r, size_t row);
 
+/* ---- other_columns.c ---- */
+
+/* Keys of a layout that name a column without a role. */
+#define TL_KEY_PO_NUMBER   "po_number"
+#define TL_KEY_DESCRIPTION "description"
+/* After tl_items_write. */
+void tl_other_columns_read(struct tl_open_reader *r);
+
 /* ---- the other steps ---- */
 
 TL_MUST_USE enum tl_status tl_rows_classify(struct tl_open_reader *r);
@@ -256,6 +271,7 @@ void tl_items_write(struct tl_open_reader *r);
 const char *tl_rows_total_label(const struct tl_cells_row *row, struct tl_bytes *of);
 /* Fills the fields of the customer that are empty from the row; the address only as a whole. */
 void tl_addresses_take(const struct tl_cells *cells, size_t row, struct tl_open_customer *customer);
+size_t tl_addresses_language_column(const struct tl_cells *cells);
 TL_MUST_USE enum tl_status tl_addresses_read(struct tl_open_reader *r);
 /* The first number that is not a fax, without its label.  A cell without labels stays whole. */
 struct tl_bytes tl_phone_in(const char *cell);

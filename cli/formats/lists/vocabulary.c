@@ -69,7 +69,13 @@ enum tl_row_status tl_says_status(const char *text)
     for (size_t i = 0; i < sizeof statuses / sizeof statuses[0]; i++)
         if (tl_says(text, statuses[i].words))
             return statuses[i].status;
-    return TL_ROW_UNKNOWN;
+    return tl_says_write_off(text) ? TL_ROW_WRITTEN_OFF : TL_ROW_UNKNOWN;
+}
+
+bool tl_says_write_off(const char *text)
+{
+    return tl_says(text, "uncollect*|written|writeoff*|write|forgiven|ausgebucht|incobrable") ||
+           (tl_says(text, "bad") && tl_says(text, "debt|debts"));
 }
 
 bool tl_says_charge(const char *text)

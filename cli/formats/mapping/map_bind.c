@@ -145,6 +145,8 @@ static enum tl_status all_bind(struct tl_map *map, const struct columns *columns
         status = value_bind(map, &map->date, columns, why);
     if (status == TL_OK)
         status = value_bind(map, &map->time, columns, why);
+    if (status == TL_OK && columns->named == NULL)
+        format_note(map, &map->time);
     if (status == TL_OK)
         status = value_bind(map, &map->zone, columns, why);
     if (status == TL_OK)

@@ -29,6 +29,7 @@ struct tl_target {
     /* The reference stands for one request, and no person chose it.  So it does not show that an
      * entry that equals an earlier one is meant, and that raises a doubt. */
     bool automatic_ref;
+    bool by_program; /* it came through the API, which is a route of its own (ADR 97) */
     enum tl_doubts doubts;
 };
 
@@ -50,15 +51,21 @@ extern const struct tl_shape tl_action_shape;
 enum tl_pay_listed { TL_PAY_LISTED_UNKNOWN, TL_PAY_LISTED_YES, TL_PAY_LISTED_NO };
 
 /* A customer's payment covers the next installment of a plan, then the oldest undisputed invoices.
- * The rest is credit.  TL_ERR_CONFLICT with the field "again": without a reference, it equals an
- * earlier payment; with "listed": a list may have shown it.  It raises a doubt if it is more than
- * is owed, is older than the debt, or follows another that has its date or was recorded today. */
+ * The rest is credit.  A payment that another route has recorded is linked, with a warning.
+ * TL_ERR_CONFLICT with the field "same_as": it may be one; with "again": without a reference, it
+ * equals an earlier payment; with "listed": a list may have shown it.  It raises a doubt if it is
+ * more than is owed, is older than the debt, or follows another that has its date or was recorded
+ * today. */
 struct tl_pay_request {
     struct tl_target target;
     struct tl_amount amount;
     enum tl_pay_method method;
     enum tl_pay_listed listed;
-    bool again;
+    bool again;          /* it is none of the recorded payments */
+    const char *same_as; /* the recorded payment that it is, or several with commas; or NULL */
+    /* Optional.  With the field "same_as", this array gets an object for each payment that it may
+     * be: same_as, date, amount_minor, routes and description. */
+    struct tl_json *candidates;
 };
 TL_MUST_USE enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *request,
                                   struct tl_sink *sink, struct tl_why *why);

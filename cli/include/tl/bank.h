@@ -81,16 +81,35 @@ struct tl_bank_assign_request {
     const char *stamp;  /* of that candidate as it was shown, or NULL; else TL_ERR_STALE */
     const struct tl_bank_target *targets;
     size_t target_count;
-    bool rest_aside;   /* set aside what the targets do not take */
-    bool once;         /* do not remember the payer */
-    const char *payer; /* words of the entry to remember; NULL: the payer that the bank names */
+    /* What the bank or a processor kept of the payment, in the entry's currency, instead of a fee
+     * that the file states.  The debts fall by the entry and the fee. */
+    struct tl_amount fee;
+    /* For debts in another currency: how much of it one unit of the entry's buys, such as "1.0842".
+     * The result is rounded half up.  Without it, each such target needs its amount, which names
+     * its currency or is in `currency`. */
+    const char *rate;
+    const char *currency; /* of the targets' debts and amounts; NULL: the entry's, or by the rate */
+    bool rest_aside;      /* set aside what the targets do not take */
+    bool once;            /* do not remember the payer */
+    const char *payer;    /* words of the entry to remember; NULL: the payer that the bank names */
     /* Whether a list has shown the credit.  TL_ERR_CONFLICT with the field "listed": it must say.
      */
     enum tl_pay_listed listed;
+    /* Recorded payments that the credit holds, with commas between them; the targets take the rest.
+     * TL_ERR_CONFLICT with the field "same_as": it may hold one, and needs this or `again`. */
+    const char *same_as;
+    bool again;
 };
 TL_MUST_USE enum tl_status tl_bank_assign(struct tl_workspace *ws,
                                           const struct tl_bank_assign_request *request,
                                           struct tl_sink *sink, struct tl_why *why);
+
+/* After tl_pay, it settles the entries of the inbox that the payment explains.  It only warns of a
+ * failure. */
+void tl_bank_follow_payment(struct tl_workspace *ws, const struct tl_pay_request *request);
+
+/* The same after tl_pay_reverse or tl_refund_credit. */
+void tl_bank_follow_return(struct tl_workspace *ws);
 
 enum tl_bank_aside { TL_ASIDE_OTHER, TL_ASIDE_REFUNDED, TL_ASIDE_RECORDED };
 extern const struct tl_names tl_bank_aside_words;

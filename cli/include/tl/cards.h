@@ -23,9 +23,20 @@ struct tl_yaml_node;
 /* Any number of threads may share one. */
 struct tl_processor;
 
-/* tl_processor_read reads the map `cards` under `root` (docs/reference/settings.md), and checks
- * that its secrets can be read.  NULL: there is no such map, or `fields` has the failure. */
-struct tl_processor *tl_processor_read(struct tl_fields *fields, const struct tl_yaml_node *root);
+/* tl_processor_parse reads the map `cards` under `root` (docs/reference/settings.md), and no
+ * secret. NULL: there is no such map, or `fields` has the failure. */
+struct tl_processor *tl_processor_parse(struct tl_fields *fields, const struct tl_yaml_node *root);
+/* tl_processor_hold copies a secret, which then stands for the file of that name beside the
+ * settings.  Call it before other threads have the processor. */
+void tl_processor_hold(struct tl_processor *processor, const char *name, const char *secret);
+/* tl_processor_check fails unless all its secrets can be read. */
+TL_MUST_USE enum tl_status tl_processor_check(const struct tl_processor *p, struct tl_why *why);
+/* It fails if the key is unreadable or malformed, and asks no server. */
+TL_MUST_USE enum tl_status tl_processor_is_live(const struct tl_processor *processor, bool *live,
+                                                struct tl_why *why);
+/* tl_processor_try logs in, and changes nothing. */
+TL_MUST_USE enum tl_status tl_processor_try(const struct tl_processor *processor,
+                                            struct tl_why *why);
 /* The origin of its hosted pages, such as https://checkout.example.com. */
 const char *tl_processor_pages(const struct tl_processor *processor);
 /* Accepts NULL. */
@@ -58,27 +69,35 @@ struct tl_card_shares {
     struct tl_card_share item[TL_CARD_DEBTS_MAX];
     size_t count;
 };
-/* TL_ERR_REFUSED: a debt is not the member's to collect, is disputed and one of several, or has
- * less undisputed than its share.  TL_ERR_RANGE: the sum is too small or too large. */
+/* It expires the debts' other pages.  TL_ERR_CONFLICT: one of those may have been paid.
+ * TL_ERR_REFUSED: a debt is
+ * not the member's to collect, is disputed and one of several, or has less undisputed than its
+ * share.  TL_ERR_RANGE: the sum is too small or too large. */
 TL_MUST_USE enum tl_status tl_card_checkout(struct tl_workspace *ws,
                                             const struct tl_processor *processor,
                                             const struct tl_card_visit *visit,
                                             const struct tl_card_shares *shares,
                                             struct tl_card_page *page, struct tl_why *why);
 
-/* tl_card_outcome tells what became of a hosted page: {state, case, debtor, amount_minor, currency}
- * and, once the ledger has it, `deed` (tl/debtor.h).  The state is open, pending, expired, failed
- * or paid; for a card to save, open, saved or stopped.  It needs no node.  TL_ERR_NOT_FOUND. */
+/* The id that tl_card_checkout gives for this key and these shares. */
+TL_MUST_USE enum tl_status tl_card_checkout_id(struct tl_workspace *ws, const char *key,
+                                               const struct tl_card_shares *shares,
+                                               char id[TL_CARD_ID], struct tl_why *why);
+
+/* tl_card_outcome tells what became of a hosted page: {state, case, debtor, amount_minor, currency,
+ * made_s, paid_s, automatic, usable} and, once the ledger has it, `deed` (tl/debtor.h).  The state
+ * is open, pending, expired, failed or paid; for a card to save, open, saved or stopped.  `usable`:
+ * the page can still be completed. It needs no node.  TL_ERR_NOT_FOUND. */
 TL_MUST_USE enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id,
                                            struct tl_json **out, struct tl_why *why);
-/* tl_card_or_debit_coming gives a debt's part of the portal's payments that are on their way to the
- * ledger, and its bank debits that are in a file and not posted. */
-TL_MUST_USE enum tl_status tl_card_or_debit_coming(struct tl_workspace *ws,
-                                                   const struct tl_id *case_id, int64_t *minor,
-                                                   struct tl_why *why);
-/* tl_card_held gives its part of the money that was received and is not posted. */
-TL_MUST_USE enum tl_status tl_card_held(struct tl_workspace *ws, const struct tl_id *case_id,
-                                        int64_t *minor, struct tl_why *why);
+/* What a debtor is told of the money that a debt's balance lacks. */
+struct tl_money_on_way {
+    int64_t coming_minor; /* by card, bank payment or debit */
+    int64_t held_minor;   /* received, and not posted */
+    bool in_inbox;        /* a bank receipt may be the debtor's; its amount may be another's */
+};
+TL_MUST_USE enum tl_status tl_money_on_way(struct tl_workspace *ws, const struct tl_id *case_id,
+                                           struct tl_money_on_way *out, struct tl_why *why);
 
 /* ---- events ---- */
 

@@ -30,4 +30,8 @@ TL_MUST_USE enum tl_status tl_case_list(struct tl_workspace *ws,
                                         const struct tl_case_list_request *request,
                                         struct tl_sink *sink, struct tl_why *why);
 
+/* A written-off debt has the stage "paid" too.  This gives each such row of another list, by its
+ * "case" and "stage", the "written_off_minor" that those of tl_case_list have. */
+void tl_case_list_add_written_off(struct tl_workspace *ws, const struct tl_json *rows);
+
 #endif

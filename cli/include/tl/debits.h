@@ -50,6 +50,22 @@ TL_MUST_USE enum tl_status tl_debit_collect(struct tl_workspace *ws,
                                             const struct tl_debit_collect_request *request,
                                             struct tl_sink *sink, struct tl_why *why);
 
+/* Whether a text has the form of a debit file's name, which has no folder. */
+bool tl_debit_file_is_named(const char *name);
+struct tl_debit_file_facts {
+    int32_t made_on;
+    int64_t debits;
+    int64_t amount_minor;
+    uint16_t currency;
+};
+/* Both take a file's name, and change nothing.  TL_ERR_NOT_FOUND: no such file was written.  The
+ * copy has the file's very bytes, or fails with TL_ERR_CONFLICT; `cases` gets its debts' ids. */
+TL_MUST_USE enum tl_status tl_debit_file_describe(struct tl_workspace *ws, const char *name,
+                                                  struct tl_debit_file_facts *out,
+                                                  struct tl_why *why);
+TL_MUST_USE enum tl_status tl_debit_file_copy(struct tl_workspace *ws, const char *name, FILE *to,
+                                              struct tl_json *cases, struct tl_why *why);
+
 /* Records that the bank has not executed, and will not execute, the debit, batch or file with this
  * id.  It reverses what was posted, and the installments are due again.  The result is the first
  * section of tl_debit_list_shape.  TL_ERR_CONFLICT: the bank has shown that it was executed. */

@@ -26,6 +26,7 @@ struct tl_health {
     bool passed[TL_HEALTH_CHECKS];
     uint32_t members; /* 0: the node does not answer */
     uint32_t members_up;
+    bool late; /* it did not answer in time, or was too busy; it may still record entries */
 };
 struct tl_health tl_health_check(struct tl_workspace *ws);
 

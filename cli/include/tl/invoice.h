@@ -33,6 +33,10 @@ struct tl_invoice_request {
     struct tl_day due_on;
     struct tl_day issued_on; /* default: today, or the due date if that is past */
     struct tl_invoice_customer customer;
+    /* Optional, as in tl/invoice_details.h.  A repeat with others replaces them. */
+    const char *po_number;
+    const char *description;
+    struct tl_bytes pdf;
     const char *source; /* the accounting system or entity, where a member has several */
     /* NULL: as for the source's lists, or else as the ledger's only policy implies.  They apply to
      * this invoice alone. */

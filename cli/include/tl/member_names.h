@@ -21,6 +21,10 @@ const char *tl_member_called(const struct tl_json *names, const char *id);
  * if it collects for others and has no role that owns debts.  It omits what it cannot find out. */
 void tl_member_describe_own(struct tl_workspace *ws, struct tl_json *to);
 
+/* tl_member_is_alone: the ledger has no other member, and ours is not such an agency.  It asks the
+ * node nothing, so it goes by the members that the workspace last heard of, or the genesis file. */
+bool tl_member_is_alone(struct tl_workspace *ws);
+
 struct tl_member_name_request {
     const char *member; /* NULL: change nothing */
     const char *name;   /* "" removes it */

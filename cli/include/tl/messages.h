@@ -26,11 +26,13 @@
  * consumer's debt third_party  true if the sender is an agency, a law firm or a debt buyer
  *   collector    true if both hold, so that Regulation F applies
  *   name, customer, joint_debtors; of a letter also street, street2, city, state, postcode, country
+ *   contact      the name of the person to greet at a business; it may also be null
  *   creditor     always present
  *   currency, payment_reference
  *   debts        the debts that it names, the first being the one it is about.  Each has number,
  *                creditor, currency, due_on, days_past_due, asked_minor, owed_minor, time_barred,
  *                and `coming`, which is true for one that is not due yet and not part of the total
+ *                It may have po_number, description, and pdf_case: its id, if a PDF may go along
  *   credit_minor the customer's credit, which the total deducts
  *   total_minor  what the message asks for, in `currency`
  *   pay_by       of a demand, offer or legal notice; the day of the debit in a debit notice
@@ -43,7 +45,11 @@
  *   of a validation notice: dispute_by, original_creditor
  *
  * An answer to a reply has `form` and other facts instead (wording/answer.h); its step is answer,
- * confirmation or answer_waits, and `thread` is the Message-ID of the email that it answers. */
+ * confirmation or answer_waits, and `thread` is the Message-ID of the email that it answers.
+ *
+ * Staff's decisions in the outbox add own_text and own_subject.  An email of their own has the step
+ * own_message or own_answer, and perhaps thread, references, `statement` (the facts of one to
+ * attach), and the names of `files`, which tl_message_file finds under the id `draft`. */
 struct tl_outbound {
     const char *id; /* random, so it can stand in headers and links */
     enum tl_way way;
@@ -140,7 +146,7 @@ struct tl_send_rules {
     bool links;        /* emails, texts and letters lead to the portal */
     uint32_t from_min; /* of the person's day */
     uint32_t to_min;
-    uint8_t weekdays;    /* bit 0 is Monday */
+    uint8_t weekdays;    /* bit 0 is Monday; bit 7 allows holidays */
     uint32_t weekly_cap; /* messages to one person in 7 days; 0: none */
     uint32_t daily_cap;  /* messages in all; 0: none */
     uint32_t surge;      /* hold a day with more than this many times the usual volume; 0: never */
@@ -255,6 +261,10 @@ enum tl_mail_source {
     TL_MAIL_PROGRAM,  /* a notification, or a ticket system, through which people write too */
     TL_MAIL_AUTOMATIC /* an automatic answer */
 };
+struct tl_message_file {
+    const char *name; /* users' text, so never a path */
+    struct tl_bytes bytes;
+};
 #define TL_INBOUND_TEXT_MAX 16384u
 struct tl_inbound {
     enum tl_inbound_kind kind;
@@ -277,8 +287,11 @@ struct tl_inbound {
     /* With a source, `text` is the whole body, and `kind` is REPLY, or OPT_OUT if the subject is
      * that of our unsubscribe link.  The words then decide what is stored, if anything. */
     enum tl_mail_source source;
-    const char *notes; /* lines about attachments and damage; optional */
-    bool incomplete;   /* there is more to it than `text` */
+    const char *notes;                   /* lines about attachments and damage; optional */
+    bool incomplete;                     /* there is more to it than `text` */
+    const char *references;              /* that header of an email; optional */
+    const struct tl_message_file *files; /* kept with a reply */
+    size_t file_count;
 };
 
 /* Takes events.  The event is borrowed for the call. */
@@ -371,13 +384,17 @@ TL_MUST_USE enum tl_status tl_replies(struct tl_workspace *ws, struct tl_sink *s
 TL_MUST_USE enum tl_status tl_replies_ranked(struct tl_workspace *ws, struct tl_json **out,
                                              struct tl_why *why);
 /* As tl_message_read.  Instead of step, state and detail it has intents, about, urgency, due_on,
- * overdue, `done_at`, `stopped` (its address has opted out), `answers`, which is our message, a
- * form's `note`, and `answered`: our answers, each with by (staff or assistant), at, text and
- * delivery.  `did` has a sentence for each kind of the assistant's acts, and `can_undo` is for
- * tl_assistant_undo.  Each of `suggestions` has intent, about, act, `declined` (by the debtor) and,
- * for a dispute, `invoices` with case, number and likely. */
+ * overdue, `files`, `done_at`, `stopped` (its address has opted out), `answers`, which is our
+ * message, a form's `note`, and `answered`: our answers, each with by (staff or assistant), at,
+ * text and delivery.  `did` has a sentence for each kind of the assistant's acts, and `can_undo` is
+ * for tl_assistant_undo.  Each of `suggestions` has intent, about, act, `declined` (by the debtor)
+ * and, for a dispute, `invoices` with case, number and likely. */
 TL_MUST_USE enum tl_status tl_reply_read(struct tl_workspace *ws, const char *id,
                                          struct tl_json **out, struct tl_why *why);
+/* tl_message_file gives a file of a reply or a draft, by its whole id and the place of its name in
+ * `files`, from 0.  The caller frees out->ptr with tl_mem_free. */
+TL_MUST_USE enum tl_status tl_message_file(struct tl_workspace *ws, const char *owner, size_t place,
+                                           struct tl_bytes *out, struct tl_why *why);
 /* A person has dealt with it, so reminders go on. */
 TL_MUST_USE enum tl_status tl_reply_done(struct tl_workspace *ws, const char *id,
                                          struct tl_why *why);

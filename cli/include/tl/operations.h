@@ -34,6 +34,7 @@ struct tl_param {
     enum tl_param_kind kind;
     bool required;
     bool may_be_empty; /* of TEXT */
+    bool is_file;      /* of TEXT: it is base64, and a command or a form takes the file itself */
     int64_t min;
     int64_t max;
     const struct tl_names *words;
@@ -67,6 +68,8 @@ struct tl_arguments {
     bool typed;  /* by a person, so an amount may be text, to be read in the debt's currency */
     bool either; /* "case" may also be a customer's number */
     enum tl_doubts doubts;
+    bool by_program;            /* it came through the API */
+    struct tl_json *candidates; /* optional: an array for the choices that a refusal offers */
 };
 
 struct tl_operation {
@@ -102,6 +105,8 @@ struct tl_json *tl_param_from_text(const struct tl_param *param, const char *tex
  * cannot be read, or has two readings. */
 TL_MUST_USE enum tl_status tl_param_from_typed(const struct tl_param *param, const char *text,
                                                struct tl_json **out, struct tl_why *why);
+/* The same for the content of a file. */
+struct tl_json *tl_param_from_file(struct tl_bytes content);
 /* tl_param_schema and tl_params_schema give the caller a JSON Schema (2020-12). */
 struct tl_json *tl_param_schema(const struct tl_param *param);
 struct tl_json *tl_params_schema(const struct tl_param *params);
@@ -129,7 +134,8 @@ TL_MUST_USE enum tl_status tl_operation_run(struct tl_workspace *ws, const struc
 struct tl_json *tl_result_rules(const struct tl_json *result);
 
 extern const struct tl_operation tl_op_pay, tl_op_pay_reverse, tl_op_credit, tl_op_credit_apply,
-    tl_op_refund, tl_op_void, tl_op_due_date, tl_op_promise, tl_op_plan, tl_op_settle, tl_op_call;
+    tl_op_refund, tl_op_write_off, tl_op_write_off_undo, tl_op_void, tl_op_due_date, tl_op_promise,
+    tl_op_plan, tl_op_settle, tl_op_call;
 extern const struct tl_operation tl_op_dispute, tl_op_dispute_resolve, tl_op_dispute_verify,
     tl_op_creditor_request, tl_op_hold, tl_op_hold_release, tl_op_consumer_report,
     tl_op_consumer_undo, tl_op_consumer_waiting, tl_op_consumer_confirm, tl_op_consumer_reject,
@@ -139,12 +145,24 @@ extern const struct tl_operation tl_op_cases, tl_op_case, tl_op_case_history, tl
     tl_op_permit;
 extern const struct tl_operation tl_op_customers, tl_op_customer, tl_op_statement, tl_op_person,
     tl_op_person_update, tl_op_notes, tl_op_note;
+extern const struct tl_operation tl_op_customer_record, tl_op_customer_add, tl_op_customer_change,
+    tl_op_customer_contact, tl_op_customers_assign, tl_op_customer_remove;
 extern const struct tl_operation tl_op_work, tl_op_work_next, tl_op_approvals, tl_op_report,
     tl_op_totals;
 extern const struct tl_operation tl_op_invoice, tl_op_export, tl_op_result, tl_op_record_receipt,
     tl_op_case_receipt, tl_op_dossier, tl_op_dossier_json, tl_op_dossier_evidence;
+extern const struct tl_operation tl_op_invoice_change, tl_op_invoice_details, tl_op_invoice_pdf;
 extern const struct tl_operation tl_op_bank_inbox, tl_op_bank_entries, tl_op_bank_assign,
     tl_op_bank_set_aside, tl_op_bank_undo;
+extern const struct tl_operation tl_op_overpayments, tl_op_overpayment_refund;
+extern const struct tl_operation tl_op_months, tl_op_month_close, tl_op_month_reopen,
+    tl_op_payments_file;
+extern const struct tl_operation tl_op_schedules, tl_op_schedule_add, tl_op_schedule_assign,
+    tl_op_days_off, tl_op_days_off_set, tl_op_fee_waive;
+extern const struct tl_operation tl_op_outbox, tl_op_outbox_message, tl_op_outbox_edit,
+    tl_op_outbox_approve, tl_op_outbox_now, tl_op_outbox_skip, tl_op_outbox_reset,
+    tl_op_outbox_approval, tl_op_outbox_write, tl_op_reply_answer, tl_op_reply_file,
+    tl_op_step_skip;
 extern const struct tl_operation tl_op_engagement, tl_op_engagements;
 extern const struct tl_operation tl_op_replies, tl_op_suggestion_accept, tl_op_reply_undo,
     tl_op_guessed_acts, tl_op_guessed_acts_undo, tl_op_guessed_acts_keep;

@@ -14,6 +14,7 @@ struct tl_personal_put_request {
     const struct tl_json *object; /* more fields, each a string; optional */
     bool add;                     /* keep the stored fields that are not named here */
     bool first;                   /* with `add`: the case may have no data yet */
+    bool moved; /* the caller records the move, so another state needs no warning */
 };
 extern const struct tl_shape tl_personal_put_shape;
 /* A creditor_name then goes to the member's records.  If that fails, the vault keeps the data. */

@@ -28,9 +28,12 @@ enum tl_report_kind {
     TL_REPORT_DSO,
     TL_REPORT_CALL_FIRST,
     TL_REPORT_AGENCIES,
-    TL_REPORT_PORTFOLIO /* see also tl/portfolio.h */
+    TL_REPORT_PORTFOLIO, /* see also tl/portfolio.h */
+    TL_REPORT_PAYMENTS,  /* for these two, see also tl/months.h */
+    TL_REPORT_ROLL_FORWARD,
+    TL_REPORT_DOUBLE_PAYMENTS
 };
-#define TL_REPORT_KINDS 18u
+#define TL_REPORT_KINDS 21u
 
 enum tl_report_by {
     TL_REPORT_BY_DEFAULT,

@@ -17,7 +17,7 @@
 /* The numbers are stored.  Each has these values, as texts that a person typed.  An absent one
  * counts as empty. */
 enum tl_setting {
-    TL_SETTING_SENDER, /* name, address, phone, pay */
+    TL_SETTING_FORM, /* a declared one (settings/forms.h), which the subject names */
     /* from, smtp, user, password, mailbox, mailbox_user, mailbox_password.  A server is HOST,
      * HOST:PORT or a URL.  An empty password stays as it is, unless its server or user changes. */
     TL_SETTING_MAIL,
@@ -32,13 +32,15 @@ enum tl_setting {
     TL_SETTING_SIGN_IN, /* ended_on: the address that the browser ended on */
     /* A member alone backs up and adopts the newest rules.  shipped_policy: none, new or all;
      * replace_edits: not empty for yes. */
-    TL_SETTING_RULES
+    TL_SETTING_RULES,
+    TL_SETTING_TASK /* value.  The subject names the task (settings/forms.h) */
 };
 /* The names of a setting's values, NULL-ended and static. */
 const char *const *tl_setting_keys(enum tl_setting setting);
 
 struct tl_setting_request {
     enum tl_setting setting;
+    const char *subject; /* of FORM and TASK */
     const struct tl_json *values;
     const char *reference; /* random; a second request with it gets the first one's answer */
     int64_t staff;         /* who asks */
@@ -64,15 +66,18 @@ TL_MUST_USE enum tl_status tl_setting_last(struct tl_workspace *ws, enum tl_sett
 
 /* ---- sending ---- */
 
-/* tl_settings_show gives the values of SENDER, MAIL, LOGIN and MODE as they are in force, without
- * passwords, and under `asked` as they will be after the changes that wait.  It adds:
- *   runs, known       the routine is running; it has ever read the settings
- *   problem           why it cannot use the settings, if so
- *   has_password, signed_in, letters, texts, voice    flags
+/* tl_settings_show gives name, address, phone and pay, and the values of MAIL, LOGIN and MODE, as
+ * they are in force and without passwords, and under `asked` as they will be after the changes that
+ * wait.  It adds: runs, known       the routine is running; it has ever read the settings problem
+ * why it cannot use the settings, if so has_password, signed_in, letters, texts, voice    flags
  *   link              of a sign-in that has begun
  *   hours, days       when messages go out: 09:00-19:00, and the days in words */
 TL_MUST_USE enum tl_status tl_settings_show(struct tl_workspace *ws, struct tl_json **out,
                                             struct tl_why *why);
+
+/* The names of the debit files that the routine has written and still keeps, oldest first. */
+TL_MUST_USE enum tl_status tl_debit_files_waiting(struct tl_workspace *ws, struct tl_json **out,
+                                                  struct tl_why *why);
 
 /* ---- templates ---- */
 
@@ -103,8 +108,9 @@ TL_MUST_USE enum tl_status tl_schedule_show(struct tl_workspace *ws, const char 
                                             struct tl_json **out, struct tl_why *why);
 /* tl_schedule_preview checks values with the keys of a schedule file (docs/reference/policy.md),
  * `policy`, the `version` that they replace, and handoff_minimum, agencies (with commas) and
- * commission (empty: the present terms).  It gives {course, due_on, same, open, under_minimum,
- * weeks, effect}.
+ * commission (empty: the present terms), fee_kind (flat, monthly or empty), fee and fee_grace. With
+ * new_name, they make a further schedule beside that policy (tl/schedules.h).  It gives {course,
+ * due_on, same, open, under_minimum, weeks, effect}.
  *
  * The effect has a row for each step, counted by due dates alone over the open debts that the
  * member owns and holds: {what, was, now, earlier, later, added, dropped, at_once, count_was,

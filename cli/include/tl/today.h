@@ -39,6 +39,10 @@ TL_MUST_USE enum tl_status tl_today_survey(struct tl_workspace *ws, struct tl_js
 TL_MUST_USE enum tl_status tl_today_has_debts(struct tl_workspace *ws, bool *out,
                                               struct tl_why *why);
 
+/* Whether any of them is a consumer's.  It may read them all. */
+TL_MUST_USE enum tl_status tl_today_has_consumers(struct tl_workspace *ws, bool *out,
+                                                  struct tl_why *why);
+
 /* A part of a list in the survey. */
 struct tl_today_part {
     const struct tl_json *survey;
@@ -69,8 +73,10 @@ TL_MUST_USE enum tl_status tl_today_complaints(struct tl_workspace *ws, struct t
 /* What needs a person, most urgent first.
  *
  *   rows       at most `count`: open replies as tl_replies gives them, with the kind "reply", and
- *              rows of tl_work_shape.  `urgent`: its deadline is near
- *   total      how many there are in all
+ *              rows of tl_work_shape.  `urgent`: its deadline is near.  A customer has one row;
+ *              its `others` has a row for each further kind of need, and for each further reply
+ *              or complaint.  `whole`, if it has several open debts: open, currency, net_minor
+ *   total, shown   how many items there are in all, and how many those rows stand for
  *   replies, complaints   how many of those
  *   receipts, receipts_since   bank entries that match no debt, and the oldest one's day
  *   problems   of the daily routine: job, at_s, failed, text

@@ -37,6 +37,8 @@ struct tl_upload_file {
  *   bank   account, currency, sheet, date_order (mdy or dmy), accept
  *   undo   allow_later */
 #define TL_UPLOAD_LAYOUT "layout "
+/* Of a list or a bank file: the key of a dropped file (tl/dropped.h) that recording it closes. */
+#define TL_UPLOAD_DROPPED "dropped"
 
 struct tl_upload_request {
     enum tl_upload_kind kind;

@@ -2,6 +2,7 @@
  *
  * Case ids are random, so each new row goes to another page of such an index.  Once the indexes
  * outgrow the cache, that is a read and a write for each row; sorting them afterward is neither. */
+#include "posting.h"
 #include "schema.h"
 
 #include <stdio.h>
@@ -18,10 +19,12 @@ static const struct index {
     {"leaf_of_case", "leaf (case_id, leaf)"},
     {"case_pending_task", "case_pending (task, case_id)"},
     {"action_of_case", "action (case_id, kind)"},
+    {"posting_loss", "posting (case_id, day) WHERE " TL_POSTING_IS_LOSS},
     {"action_open", "action (case_id) WHERE next_leaf IS NULL AND done_leaf IS NULL"},
     {"answer_of_case", "answer (case_id, kind)"},
     {"stage_of_case", "stage (case_id)"},
     {"case_next", "case_now (next_on) WHERE party <> 0"},
+    {"case_in_credit", "case_now (credit_minor) WHERE credit_minor > 0"},
     {"case_by_owed", "case_now (owed_minor, " LIST_FILTERS ", days_past_due) WHERE party = 1"},
     {"case_by_days", "case_now (days_past_due, " LIST_FILTERS ") WHERE party = 1"},
     {"case_by_stage", "case_now (stage, owed_minor, case_id) WHERE party = 1"},

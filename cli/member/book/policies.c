@@ -122,6 +122,18 @@ const struct tl_policy *tl_book_policy(struct tl_casebook *book, const struct tl
     return NULL;
 }
 
+const struct tl_policy *tl_book_policy_fetch(struct tl_casebook *book, const struct tl_hash *hash)
+{
+    struct tl_why why = {0};
+    const enum tl_status status =
+        tl_book_policy_known(book, hash) ? TL_OK : tl_book_policies_read(book, &why);
+
+    if (status == TL_OK)
+        return tl_book_policy(book, hash);
+    tl_db_fail(book->db, status, "%s", why.text);
+    return NULL;
+}
+
 void tl_book_policies_free(struct tl_casebook *book)
 {
     while (book->policies != NULL) {

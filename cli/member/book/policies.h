@@ -23,6 +23,8 @@ TL_MUST_USE enum tl_status tl_book_policies_read(struct tl_casebook *book, struc
 /* tl_book_policy finds a kept one, which lives as long as the book is open.  NULL: the hash is
  * zero, or it is missing or does not decode, which fails the operation. */
 const struct tl_policy *tl_book_policy(struct tl_casebook *book, const struct tl_hash *hash);
+/* The same outside an update, where it may have to ask the node first. */
+const struct tl_policy *tl_book_policy_fetch(struct tl_casebook *book, const struct tl_hash *hash);
 void tl_book_policies_free(struct tl_casebook *book);
 
 #endif

@@ -4,6 +4,14 @@
 
 #include "table.h"
 
+/* Losses (ADR 100), each on its own day:
+ * - kind write_off: below zero; above zero where a list, an undo or earlier money takes it back.
+ * - kind recovery: above zero, beside the payment that recovers a loss; below zero beside that
+ *   payment's reversal.  The payment's own row has its whole amount.
+ * - a credit for goodwill or a waiver keeps its kind, and has this `ref`; so does its undo. */
+#define TL_POSTING_FORGIVEN "(forgiven)"
+#define TL_POSTING_IS_LOSS  "(kind = 'write_off' OR ref = '" TL_POSTING_FORGIVEN "')"
+
 struct tl_posting {
     const char *kind;
     int32_t on; /* the day it counts from; none: the leaf's */

@@ -7,7 +7,7 @@
 
 #define CUSTOMER "coalesce(n.customer, n.number, c.case_id)"
 
-enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, CONTACTED, LATER, ACCRUED_LATER, DUE };
+enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, CONTACTED, LATER, ACCRUED_LATER, DUE, COUNTS };
 
 /* The due date on a day is today's, unless an entry dated later may have moved it.  Then it is the
  * last one noted before that entry, if that note has just the new due dates given up to the day.
@@ -54,7 +54,7 @@ static int32_t day_in(const struct tl_cell *cell)
 }
 
 /* The record's segments give the interest up to any day that they reach back to. */
-static int64_t unbilled(const struct tl_case *c, int32_t day, int64_t accrued_later)
+int64_t tl_receivable_unbilled(const struct tl_case *c, int32_t day, int64_t accrued_later)
 {
     struct tl_list segments = c->segments;
     struct tl_segment first;
@@ -79,28 +79,33 @@ static bool see(void *host, const struct tl_db_row *row)
         .record = cell[RECORD].bytes,
         .due_on = day_in(&cell[DUE]),
         .contacted_on = day_in(&cell[CONTACTED])};
+    const bool also = tl_json_get(walk->query->also, item.case_id) != NULL;
 
+    if (cell[COUNTS].number == 0 && !also)
+        return true;
     if (tl_case_decode(&item.c, item.record) != TL_OK) {
         tl_book_damaged(walk->book, "case", cell[CASE_ID].bytes);
         return false;
     }
+    if (cell[COUNTS].number == 0)
+        return walk->visit(walk->host, &item);
     item.unbilled_minor = walk->query->has_day
-                              ? unbilled(&item.c, day, cell[ACCRUED_LATER].number)
+                              ? tl_receivable_unbilled(&item.c, day, cell[ACCRUED_LATER].number)
                               : tl_case_owed(&item.c, day) - tl_case_balance(&item.c);
     item.net_minor = tl_case_net(&item.c) - cell[LATER].number + item.unbilled_minor;
     if (item.net_minor > 0 && item.due_on != TL_DATE_NONE && item.due_on < day)
         item.days_past_due = day - item.due_on;
-    return (walk->query->nonzero && item.net_minor == 0) || walk->visit(walk->host, &item);
+    return (walk->query->nonzero && !also && item.net_minor == 0) || walk->visit(walk->host, &item);
 }
+
+#define ALL_CASES "case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE "
 
 static const char *cases_of(const struct tl_receivables_query *query)
 {
     if (query->customer != NULL)
         return "name n CROSS JOIN case_now c WHERE c.case_id = n.case_id AND n.customer = ? AND";
-    return query->case_id != NULL
-               ? "case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE c.case_id = ? AND"
-               : "case_now c LEFT JOIN name n ON n.case_id = c.case_id WHERE " TL_RECEIVABLE_OURS
-                 " AND";
+    return query->case_id != NULL ? ALL_CASES "c.case_id = ? AND"
+                                  : ALL_CASES TL_RECEIVABLE_OURS " AND";
 }
 
 static const char *nonzero_of(const struct tl_receivables_query *query)
@@ -120,16 +125,25 @@ void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_q
     char date[11];
     const struct tl_cell cells[] = {tl_book_date_cell(date, day), tl_cell_int(day),
                                     tl_cell_text(only)};
-    char sql[4096];
+    char counts[512];
+    char where[640];
+    char sql[5120];
 
-    (void)snprintf(sql, sizeof sql,
-                   "SELECT " CUSTOMER ", CASE WHEN n.customer IS NULL THEN 1 ELSE 0 END, c.case_id,"
-                   " n.number, c.record, %s, %s FROM (SELECT CAST(? AS TEXT) AS date, CAST(? AS"
-                   " BIGINT) AS day) a CROSS JOIN %s c.party <> 0 AND c.undone = 0%s ORDER BY %s,"
-                   " c.opened_on, n.number, c.case_id",
-                   query->contacts ? LAST_CONTACT : "NULL",
-                   query->has_day ? ON_A_DAY : "0, 0, c.due_day", cases_of(query),
-                   nonzero_of(query), query->by_currency ? "c.currency, 1, 2" : "1, 2, c.currency");
+    (void)snprintf(counts, sizeof counts, "c.party <> 0 AND c.undone = 0%s", nonzero_of(query));
+    if (query->also == NULL)
+        (void)snprintf(where, sizeof where, "%s %s", cases_of(query), counts);
+    else
+        (void)snprintf(where, sizeof where, ALL_CASES "c.record IS NOT NULL");
+    (void)snprintf(
+        sql, sizeof sql,
+        "SELECT " CUSTOMER ", CASE WHEN n.customer IS NULL THEN 1 ELSE 0 END, c.case_id,"
+        " n.number, c.record, %s, %s, CASE WHEN %s%s THEN 1 ELSE 0 END FROM (SELECT"
+        " CAST(? AS TEXT) AS date, CAST(? AS BIGINT) AS day) a CROSS JOIN %s ORDER BY %s,"
+        " c.opened_on, n.number, c.case_id",
+        query->contacts ? LAST_CONTACT : "NULL", query->has_day ? ON_A_DAY : "0, 0, c.due_day",
+        query->also != NULL ? TL_RECEIVABLE_OURS " AND " : "",
+        query->also != NULL ? counts : "1 = 1", where,
+        query->by_currency ? "c.currency, 1, 2" : "1, 2, c.currency");
     tl_db_each(book->db, sql, cells, only != NULL ? 3 : 2, &(struct tl_db_visitor){see, &walk});
 }
 
@@ -169,6 +183,25 @@ int64_t tl_receivable_to_come(struct tl_casebook *book, const struct tl_receivab
               " date <= ? ORDER BY leaf DESC LIMIT 1",
               cells, 2, &(struct tl_db_visitor){take_schedule, &s});
     return s.to_come_minor < item->net_minor ? s.to_come_minor : item->net_minor;
+}
+
+static bool take_written_off(void *minor, const struct tl_db_row *row)
+{
+    struct tl_case c;
+
+    if (tl_case_decode(&c, row->cell[0].bytes) == TL_OK && !c.rest_forgiven)
+        *(int64_t *)minor = c.written_off_minor;
+    return false;
+}
+
+int64_t tl_receivable_written_off(struct tl_casebook *book, const char *case_id)
+{
+    int64_t minor = 0;
+
+    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND stage = 'paid'",
+              (const struct tl_cell[]){tl_cell_text(case_id)}, 1,
+              &(struct tl_db_visitor){take_written_off, &minor});
+    return minor;
 }
 
 /* ---- sums ---- */

@@ -9,6 +9,7 @@
 #include "casebook.h"
 
 #include "tl/case.h"
+#include "tl/json.h"
 
 /* A condition on `case_now c`.  A key with the audit right also sees other members' cases, which
  * count only where a customer or a case is asked for by name. */
@@ -39,12 +40,18 @@ struct tl_receivables_query {
     bool nonzero;     /* only cases with a balance or credit */
     bool contacts;    /* fill in contacted_on */
     bool by_currency; /* order by currency and then customer, and not the other way around */
+    /* Optional, and only for all cases: an object whose keys are the ids of cases to show whatever
+     * their balance.  One that is undone or has left the member has none. */
+    const struct tl_json *also;
 };
 
 /* A customer's cases come oldest first.  False ends the walk. */
 typedef bool tl_receivable_visit(void *host, const struct tl_receivable *item);
 void tl_receivables_each(struct tl_casebook *book, const struct tl_receivables_query *query,
                          tl_receivable_visit *visit, void *host);
+/* The interest up to the day that no posting up to it has.  `accrued_later` is what later ones
+ * have. */
+int64_t tl_receivable_unbilled(const struct tl_case *c, int32_t day, int64_t accrued_later);
 /* The part of a loan's balance on that day whose installments are not past due by then. */
 int64_t tl_receivable_to_come(struct tl_casebook *book, const struct tl_receivable *item,
                               int32_t day);
@@ -53,6 +60,9 @@ int64_t tl_receivable_to_come(struct tl_casebook *book, const struct tl_receivab
 int64_t tl_receivable_disputed(const struct tl_receivable *item);
 /* The part that is past due and not disputed; 0 for a debt that has ended. */
 int64_t tl_receivable_past_due(const struct tl_receivable *item);
+
+/* What was written off of a case whose stage is "paid"; 0 if only a small rest was forgiven. */
+int64_t tl_receivable_written_off(struct tl_casebook *book, const char *case_id);
 
 /* One customer's cases in one currency.  Zero it, and add each. */
 struct tl_receivable_sums {

@@ -309,10 +309,29 @@ static void drop_old_predue(struct tl_casebook *book, const struct tl_cell *case
                   (const struct tl_cell[]){*case_id, tl_book_date_cell(day, from)}, 2);
 }
 
+/* Nor does one that the debt's new schedule lacks. */
+static void drop_unwanted_predue(struct tl_casebook *book, const struct tl_cell *case_id,
+                                 const struct tl_case *c)
+{
+    const struct tl_policy *policy = tl_book_policy(book, &c->policy);
+
+    if (policy == NULL || !policy->waiting)
+        return;
+    for (uint32_t i = 0; i < policy->rule_count; i++)
+        if (policy->rule[i].kind == TL_DUE_PREDUE_REMINDER)
+            return;
+    tl_db_put(book->db,
+              "UPDATE action SET stage = 'none' WHERE case_id = ? AND kind = 'predue_reminder'"
+              " AND rule NOT LIKE 'engine.%'",
+              case_id, 1);
+}
+
 static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const struct tl_case *c)
 {
-    if (c->stage == TL_STAGE_CURRENT || c->stage == TL_STAGE_PREDUE)
+    if (c->stage == TL_STAGE_CURRENT || c->stage == TL_STAGE_PREDUE) {
         drop_old_predue(book, case_id, c);
+        drop_unwanted_predue(book, case_id, c);
+    }
     if (may_be_debited(c))
         tl_db_put(book->db, "UPDATE action SET stage = NULL WHERE case_id = ? AND kind = 'debit'",
                   case_id, 1);

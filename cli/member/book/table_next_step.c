@@ -177,7 +177,7 @@ static void stand(struct tl_casebook *book, const struct tl_cell *case_id, const
 
 #define NOT_PAUSED(MONEY_WAITS)                                                                    \
     "((s.says_paid_until IS NULL OR s.says_paid_until <= p.closed_on) AND "                        \
-    "NOT " MONEY_WAITS ")"
+    "NOT " MONEY_WAITS " AND NOT " TL_BOOK_MONEY_ON_WAY("w.case_id") ")"
 
 /* These do not depend on custody, and outlast the debt. */
 #define DEADLINES(MORE)                                                                            \

@@ -6,6 +6,8 @@
 
 #include "base/mem.h"
 
+#include "tl/stored_values.h"
+
 #include <string.h>
 
 #define PARTS 5u
@@ -165,17 +167,47 @@ static void insert(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                 cells);
 }
 
-/* A payment that was a mistake is canceled on its own day; one that came back, on that day. */
+static bool is_by_card(const struct origin *origin)
+{
+    return origin->payment != NULL &&
+           strncmp(origin->payment, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) == 0;
+}
+
+/* What is left of a card payment after a reversal is posted again, under its name of 25 characters
+ * with a suffix, and with its date.  Until the reversal's day, the whole payment counts. */
+static int32_t counts_from(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                           const struct origin *origin)
+{
+    const struct tl_cell cells[] = {leaf->case_id, tl_cell_int(origin->paid_on),
+                                    tl_cell_text(origin->payment)};
+
+    if (!is_by_card(origin) || strchr(origin->payment, '.') == NULL)
+        return origin->paid_on;
+    return (int32_t)tl_db_number(
+        book->db,
+        "SELECT day FROM posting WHERE case_id = ? AND day > ? AND kind IN ('refunded_payment',"
+        " 'returned_payment') AND substr(ref, 1, 25) = substr(CAST(? AS TEXT), 1, 25) ORDER BY leaf"
+        " DESC LIMIT 1",
+        cells, 3, origin->paid_on);
+}
+
+/* A payment that was a mistake is canceled on its own day; one that came back, on that day.  The
+ * refund of a card payment has the reason `error`, but its money did come. */
 static struct tl_posting posting_of(const struct tl_book_leaf *leaf,
                                     const struct tl_book_entry *entry, const struct origin *origin)
 {
     const char *reason = tl_json_chars(tl_json_get(entry->body, "reason"));
-    bool returned = money_of(leaf) < 0 && reason != NULL && strcmp(reason, "error") != 0;
+    struct tl_posting posting = {.kind = "payment",
+                                 .on = origin->paid_on,
+                                 .ref = origin->payment,
+                                 .amount_minor = -money_of(leaf)};
 
-    return (struct tl_posting){.kind = returned ? "returned_payment" : "payment",
-                               .on = returned ? entry->on : origin->paid_on,
-                               .ref = origin->payment,
-                               .amount_minor = -money_of(leaf)};
+    if (money_of(leaf) >= 0 || reason == NULL ||
+        (!is_by_card(origin) && strcmp(reason, "error") == 0))
+        return posting;
+    posting.kind = strcmp(reason, "error") == 0 ? "refunded_payment" : "returned_payment";
+    posting.on = entry->on;
+    return posting;
 }
 
 static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
@@ -205,6 +237,8 @@ static void put(struct tl_casebook *book, const struct tl_book_leaf *leaf)
     if (!reversed && !restored)
         place(book, leaf);
     posting = posting_of(leaf, &entry, &origin);
+    if (!reversed && !restored)
+        posting.on = counts_from(book, leaf, &origin);
     if (restored)
         tl_book_post_against(book, leaf, &posting);
     else

@@ -7,6 +7,8 @@
  * from table_payment.c. */
 #include "posting.h"
 
+#include "tl/loss.h"
+
 #include <string.h>
 
 #define INSERT                                                                                     \
@@ -37,7 +39,9 @@ static bool take_reversal(void *host, const struct tl_db_row *row)
 {
     struct tl_posting *posting = host;
 
-    if (!tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("payment")))
+    if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("refunded_payment")))
+        posting->kind = "refunded_payment";
+    else if (!tl_bytes_eq(row->cell[0].bytes, tl_bytes_str("payment")))
         posting->kind = "returned_payment";
     posting->on = (int32_t)row->cell[1].number;
     return false;
@@ -49,10 +53,11 @@ void tl_book_post_against(struct tl_casebook *book, const struct tl_book_leaf *l
     const struct tl_cell cells[] = {leaf->case_id, tl_cell_text(posting->ref)};
     struct tl_posting against = *posting;
 
-    tl_db_few(book->db,
-              "SELECT kind, day FROM posting WHERE case_id = ? AND ref = ? AND amount_minor > 0 AND"
-              " kind IN ('payment', 'returned_payment') ORDER BY leaf DESC LIMIT 1",
-              cells, 2, &(struct tl_db_visitor){take_reversal, &against});
+    tl_db_few(
+        book->db,
+        "SELECT kind, day FROM posting WHERE case_id = ? AND ref = ? AND amount_minor > 0 AND"
+        " kind IN ('payment', 'returned_payment', 'refunded_payment') ORDER BY leaf DESC LIMIT 1",
+        cells, 2, &(struct tl_db_visitor){take_reversal, &against});
     tl_book_post(book, leaf, &against);
 }
 
@@ -85,9 +90,16 @@ static void by_bucket(struct tl_casebook *book, const struct tl_book_leaf *leaf,
 static void by_adjustment(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                           struct tl_posting *posting)
 {
+    const bool waiver = says(leaf, "reason", "waiver");
+
     (void)book;
-    if (posting->amount_minor >= 0 || says(leaf, "reason", "waiver") ||
-        says(leaf, "reason", "court"))
+    if (posting->amount_minor >= 0 || says(leaf, "reason", "court"))
+        return;
+    if (waiver && says(leaf, "note", TL_WRITE_OFF_NOTE) && says(leaf, "bucket", "principal"))
+        posting->kind = "write_off";
+    else if (waiver || says(leaf, "reason", "goodwill"))
+        posting->ref = TL_POSTING_FORGIVEN;
+    if (waiver)
         return;
     if (says(leaf, "bucket", "principal"))
         posting->kind = "credit_note";
@@ -123,35 +135,41 @@ static void by_stage(struct tl_casebook *book, const struct tl_book_leaf *leaf,
 
 static bool take_undone(void *host, const struct tl_db_row *row)
 {
-    static const char *const kinds[] = {"refund", "fee", "interest", "cost", "adjustment"};
+    struct tl_posting *posting = host;
+    static const char *const kinds[] = {"refund", "fee",        "interest",
+                                        "cost",   "adjustment", "write_off"};
 
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
         if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(kinds[i])))
-            *(const char **)host = kinds[i];
+            posting->kind = kinds[i];
+    if (tl_bytes_eq(row->cell[1].bytes, tl_bytes_str(TL_POSTING_FORGIVEN)))
+        posting->ref = TL_POSTING_FORGIVEN;
     return false;
 }
 
 /* An undo takes the kind of its entry's row, so that sums by kind lose the mistake.  The undo of a
  * sale or a credit note is a `correction`, which counts toward sales. */
-static const char *undone_kind(struct tl_casebook *book, const struct tl_book_leaf *leaf,
-                               const struct tl_json *undo)
+static void as_undone(struct tl_casebook *book, const struct tl_book_leaf *leaf,
+                      const struct tl_json *undo, struct tl_posting *posting)
 {
     const struct tl_type_info *about = tl_type_find((uint16_t)tl_json_get_int(undo, "about"));
     const char *ref = tl_json_chars(tl_json_get(undo, "entry_ref"));
     const struct tl_cell cells[] = {leaf->case_id, tl_cell_text(about != NULL ? about->name : ""),
                                     tl_cell_text(ref != NULL ? ref : ""),
                                     tl_cell_int(tl_json_get_int(undo, "amount_minor"))};
-    const char *kind = "correction";
 
-    if (tl_json_get(undo, "entry_leaf") != NULL) /* an OVERRULE brings back only these */
-        return about != NULL && about->code == TL_ENTRY_BANKRUPTCY_DISCHARGED ? "discharge"
-                                                                              : "dispute";
+    posting->kind = "correction";
+    if (tl_json_get(undo, "entry_leaf") != NULL) { /* an OVERRULE brings back only these */
+        posting->kind = about != NULL && about->code == TL_ENTRY_BANKRUPTCY_DISCHARGED ? "discharge"
+                                                                                       : "dispute";
+        return;
+    }
     tl_db_few(book->db,
-              "SELECT p.kind FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE p.case_id = ? AND"
+              "SELECT p.kind, p.ref FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
+              " p.case_id = ? AND"
               " l.type = ? AND coalesce(l.ref, '') = ? ORDER BY CASE WHEN p.amount_minor = ? THEN 0"
               " ELSE 1 END, p.leaf DESC LIMIT 1",
-              cells, 4, &(struct tl_db_visitor){take_undone, (void *)&kind});
-    return kind;
+              cells, 4, &(struct tl_db_visitor){take_undone, posting});
 }
 
 /* The decisions of such an undo leave out what was already paid on the charge or the reversal's
@@ -188,7 +206,7 @@ static void by_undo(struct tl_casebook *book, const struct tl_book_leaf *leaf,
     posting->amount_minor = -tl_json_get_int(leaf->body, "amount_minor");
     posting->on = tl_book_date(tl_book_word(leaf->body, "entry_on"), TL_DATE_NONE);
     if (tl_json_get_int(leaf->body, "about") == TL_ENTRY_CHARGE)
-        posting->kind = undone_kind(book, leaf, leaf->body);
+        as_undone(book, leaf, leaf->body, posting);
     else
         posting->loose = posting->amount_minor != 0;
 }
@@ -210,6 +228,14 @@ static void undo_void(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                 cells);
 }
 
+/* NULL: the decision is not about a loss. */
+static const char *loss_kind(const struct tl_book_leaf *leaf)
+{
+    if (tl_bytes_eq(leaf->rule.bytes, tl_bytes_str(TL_RULE_RECOVERED)))
+        return "recovery";
+    return tl_bytes_eq(leaf->rule.bytes, tl_bytes_str(TL_RULE_WRITTEN_OFF)) ? "write_off" : NULL;
+}
+
 /* The entry states a credit note and a refund in full, and credit that is used changes nothing. */
 static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *leaf,
                         struct tl_posting *posting)
@@ -220,9 +246,11 @@ static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *lea
     bool again = tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.recalculated"));
     struct tl_book_entry entry;
 
-    if (!undo && !moved && !sold && !again &&
-        !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.listed")) &&
-        !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.explained")))
+    if (loss_kind(leaf) != NULL)
+        posting->kind = loss_kind(leaf);
+    else if (!undo && !moved && !sold && !again &&
+             !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.listed")) &&
+             !tl_bytes_eq(leaf->rule.bytes, tl_bytes_str("engine.explained")))
         return;
     posting->amount_minor =
         tl_json_get_int(leaf->body, "owed_minor") - tl_json_get_int(leaf->body, "credit_minor");
@@ -232,7 +260,9 @@ static void by_adjusted(struct tl_casebook *book, const struct tl_book_leaf *lea
     if (!undo && !moved)
         return;
     tl_book_entry_of(book, leaf, &entry);
-    posting->kind = undo ? undone_kind(book, leaf, entry.body) : "credit_applied";
+    posting->kind = "credit_applied";
+    if (undo)
+        as_undone(book, leaf, entry.body, posting);
     posting->on = undo ? tl_book_date(tl_book_word(entry.body, "entry_on"), posting->on) : entry.on;
     if (undo && undoes_charge(entry.body))
         posting->amount_minor = 0;

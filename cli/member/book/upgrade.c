@@ -149,6 +149,10 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
         tl_db_script(book->db,
                      "INSERT INTO case_pending (task, case_id) SELECT 0, case_id FROM action"
                      " WHERE rule = 'engine.correction' AND done_leaf < leaf");
+    if (from < 26) /* a card's refund counted on its payment's day */
+        tl_db_script(book->db,
+                     "INSERT INTO case_pending (task, case_id) SELECT DISTINCT 1, case_id FROM"
+                     " payment WHERE amount_minor < 0 AND payment LIKE 'card-%'");
     tl_book_indexes_make(book->db);
     tl_book_pend_uncounted(book);
     replace_views(book->db, tl_book_figures);

@@ -11,6 +11,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -38,6 +39,13 @@ void tl_inbox_path(char out[TL_PATH_MAX], const char *top, const char *tree,
                    const struct tl_inbox_file *file)
 {
     path_of(out, (const char *const[]){top, tree, file->folder, file->group, file->name}, 5);
+}
+
+void tl_inbox_event(char out[TL_INBOX_EVENT_TEXT], const struct tl_inbox_file *file,
+                    enum tl_inbox_told told)
+{
+    (void)snprintf(out, TL_INBOX_EVENT_TEXT, "file %" PRIu64 " %" PRId64 " %d", file->inode,
+                   file->saved_ns, (int)told);
 }
 
 /* ---- listing ---- */
@@ -346,6 +354,25 @@ enum tl_status tl_inbox_move(const char *top, struct tl_inbox_file *file,
     if (to >= 0)
         (void)close(to);
     return status;
+}
+
+/* It is written in a hidden tree first, so that the routine never sees half of it. */
+enum tl_status tl_inbox_put(const char *top, const struct tl_inbox_file *like,
+                            struct tl_bytes content, struct tl_why *why)
+{
+    static const char tree[] = ".arriving";
+    struct tl_inbox_file file = *like;
+    char path[TL_PATH_MAX];
+    const int folder = folder_open(path, top, tree, &file);
+    enum tl_status status;
+
+    if (folder < 0)
+        return tl_why_errno(why, TL_ERR_IO, "cannot open '%s'", path);
+    (void)close(folder);
+    tl_inbox_path(path, top, tree, &file);
+    status = tl_file_write(path, content, TL_FILE_SECRET, why);
+    return status == TL_OK ? tl_inbox_move(top, &file, &(struct tl_inbox_move){tree, "", NULL}, why)
+                           : status;
 }
 
 enum tl_status tl_inbox_release(const char *top, struct tl_why *why)

@@ -57,6 +57,13 @@ void tl_inbox_path(char out[TL_PATH_MAX], const char *top, const char *tree,
  * routine.  A failure stays in `fields`. */
 const char *tl_inbox_top(struct tl_fields *fields);
 
+/* What the routine tells of a file.  The numbers are stored. */
+enum tl_inbox_told { TL_INBOX_TAKEN, TL_INBOX_REFUSED, TL_INBOX_REPLACED, TL_INBOX_TO_REVIEW };
+#define TL_INBOX_EVENT_TEXT 80u
+/* The key of that event, which is the same wherever the file has moved. */
+void tl_inbox_event(char out[TL_INBOX_EVENT_TEXT], const struct tl_inbox_file *file,
+                    enum tl_inbox_told told);
+
 /* tl_inbox_is_note: it is the reason beside a file. */
 bool tl_inbox_is_note(const struct tl_inbox_file *file);
 /* tl_inbox_holds: a file that may have payments waits, is being read or has failed, or the folder
@@ -81,6 +88,9 @@ TL_MUST_USE enum tl_status tl_inbox_move(const char *top, struct tl_inbox_file *
 /* tl_inbox_path_after is the path that the file will have once it has moved to that tree. */
 void tl_inbox_path_after(char out[TL_PATH_MAX], const char *top, const char *tree,
                          const struct tl_inbox_file *file);
+/* tl_inbox_put drops a new file in that one's folder and group, under its name. */
+TL_MUST_USE enum tl_status tl_inbox_put(const char *top, const struct tl_inbox_file *like,
+                                        struct tl_bytes content, struct tl_why *why);
 /* tl_inbox_release puts every claimed file back. */
 TL_MUST_USE enum tl_status tl_inbox_release(const char *top, struct tl_why *why);
 /* tl_inbox_prune deletes the folders done/DATE before that day. */

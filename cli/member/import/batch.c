@@ -11,7 +11,9 @@
 #include "base/tell.h"
 #include "intake/table.h"
 #include "row_currency.h"
+#include "row_paid.h"
 #include "row_payment.h"
+#include "row_sighted.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -201,12 +203,17 @@ bool tl_batch_rename(struct tl_batch *batch, size_t index, struct tl_bytes ref)
 /* The first row, where it names the columns, is done with. */
 static enum tl_status bind(struct reading *r, const struct tl_csv_row *row, bool *header)
 {
+    enum tl_status status;
+
     *header = !r->bound && r->map->header;
     if (r->bound)
         return TL_OK;
     r->bound = true;
     tl_row_currency_bind(&r->currency, r->map->header ? row : NULL);
-    return tl_map_bind(r->map, r->map->header ? row : NULL, r->why);
+    status = tl_map_bind(r->map, r->map->header ? row : NULL, r->why);
+    if (status == TL_OK && r->map->header && r->source->paid != NULL)
+        tl_row_paid_bind(r->source->paid, r->map, row);
+    return status;
 }
 
 static enum tl_status bad_header(const struct reading *r, const char *reason)
@@ -266,6 +273,7 @@ static void add_made(struct tl_batch *batch, const struct tl_map_result *result,
 static enum tl_status on_row(void *context, const struct tl_csv_row *row)
 {
     struct reading *r = context;
+    struct tl_row_sighted *sighted = r->source->sighted;
     bool header;
     enum tl_status status = bind(r, row, &header);
 
@@ -281,12 +289,18 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
     status = tl_row_currency_check(&r->currency, row, &r->result, r->why);
     if (status == TL_OK)
         status = tl_row_payment_check(&r->payment, row, &r->result, r->why);
+    if (status == TL_OK && sighted != NULL)
+        status = tl_row_sighted_check(sighted, &r->result);
     if (status != TL_OK)
         return status == TL_ERR_REFUSED ? quarantine(r, row, "", r->result.why.text) : status;
     if (r->result.skipped)
-        tl_skips_add(&r->batch->skips, r->map, row, &r->result);
+        tl_skips_add(&r->batch->skips, r->map, row, &r->result,
+                     sighted != NULL && sighted->skipped ? "another route has recorded the payment"
+                                                         : NULL);
     r->batch->skipped += r->result.skipped;
     r->batch->mapped += !r->result.skipped;
+    if (r->source->paid != NULL)
+        tl_row_paid_note(r->source->paid, r->map, row, &r->result);
     add_made(r->batch, &r->result, row->line);
     tl_doubtful_places_add(&r->batch->places, &r->result, row->line);
     for (uint32_t i = 0; i < r->result.texts; i++)

@@ -81,7 +81,9 @@ struct tl_batch_source {
     const char *quarantine; /* must outlive the batch */
     const char *temp_dir;   /* for the copy of a pipe, and much personal data; NULL: /tmp */
     const struct tl_listener *listener;
-    struct tl_client *client; /* to look up the currency of a case; may be NULL */
+    struct tl_client *client;       /* to look up the currency of a case; may be NULL */
+    struct tl_row_sighted *sighted; /* optional */
+    struct tl_row_paid *paid;       /* optional */
 };
 
 /* tl_batch_read maps a file.  A row's troubles go to the quarantine; an error

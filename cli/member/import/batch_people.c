@@ -15,6 +15,7 @@
 #include "holders.h"
 #include "own_data.h"
 #include "records/labels.h"
+#include "workspace/creditor.h"
 
 #include <string.h>
 
@@ -43,7 +44,9 @@ struct person {
     struct tl_buf buf;
     uint64_t mark[TL_VAULT_FIELDS_MAX]; /* of each name, which saves decoding the list for it */
     bool changed;
-    bool renewed;     /* by tl_people_renew */
+    bool renewed; /* by tl_people_renew */
+    bool copied;  /* these two by tl_people_copy */
+    bool corrected;
     bool overruled;   /* the file differs from what the debtor gave */
     uint32_t missing; /* the data is not here: the members entitled to it; else 0 */
 };
@@ -53,7 +56,12 @@ static void add_field(void *host, const struct tl_vault_text *text)
     struct person *person = host;
     const uint64_t mark = tl_fnv(TL_FNV_START, text->name);
 
-    person->renewed = person->renewed || text->name.len == 0;
+    if (text->name.len == 0) {
+        person->renewed = person->renewed || text->value.len == 0;
+        person->copied = person->copied || text->value.len > 0;
+        person->corrected =
+            person->corrected || tl_bytes_eq(text->value, tl_bytes_str(TL_PEOPLE_CORRECTED));
+    }
     if (text->name.len == 0 || person->fields.count == TL_VAULT_FIELDS_MAX)
         return;
     for (uint32_t i = 0; i < person->fields.count; i++)
@@ -68,7 +76,7 @@ static enum tl_status gather(struct tl_people *people, size_t from, bool repeats
 {
     person->fields = (struct tl_list){TL_BYTES_NONE, 0};
     person->buf.len = 0;
-    person->overruled = person->renewed = false;
+    person->overruled = person->renewed = person->copied = person->corrected = false;
     person->missing = 0;
     return tl_people_each(people, from, repeats_too, add_field, person, why);
 }
@@ -138,6 +146,7 @@ static void forget_person(struct stored *stored)
 
         if (tl_bytes_eq(name, tl_bytes_str(TL_LABEL_NUMBER)) ||
             tl_bytes_eq(name, tl_bytes_str(TL_LABEL_CREDITOR)) ||
+            tl_bytes_eq(name, tl_bytes_str(TL_FIELD_OWNER_NAME)) ||
             (name.len > 0 && memchr(name.ptr, '.', name.len) != NULL))
             stored->text[kept++] = stored->text[i];
     }
@@ -217,20 +226,37 @@ static void kept_clear(struct kept *kept)
     kept->count = 0;
 }
 
-static void drop_debtors_own(struct person *person, const struct stored *stored)
+static bool has_value(const struct stored *stored, struct tl_bytes name)
+{
+    for (size_t i = 0; i < stored->count; i++)
+        if (stored->text[i].value.len > 0 && tl_word_same(stored->text[i].name, name))
+            return true;
+    return false;
+}
+
+/* Drops a copy's empty texts that have nothing to remove, and with `protects` what the debtor gave.
+ */
+static void drop_fields(struct person *person, const struct stored *stored, bool protects)
 {
     const size_t len = person->buf.len;
-    char *copy = tl_mem_copy((const char *)person->buf.ptr, len);
-    struct tl_list fields = {tl_bytes(copy, len), person->fields.count};
+    struct tl_list fields = {.count = person->fields.count};
     struct tl_vault_text text;
+    char *copy;
 
+    if (!protects && !person->copied)
+        return;
+    copy = tl_mem_copy((const char *)person->buf.ptr, len);
+    fields.raw = tl_bytes(copy, len);
     person->fields = (struct tl_list){TL_BYTES_NONE, 0};
     person->buf.len = 0;
-    while (tl_list_next(&fields, &tl_vault_text_record, &text))
-        if (!tl_own_data_has(stored->list, text.name))
+    while (tl_list_next(&fields, &tl_vault_text_record, &text)) {
+        if (person->copied && text.value.len == 0 && !has_value(stored, text.name))
+            continue;
+        if (!protects || !tl_own_data_has(stored->list, text.name))
             add_field(person, &text);
         else if (!same_value(stored, &text))
             person->overruled = true;
+    }
     tl_wipe(copy, len);
     tl_mem_free(copy);
 }
@@ -255,9 +281,11 @@ static enum tl_status compare(struct person *person, const struct kept *kept, si
     enum tl_status status;
 
     person->changed = !one->erased && !one->stored; /* the erased do not come back by a file */
+    stored.count = 0;
     if (!one->stored)
         return TL_OK;
     if (is_lost(kept, i)) {
+        drop_fields(person, &stored, false);
         person->changed = true;
         person->missing = one->entitled;
         return TL_OK;
@@ -268,8 +296,7 @@ static enum tl_status compare(struct person *person, const struct kept *kept, si
     stored_read(&stored, now.fields);
     if (person->renewed && is_other_person(&stored, person->fields))
         forget_person(&stored);
-    else if (tl_own_data_any(stored.text, stored.count))
-        drop_debtors_own(person, &stored);
+    drop_fields(person, &stored, !person->corrected && tl_own_data_any(stored.text, stored.count));
     fields = person->fields;
     while (!person->changed && tl_list_next(&fields, &tl_vault_text_record, &text))
         person->changed = !same_value(&stored, &text);

@@ -10,9 +10,12 @@
 #include "records/label_index.h"
 #include "records/links.h"
 #include "records/strays.h"
+#include "row_paid.h"
+#include "row_sighted.h"
 #include "workspace/customer_holds.h"
 #include "workspace/inside.h"
 #include "workspace/map.h"
+#include "workspace/schedule_moves.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -29,6 +32,8 @@ struct job {
     bool claim_failed;
     struct tl_map map;
     struct tl_batch batch;
+    struct tl_row_sighted sighted;
+    struct tl_row_paid paid;
     struct tl_json *next;
     struct tl_import_run run;
     char *source;
@@ -138,6 +143,10 @@ static enum tl_status read_rows(struct job *job, struct tl_why *why)
         return tl_why_field(why, TL_ERR_USAGE, "file", "the path is too long");
     status = job->mode == SEND || job->connected ? tl_workspace_client(job->ws, &source.client, why)
                                                  : TL_OK;
+    source.sighted = &job->sighted;
+    source.paid = &job->paid;
+    if (status == TL_OK && source.client != NULL)
+        status = tl_row_sighted_open(&job->sighted, job->ws, &job->map, why);
     if (status != TL_OK)
         return status;
     status = source.client != NULL ? read_known_rows(job, &source, why)
@@ -269,8 +278,12 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     struct tl_import_result result;
     enum tl_status status = tl_workspace_client(job->ws, &plan.client, why);
 
+    if (status == TL_OK && plan.close_days)
+        status = tl_schedules_follow(job->ws, NULL, why);
     if (status == TL_OK)
         status = run_prepare(job, why);
+    if (status == TL_OK)
+        status = tl_row_sighted_keep(&job->sighted, why);
     if (status != TL_OK)
         return status;
     plan.run = &job->run;
@@ -287,10 +300,13 @@ static enum tl_status send_batch(struct job *job, struct tl_sink *sink, struct t
     excuse_erased(job);
     release_names(job, status == TL_OK && result.people > 0);
     if (status == TL_OK)
+        status = tl_row_paid_keep(&job->paid, &job->batch, &job->ws->records, why);
+    if (status == TL_OK)
         status = tl_run_end(&job->run, why);
     if (status == TL_OK) {
         if (plan.before_people == NULL) /* the first hold may have come meanwhile */
             tl_customer_holds_extend(job->ws);
+        tl_schedules_catch_up(job->ws);
         status = emit(job, &result, sink, why);
     } else {
         status = stopped(status, job->request->file, result.submitted.entries, why);
@@ -342,6 +358,8 @@ static enum tl_status run(struct tl_workspace *ws, const struct tl_import_reques
             tl_db_roomy(ws->records.db, false);
         tl_json_free(job->next);
         tl_mem_free(job->source);
+        tl_row_paid_free(&job->paid);
+        tl_row_sighted_free(&job->sighted);
         tl_batch_free(&job->batch);
         tl_map_free(&job->map);
     } else {

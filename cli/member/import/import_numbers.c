@@ -52,8 +52,10 @@ static enum tl_status read_file(struct tl_workspace *ws,
                                 const struct tl_import_numbers_request *request, struct tl_map *map,
                                 struct tl_sink *sink, struct tl_why *why)
 {
-    const struct tl_batch_source source = {request->file, request->quarantine, ws->config.temp_dir,
-                                           tl_workspace_listener(ws), NULL};
+    const struct tl_batch_source source = {.path = request->file,
+                                           .quarantine = request->quarantine,
+                                           .temp_dir = ws->config.temp_dir,
+                                           .listener = tl_workspace_listener(ws)};
     struct tl_batch batch;
     enum tl_status status;
     bool partial;

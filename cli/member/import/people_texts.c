@@ -77,6 +77,13 @@ void tl_people_renew(struct tl_people *people, const struct tl_id *case_id)
     add(people, case_id, &(struct tl_vault_text){tl_bytes_str(""), tl_bytes_str("")}, false);
 }
 
+void tl_people_copy(struct tl_people *people, const struct tl_id *case_id, bool corrected)
+{
+    const char *value = corrected ? TL_PEOPLE_CORRECTED : TL_PEOPLE_COPY;
+
+    add(people, case_id, &(struct tl_vault_text){tl_bytes_str(""), tl_bytes_str(value)}, false);
+}
+
 void tl_people_drop(struct tl_people *people,
                     bool (*goes)(const void *host, const struct tl_id *id), const void *host)
 {

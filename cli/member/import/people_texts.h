@@ -30,6 +30,12 @@ void tl_people_repeat(struct tl_people *people, const struct tl_id *case_id,
 /* tl_people_renew says that the case may have another debtor now.  If its texts then name another
  * person than the vault has, they replace that person.  It adds a text without a name. */
 void tl_people_renew(struct tl_people *people, const struct tl_id *case_id);
+/* tl_people_copy says that the case's texts are a copy of its customer's record.  An empty one then
+ * adds no field.  With `corrected` they replace what the debtor gave.  It adds a text without a
+ * name, whose value is one of these. */
+#define TL_PEOPLE_COPY      "copy"
+#define TL_PEOPLE_CORRECTED "corrected"
+void tl_people_copy(struct tl_people *people, const struct tl_id *case_id, bool corrected);
 /* tl_people_drop forgets all that was added for the cases of which `goes` says so. */
 void tl_people_drop(struct tl_people *people,
                     bool (*goes)(const void *host, const struct tl_id *id), const void *host);

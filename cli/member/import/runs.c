@@ -190,3 +190,12 @@ enum tl_status tl_run_mark(struct tl_records *records, int64_t number, const cha
     tl_db_put(records->db, "UPDATE run SET state = ? WHERE number = ?", cells, 2);
     return tl_db_status(records->db, why);
 }
+
+bool tl_runs_have_listed(struct tl_records *records, const struct tl_cell *case_id)
+{
+    return tl_db_has(records->db, "list_case") && tl_db_has(records->db, "run") &&
+           tl_db_number(records->db,
+                        "SELECT 1 FROM list_case WHERE case_id = ? AND EXISTS (SELECT 1 FROM run"
+                        " WHERE kind = '" TL_RUN_RECONCILE "' AND " TL_RUN_STANDS ")",
+                        case_id, 1, 0) != 0;
+}

@@ -41,6 +41,8 @@ TL_MUST_USE enum tl_status tl_run_note(struct tl_import_run *run, const struct t
                                        struct tl_why *why);
 /* tl_run_end marks the run as recorded, also one of the same file that a crash left unfinished. */
 TL_MUST_USE enum tl_status tl_run_end(const struct tl_import_run *run, struct tl_why *why);
+/* The member reconciles lists of open items, and they speak for the case, whose id is in hex. */
+bool tl_runs_have_listed(struct tl_records *records, const struct tl_cell *case_id);
 /* The number of an unfinished run that no later one of its source follows; 0 if none. */
 int64_t tl_runs_unfinished(struct tl_records *records);
 TL_MUST_USE enum tl_status tl_run_mark(struct tl_records *records, int64_t number,

@@ -1,7 +1,8 @@
 /* Puts the labels of cases into the vault once another member becomes a party to them.
  *
  * An import puts them there with the personal data.  Cases that have none, and those imported by
- * release 0.2.0 or by a key without the vault right, cost nothing until they are offered. */
+ * release 0.2.0 or by a key without the vault right, cost nothing until they are offered.
+ * The member's own name goes with them, and again whenever it changes. */
 #include "batch_people.h"
 
 #include "base/mem.h"
@@ -11,14 +12,22 @@
 #include "client/requests.h"
 #include "records/labels.h"
 #include "records/takeover.h"
+#include "workspace/creditor.h"
 #include "workspace/follow.h"
 
 #include "tl/case.h"
 
 #include <string.h>
 
+/* The member's name that each case's vault was last given. */
+static const char *const steps[] = {
+    "CREATE TABLE shared_name (case_id TEXT PRIMARY KEY, name TEXT NOT NULL);"};
+static const struct tl_records_part part = {"shared_name", steps, sizeof steps / sizeof steps[0]};
+
 struct sharing {
     struct tl_workspace *ws;
+    const char *name; /* the member's; or NULL */
+    char what[64];    /* for tl_followed: a new name starts again from the first case */
     uint32_t self;
     struct tl_case c;
     struct tl_people people;
@@ -34,12 +43,27 @@ static void add_text(struct sharing *s, const struct tl_id *id, const char *name
         tl_people_add(&s->people, id, &(struct tl_vault_text){tl_bytes_str(name), value});
 }
 
+static bool lacks_name(const struct sharing *s, const struct tl_label *label)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    return s->name != NULL && !tl_case_ended(&s->c) &&
+           (label->creditor.len == 0 ||
+            tl_bytes_eq(label->creditor, tl_bytes_str(s->ws->key.member))) &&
+           tl_db_number(
+               s->ws->records.db, "SELECT 1 FROM shared_name WHERE case_id = ? AND name = ?",
+               (const struct tl_cell[]){tl_cell_case(hex, &label->case_id), tl_cell_text(s->name)},
+               2, 0) == 0;
+}
+
 static bool take_label(void *host, const struct tl_label *label)
 {
     struct sharing *s = host;
 
-    if (label->shared || label->erased)
+    if (label->erased || (label->shared && !lacks_name(s, label)))
         return false;
+    if (s->name != NULL)
+        add_text(s, &label->case_id, TL_FIELD_OWNER_NAME, tl_bytes_str(s->name));
     add_text(s, &label->case_id, TL_LABEL_NUMBER, label->number);
     add_text(s, &label->case_id, TL_LABEL_CUSTOMER, label->customer);
     add_text(s, &label->case_id, TL_LABEL_CREDITOR,
@@ -71,6 +95,11 @@ static enum tl_status send_page(struct sharing *s, struct tl_list cases, struct 
         const struct tl_cell cell = tl_cell_case(hex, &s->id[i]);
 
         tl_db_put(db, "UPDATE label SET shared = 1 WHERE case_id = ?", &cell, 1);
+        if (s->name != NULL)
+            tl_db_put(db,
+                      "INSERT INTO shared_name VALUES (?, ?) ON CONFLICT (case_id) DO UPDATE SET "
+                      "name = excluded.name",
+                      (const struct tl_cell[]){cell, tl_cell_text(s->name)}, 2);
     }
     return tl_records_commit(db, why);
 }
@@ -116,18 +145,42 @@ static enum tl_status share(struct sharing *s, struct tl_why *why)
     struct tl_followed followed;
     enum tl_status status;
 
-    if (tl_db_number(ws->records.db, "SELECT 1 FROM label WHERE shared = 0 LIMIT 1", NULL, 0, 0) ==
-        0)
+    if (s->name == NULL &&
+        tl_db_number(ws->records.db, "SELECT 1 FROM label WHERE shared = 0 LIMIT 1", NULL, 0, 0) ==
+            0)
         return tl_db_status(ws->records.db, why);
     status = tl_client_place(ws->client, &s->self, why);
+    if (status == TL_OK && s->name != NULL)
+        status = tl_records_need(&ws->records, &part, why);
     if (status == TL_OK)
-        status = tl_followed_read(ws, "sharing", &followed, why);
+        status = tl_followed_read(ws, s->what, &followed, why);
     if (status != TL_OK || followed.behind)
         return status;
     status = followed.from == 0 || followed.now.log_size - followed.from > FEED_LEAVES_MAX
                  ? share_all(s, why)
                  : share_changed(s, &followed, why);
-    return status == TL_OK ? tl_followed_write(ws, "sharing", &followed, why) : status;
+    if (followed.from == 0)
+        (void)tl_db_run(ws->records.db, "DELETE FROM followed WHERE what LIKE 'sharing%'", NULL, 0);
+    return status == TL_OK ? tl_followed_write(ws, s->what, &followed, why) : status;
+}
+
+static enum tl_status share_named(struct tl_workspace *ws, struct tl_why *why)
+{
+    struct sharing *s = tl_mem_new(1, sizeof *s);
+    struct tl_json *name = tl_own_name(ws);
+    enum tl_status status;
+    struct tl_hash hash;
+
+    *s = (struct sharing){.ws = ws, .name = tl_json_chars(name), .what = "sharing"};
+    if (s->name != NULL) {
+        tl_hash_plain(&hash, tl_bytes_str(s->name));
+        tl_hex(s->what + strlen(s->what), tl_bytes(hash.b, TL_ID_BYTES));
+    }
+    status = share(s, why);
+    tl_json_free(name);
+    tl_mem_free(s->id);
+    tl_mem_free(s);
+    return status;
 }
 
 static bool can_share(struct tl_workspace *ws)
@@ -149,14 +202,9 @@ void tl_workspace_settle(struct tl_workspace *ws)
         tl_takeover_is_due(ws->config.data_dir, &ws->genesis.chain_id))
         status = tl_workspace_learn(ws, &why);
     if (status == TL_OK && (ws->labeled || tl_client_has_written(ws->client)) && can_share(ws)) {
-        struct sharing *s = tl_mem_new(1, sizeof *s);
-
-        s->ws = ws;
         status = tl_workspace_records(ws, &records, &why);
         if (status == TL_OK)
-            status = share(s, &why);
-        tl_mem_free(s->id);
-        tl_mem_free(s);
+            status = share_named(ws, &why);
     }
     ws->labeled = false;
     if (status != TL_OK)

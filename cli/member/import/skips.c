@@ -74,7 +74,7 @@ static void reason_write(struct tl_skip *skip, const struct tl_map *map,
 }
 
 void tl_skips_add(struct tl_skips *skips, const struct tl_map *map, const struct tl_csv_row *row,
-                  const struct tl_map_result *result)
+                  const struct tl_map_result *result, const char *reason)
 {
     const struct tl_map_entry *entry = entry_of(map, result->unmet);
     struct tl_skip one = {.first_line = row->line, .currency = result->currency};
@@ -83,7 +83,10 @@ void tl_skips_add(struct tl_skips *skips, const struct tl_map *map, const struct
     if (entry != NULL && entry_amount(entry) != NULL)
         amount_read(&one, map, entry_amount(entry), row);
     one.credit = one.sum_minor < 0 && entry != NULL && entry->type->code == TL_ENTRY_AGREEMENT;
-    reason_write(&one, map, result);
+    if (reason != NULL)
+        (void)snprintf(one.reason, sizeof one.reason, "%s", reason);
+    else
+        reason_write(&one, map, result);
     while (all < skips->skip + skips->count &&
            (all->currency != one.currency || strcmp(all->reason, one.reason) != 0))
         all++;

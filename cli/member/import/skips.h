@@ -26,8 +26,9 @@ struct tl_skips {
     size_t count;
 };
 
+/* `reason` is NULL if the mapping has skipped the row. */
 void tl_skips_add(struct tl_skips *skips, const struct tl_map *map, const struct tl_csv_row *row,
-                  const struct tl_map_result *result);
+                  const struct tl_map_result *result, const char *reason);
 /* Sets "skipped_rows" where there are any, and tells the listener of each reason. */
 void tl_skips_report(struct tl_json *answer, const struct tl_skips *skips,
                      const struct tl_listener *listener);

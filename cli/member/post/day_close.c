@@ -8,6 +8,7 @@
 #include "import/import.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
+#include "workspace/schedule_moves.h"
 
 #include "tl/days.h"
 
@@ -130,6 +131,8 @@ enum tl_status tl_day_close(struct tl_workspace *ws, const struct tl_day_close_r
         return tl_why_field(why, TL_ERR_USAGE, "until", "cannot close '%s': that day is not over",
                             date);
     status = tl_workspace_client(ws, &client, why);
+    if (status == TL_OK) /* a closed day takes the steps of the schedule that a debt is on */
+        status = tl_schedules_follow(ws, NULL, why);
     if (status == TL_OK)
         status = close_as_asked(client, request, &closing, why);
     return status == TL_OK ? tell(ws, &closing, sink, why) : status;

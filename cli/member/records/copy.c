@@ -51,11 +51,13 @@ struct copying {
     bool merging;
 };
 
-/* The others describe one database, or are encrypted with its key. */
+/* The others describe one database, or are encrypted with its key.  Customers' records are made
+ * again from the vault. */
 static bool is_merged(const char *table)
 {
-    return strcmp(table, "about") != 0 && strcmp(table, "followed") != 0 &&
-           strcmp(table, "label") != 0;
+    return strcmp(table, "customer_record") != 0 && strcmp(table, "customer_debt") != 0 &&
+           strcmp(table, "customer_filed") != 0 && strcmp(table, "about") != 0 &&
+           strcmp(table, "followed") != 0 && strcmp(table, "label") != 0;
 }
 
 /* A table that no step made is somebody else's. */

@@ -24,6 +24,43 @@ int64_t tl_person_hash(const struct tl_records *records, const char *const *text
     return len > 0 ? (int64_t)(tl_get_u64be(hash.b) >> 1 | 1u) : 0;
 }
 
+/* A language alone is not an address. */
+int64_t tl_listed_address_hash(const struct tl_records *records,
+                               const char *const texts[TL_LISTED_ADDRESS_TEXTS])
+{
+    const size_t last = TL_LISTED_ADDRESS_TEXTS - 1u;
+    const int64_t hash = tl_person_hash(records, texts, last);
+
+    return hash != 0 && texts[last][0] != '\0' ? tl_person_hash(records, texts, last + 1u) : hash;
+}
+
+static int64_t listed_hash(struct tl_records *records, const char *sql, const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, id);
+
+    return tl_db_has(records->db, "list_case") ? tl_db_number(records->db, sql, &cell, 1, 0) : 0;
+}
+
+bool tl_listed_name_is(struct tl_records *records, const struct tl_id *id, const char *key,
+                       const char *name)
+{
+    const int64_t hash =
+        listed_hash(records, "SELECT name_hash FROM list_case WHERE case_id = ?", id);
+
+    return hash != 0 && (hash == tl_person_hash(records, (const char *[]){key, name}, 2) ||
+                         hash == tl_person_hash(records, (const char *[]){"", name}, 2));
+}
+
+bool tl_listed_address_is(struct tl_records *records, const struct tl_id *id,
+                          const char *const texts[TL_LISTED_ADDRESS_TEXTS])
+{
+    const int64_t hash =
+        listed_hash(records, "SELECT address_hash FROM list_case WHERE case_id = ?", id);
+
+    return hash != 0 && hash == tl_listed_address_hash(records, texts);
+}
+
 enum origin { UNKNOWN, IMPORTED, BESIDE_A_NAME, FROM_A_NAME };
 
 struct inquiry {

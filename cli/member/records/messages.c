@@ -105,6 +105,8 @@ static void erase_asks(struct tl_records *records, const struct tl_id *id)
         return;
     tl_db_put(records->db,
               "UPDATE ask_answer SET sealed = NULL, to_send = 0 WHERE ask" ASKED_OF_CASE, cells, 2);
+    if (tl_db_has(records->db, "message_file"))
+        tl_db_put(records->db, "DELETE FROM message_file WHERE owner" ASKED_OF_CASE, cells, 2);
     tl_db_put(records->db, "UPDATE inbound SET sealed = NULL WHERE id" ASKED_OF_CASE, cells, 2);
     tl_db_put(records->db, "UPDATE ask SET sealed = NULL, unread = 0 WHERE id" ASKED_OF_CASE, cells,
               2);

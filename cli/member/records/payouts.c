@@ -1,8 +1,6 @@
 /* Stores a card processor's payouts. */
 #include "payouts.h"
 
-#define NEAR_DAYS 7
-
 static const char *const steps[] = {
     "CREATE TABLE payout (id TEXT PRIMARY KEY, processor TEXT NOT NULL, words TEXT NOT NULL,"
     " amount_minor INTEGER NOT NULL, currency INTEGER NOT NULL, arrives_on INTEGER NOT NULL);"
@@ -26,20 +24,13 @@ enum tl_status tl_payout_keep(struct tl_records *records, const struct tl_payout
     return tl_records_commit(records->db, why);
 }
 
-bool tl_payouts_in_use(struct tl_db *db)
+void tl_payouts_since(struct tl_db *db, int32_t from_on, const struct tl_db_visitor *visitor)
 {
-    return tl_db_has(db, "payout");
-}
+    const struct tl_cell from = tl_cell_int(from_on);
 
-void tl_payouts_like(struct tl_db *db, const struct tl_payout *like,
-                     const struct tl_db_visitor *visitor)
-{
-    const struct tl_cell cells[] = {tl_cell_int(like->amount_minor), tl_cell_int(like->currency),
-                                    tl_cell_int(like->arrives_on - NEAR_DAYS),
-                                    tl_cell_int(like->arrives_on + NEAR_DAYS)};
-
-    tl_db_few(db,
-              "SELECT processor, words FROM payout WHERE amount_minor = ? AND currency = ? AND"
-              " arrives_on BETWEEN ? AND ?",
-              cells, 4, visitor);
+    if (tl_db_has(db, "payout"))
+        tl_db_each(db,
+                   "SELECT processor, words, amount_minor, currency, arrives_on FROM payout WHERE"
+                   " arrives_on >= ?",
+                   &from, 1, visitor);
 }

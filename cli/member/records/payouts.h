@@ -18,9 +18,7 @@ struct tl_payout {
 /* Not in a transaction. */
 TL_MUST_USE enum tl_status tl_payout_keep(struct tl_records *records,
                                           const struct tl_payout *payout, struct tl_why *why);
-bool tl_payouts_in_use(struct tl_db *db);
-/* Shows the processor and the words of each payout with this amount, within a week of the day. */
-void tl_payouts_like(struct tl_db *db, const struct tl_payout *like,
-                     const struct tl_db_visitor *visitor);
+/* Shows the processor, words, amount, currency and day of each payout from a day on. */
+void tl_payouts_since(struct tl_db *db, int32_t from_on, const struct tl_db_visitor *visitor);
 
 #endif

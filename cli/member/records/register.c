@@ -1,7 +1,10 @@
 /* Makes the tables of the bank register, erases in them, and copies its pauses. */
 #include "register.h"
 
+#include "closed_months.h"
 #include "labels.h"
+
+#define ENTRY_ID 32u
 
 /* Days count from 1970.  `sealed` is encrypted with the records' key.
  *
@@ -36,12 +39,33 @@ static const char *const steps[] = {
     "CREATE TABLE bank_pause (case_id TEXT PRIMARY KEY, stamp INTEGER NOT NULL);",
     ("DROP INDEX bank_entry_state;"
      "CREATE INDEX bank_entry_state ON bank_entry (state, booked_on, id);"),
-    "ALTER TABLE bank_share ADD COLUMN listed_on INTEGER NOT NULL DEFAULT 0;"};
+    "ALTER TABLE bank_share ADD COLUMN listed_on INTEGER NOT NULL DEFAULT 0;",
+
+    ("ALTER TABLE bank_entry ADD COLUMN fee_minor INTEGER NOT NULL DEFAULT 0;"
+     "ALTER TABLE bank_share ADD COLUMN fee_minor INTEGER NOT NULL DEFAULT 0;"
+     "ALTER TABLE bank_share ADD COLUMN share_currency INTEGER NOT NULL DEFAULT 0;")};
 static const struct tl_records_part part = {"bank", steps, sizeof steps / sizeof steps[0]};
+
+/* Money out that is no entry of the register, in case a receipt of its amount turns up. */
+static const char *const spent_steps[] = {
+    "CREATE TABLE bank_spent (booked_on INTEGER NOT NULL, currency INTEGER NOT NULL,"
+    " amount_minor INTEGER NOT NULL, id TEXT NOT NULL, account TEXT NOT NULL, format TEXT NOT NULL,"
+    " PRIMARY KEY (booked_on, currency, amount_minor));"};
+static const struct tl_records_part spent = {"bank_spent", spent_steps, 1};
+
+/* The identities of rows that a file has shown as failed, in case an older file says otherwise. */
+static const char *const failed_steps[] = {"CREATE TABLE bank_failed (id TEXT PRIMARY KEY);"};
+static const struct tl_records_part failed = {"bank_failed", failed_steps, 1};
 
 enum tl_status tl_register_need(struct tl_records *records, struct tl_why *why)
 {
-    return tl_records_need(records, &part, why);
+    enum tl_status status = tl_records_need(records, &part, why);
+
+    if (status == TL_OK)
+        status = tl_records_need(records, &spent, why);
+    if (status == TL_OK)
+        status = tl_records_need(records, &failed, why);
+    return status == TL_OK ? tl_sightings_need(records, why) : status;
 }
 
 bool tl_register_exists(struct tl_records *records)
@@ -64,6 +88,8 @@ void tl_register_erase(struct tl_records *records, const struct tl_id *id)
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cell = tl_cell_case(hex, id);
 
+    tl_sightings_erase(records->db, id);
+    tl_closed_months_erase(records->db, id);
     if (!tl_register_exists(records))
         return;
     tl_db_put(records->db, "UPDATE bank_entry SET sealed = NULL WHERE id" OF_CASE, &cell, 1);
@@ -103,6 +129,15 @@ static bool take_waiting(void *host, const struct tl_db_row *row)
     return false;
 }
 
+bool tl_register_reaches(struct tl_records *records, int32_t on)
+{
+    const struct tl_cell day = tl_cell_int(on);
+
+    return tl_register_exists(records) &&
+           tl_db_number(records->db, "SELECT 1 FROM bank_entry WHERE booked_on >= ? LIMIT 1", &day,
+                        1, 0) != 0;
+}
+
 bool tl_register_posted_after(struct tl_records *records, int32_t on)
 {
     const struct tl_cell day = tl_cell_int(on);
@@ -111,6 +146,133 @@ bool tl_register_posted_after(struct tl_records *records, int32_t on)
            tl_db_number(records->db,
                         "SELECT 1 FROM bank_entry WHERE state = 'posted' AND booked_on > ? LIMIT 1",
                         &day, 1, 0) != 0;
+}
+
+static bool take_entry(void *host, const struct tl_db_row *row)
+{
+    tl_cell_copy(host, ENTRY_ID, &row->cell[0]);
+    return false;
+}
+
+void tl_register_add_fee(struct tl_records *records, const struct tl_id *case_id,
+                         const char *payment, const struct tl_sighting *fee)
+{
+    char hex[2][2u * TL_ID_BYTES + 1u];
+    char entry[ENTRY_ID] = "";
+    struct tl_sighting row = *fee;
+    struct tl_cell cells[] = {tl_cell_case(hex[0], case_id), tl_cell_text(payment),
+                              tl_cell_int(fee->gross_minor), tl_cell_int(0)};
+
+    if (tl_register_exists(records))
+        tl_db_few(records->db,
+                  "SELECT entry FROM bank_share s JOIN bank_entry e ON e.id = s.entry WHERE case_id"
+                  " = ? AND payment = ? AND choice = 0 AND e.amount_minor > 0",
+                  cells, 2, &(struct tl_db_visitor){take_entry, entry});
+    if (entry[0] == '\0')
+        return;
+    cells[0] = tl_cell_case(hex[1], &fee->case_id);
+    cells[1] = tl_cell_text(fee->payment);
+    cells[3] = tl_cell_text(entry);
+    tl_db_put(
+        records->db,
+        "INSERT INTO bank_share (case_id, payment, amount_minor, entry, choice, place, reason,"
+        " named, other, listed_on) SELECT CAST(? AS TEXT), CAST(? AS TEXT), CAST(? AS BIGINT),"
+        " entry, 0, max(place) + 1, '', 1, '', max(listed_on) FROM bank_share WHERE entry = ?"
+        " AND choice = 0 GROUP BY entry",
+        cells, 4);
+    row.route = TL_ROUTE_BANK;
+    row.id = entry;
+    row.linked = true;
+    tl_sighting_put(records->db, &row);
+}
+
+#define CHOSEN " WHERE entry = ? AND choice = 0"
+
+/* Moves the shares behind a place by one.  They pass below zero, because each place is unique. */
+static void shift(struct tl_db *db, const char *entry, int64_t after, int64_t by)
+{
+    const struct tl_cell cells[] = {tl_cell_int(by), tl_cell_text(entry), tl_cell_int(after)};
+
+    tl_db_put(db, "UPDATE bank_share SET place = -1 - (place + ?)" CHOSEN " AND place > ?", cells,
+              3);
+    tl_db_put(db, "UPDATE bank_share SET place = -1 - place" CHOSEN " AND place < 0", &cells[1], 1);
+}
+
+/* It comes first, as links do. */
+void tl_register_add_link(struct tl_records *records, const char *entry,
+                          const struct tl_id *case_id, const char *payment, int64_t minor)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, case_id), tl_cell_int(minor),
+                                    tl_cell_text(payment), tl_cell_text(entry)};
+
+    shift(records->db, entry, -1, 1);
+    tl_db_put(
+        records->db,
+        "INSERT INTO bank_share SELECT entry, 0, 0, CAST(? AS TEXT), CAST(? AS BIGINT), CAST(?"
+        " AS TEXT), reason, named, other, listed_on, fee_minor, share_currency FROM"
+        " bank_share" CHOSEN " AND place = 1",
+        cells, 4);
+}
+
+void tl_register_drop_link(struct tl_records *records, const char *entry,
+                           const struct tl_id *case_id, const char *payment)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_text(entry), tl_cell_case(hex, case_id),
+                                    tl_cell_text(payment)};
+    const int64_t place = tl_db_number(
+        records->db, "SELECT place FROM bank_share" CHOSEN " AND case_id = ? AND payment = ?",
+        cells, 3, -1);
+
+    if (place < 0)
+        return;
+    tl_db_put(records->db, "DELETE FROM bank_share" CHOSEN " AND place = ?",
+              (const struct tl_cell[]){cells[0], tl_cell_int(place)}, 2);
+    shift(records->db, entry, place, -1);
+}
+
+bool tl_register_awaits(struct tl_records *records, int32_t on, int32_t days)
+{
+    const struct tl_cell cells[] = {tl_cell_int(on - days), tl_cell_int(on + days),
+                                    tl_cell_int(on)};
+
+    return tl_register_exists(records) && tl_sightings_exist(records->db) &&
+           tl_db_number(records->db,
+                        "SELECT 1 FROM bank_entry e CROSS JOIN sighting s WHERE e.state = 'waiting'"
+                        " AND e.booked_on BETWEEN ? AND ? AND s.day = ? AND s.route <> 'bank' AND"
+                        " s.linked = 0 AND 2 * e.amount_minor >= s.gross_minor AND NOT EXISTS"
+                        " (SELECT 1 FROM sighting b WHERE b.case_id = s.case_id AND b.payment ="
+                        " s.payment AND b.route = 'bank') LIMIT 1",
+                        cells, 3, 0) != 0;
+}
+
+bool tl_register_went_out(struct tl_records *records, int32_t on, int32_t days, int64_t fee_minor)
+{
+    const struct tl_cell cells[] = {tl_cell_int(on),        tl_cell_int(on),
+                                    tl_cell_int(on + days), tl_cell_int(fee_minor),
+                                    tl_cell_int(on),        tl_cell_int(on + days)};
+
+    return tl_db_has(records->db, "bank_spent") && tl_sightings_exist(records->db) &&
+           tl_db_number(
+               records->db,
+               "SELECT 1 FROM (SELECT sum(gross_minor) AS paid FROM sighting WHERE day = ?"
+               " AND route <> 'bank' AND kind = 'payment' AND linked = 0 GROUP BY id) s"
+               " WHERE EXISTS (SELECT 1 FROM bank_entry e WHERE e.booked_on BETWEEN ? AND ?"
+               " AND e.state IN ('waiting', 'aside') AND e.decided_by = '' AND"
+               " -e.amount_minor BETWEEN s.paid AND s.paid + ?) OR EXISTS (SELECT 1 FROM"
+               " bank_spent t WHERE t.booked_on BETWEEN ? AND ? AND t.amount_minor ="
+               " -s.paid) LIMIT 1",
+               cells, 6, 0) != 0;
+}
+
+bool tl_register_has_waiting_out(struct tl_records *records)
+{
+    return tl_register_exists(records) &&
+           tl_db_number(
+               records->db,
+               "SELECT 1 FROM bank_entry WHERE state = 'waiting' AND amount_minor < 0 LIMIT 1",
+               NULL, 0, 0) != 0;
 }
 
 struct tl_register_waiting tl_register_waiting(struct tl_records *records)

@@ -15,6 +15,10 @@
  * routine that is alive writes again; 0: it was stopped. */
 #define TL_ROUTINE_PULSE "pulse"
 
+#define TL_ROUTINE_BACKUP "backup"
+/* Its `text` names the backup that staff can download. */
+#define TL_ROUTINE_HANDOUT "handout"
+
 /* The numbers are stored. */
 enum tl_routine_state { TL_ROUTINE_OK = 0, TL_ROUTINE_PERSON = 1, TL_ROUTINE_FAILED = 2 };
 

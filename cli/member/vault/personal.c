@@ -274,7 +274,7 @@ enum tl_status tl_personal_put(struct tl_workspace *ws,
     if (status == TL_OK && replaces)
         tl_warn(tl_workspace_listener(ws), "replaced",
                 "the case now has only these fields; its earlier fields and notes are deleted");
-    if (status == TL_OK)
+    if (status == TL_OK && !request->moved)
         warn_of_move(&p, tl_workspace_listener(ws));
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot store the personal data of case '%s'",

@@ -4,6 +4,7 @@
 #include "base/tell.h"
 #include "follow.h"
 #include "records/books.h"
+#include "records/on_way.h"
 #include "records/register.h"
 
 #include <stdio.h>
@@ -143,8 +144,10 @@ void tl_workspace_book_name(struct tl_workspace *ws, struct tl_casebook *book)
     tl_db_reset(book->db);
     if (status == TL_OK)
         status = tl_books_copy(&ws->records, book->db, named, &why);
-    if (status == TL_OK)
+    if (status == TL_OK) {
         tl_register_copy_pauses(&ws->records, book->db);
+        tl_on_way_copy(&ws->records, book->db);
+    }
     if (status != TL_OK)
         tl_warn(tl_workspace_listener(ws), NULL, "client account numbers are missing: %s",
                 why.text);

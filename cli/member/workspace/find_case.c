@@ -149,6 +149,33 @@ static enum tl_status by_mapping(struct tl_workspace *ws, const struct tl_case_n
     return status;
 }
 
+/* A member with a node keeps its records there, so this never makes any in a user's home. */
+static bool has_records(struct tl_workspace *ws)
+{
+    struct tl_records *records;
+    struct tl_why ignored = {0};
+
+    return ws->records.db != NULL ||
+           (ws->config.key != NULL && ws->config.genesis != NULL &&
+            tl_workspace_connect(ws, &ignored) == TL_OK &&
+            tl_workspace_place(ws, &ignored) == TL_OK &&
+            (ws->place.folder[0] | ws->place.server[0]) != 0 && ws->place.exists &&
+            tl_workspace_records(ws, &records, &ignored) == TL_OK);
+}
+
+/* An account number can have 32 hex digits too.  A case with that id goes first, so that no
+ * number can stand in for another case. */
+static bool is_number(struct tl_workspace *ws, const char *word, const struct tl_id *id)
+{
+    struct found found = {.count = 0};
+
+    if (!has_records(ws))
+        return false;
+    tl_labels_numbered(&ws->records, tl_bytes_str(word), &(struct tl_label_visitor){take, &found});
+    return found.count > 0 && !tl_label_is_there(&ws->records, id) &&
+           (ws->client == NULL || !tl_on_ledger_has(ws->client, id));
+}
+
 enum tl_status tl_workspace_case(struct tl_workspace *ws, const struct tl_case_name *name,
                                  struct tl_id *id, struct tl_why *why)
 {
@@ -165,7 +192,7 @@ enum tl_status tl_workspace_case_of_many(struct tl_workspace *ws, const struct t
         return tl_why_field(why, TL_ERR_USAGE, "case", "no case is named");
     if (name->map != NULL)
         status = by_mapping(ws, name, id, why);
-    else if (tl_case_named(id, name->name, NULL) == TL_OK)
+    else if (tl_case_named(id, name->name, NULL) == TL_OK && !is_number(ws, name->name, id))
         status = TL_OK;
     else
         status = by_number(ws, name->name, level, id, why);

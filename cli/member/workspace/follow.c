@@ -1,12 +1,16 @@
 /* Follows the vaults of the member's cases: learns labels there, and erases them. */
 #include "follow.h"
 
+#include "creditor.h"
+
 #include "base/mem.h"
 #include "client/early.h"
 #include "client/names.h"
 #include "client/vault_read.h"
 #include "records/books.h"
+#include "records/customers.h"
 #include "records/debtors.h"
+#include "records/drafts.h"
 #include "records/exported.h"
 #include "records/label_index.h"
 #include "records/labels.h"
@@ -100,6 +104,8 @@ static void hashes_erase(struct tl_db *db, const struct tl_id *id)
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cell = tl_cell_case(hex, id);
 
+    if (tl_db_has(db, "list_fields"))
+        tl_db_put(db, "DELETE FROM list_fields WHERE case_id = ?", &cell, 1);
     if (!tl_db_has(db, "list_single"))
         return;
     tl_db_put(db, "UPDATE list_case SET name_hash = 0, address_hash = 0 WHERE case_id = ?", &cell,
@@ -119,10 +125,12 @@ static void replies_erase(struct tl_db *db)
 static void erase(struct tl_labeling *labeling, const struct tl_id *id)
 {
     hashes_erase(labeling->records->db, id);
+    tl_customer_tables_erase(labeling->records, id);
     tl_label_erase(labeling, id);
     tl_exported_erase(labeling->records, id);
     tl_register_erase(labeling->records, id);
     tl_message_tables_erase(labeling->records, id);
+    tl_drafts_erase(labeling->records, id);
     tl_debtor_tables_erase(labeling->records, id);
     tl_search_tables_erase(labeling->records, id);
     replies_erase(labeling->records->db);
@@ -164,16 +172,32 @@ static void want(struct following *f, const struct tl_vault *vault)
               cells, 2);
 }
 
+static void follow_custody(struct following *f, const struct tl_vault *vault, bool has_customers)
+{
+    struct tl_records *records = &f->ws->records;
+
+    if ((tl_vault_custodians(vault) >> f->self & 1u) == 0) {
+        tl_search_tables_erase(records, &vault->case_id);
+        tl_customer_tables_erase(records, &vault->case_id);
+    } else if (has_customers) {
+        tl_customer_copy_outdate(records, &vault->case_id, vault->put_leaf);
+    }
+}
+
 static enum tl_status take_page(struct following *f, struct tl_list cases, struct tl_why *why)
 {
     struct tl_records *records = &f->ws->records;
     struct tl_labeling labeling;
     struct tl_case_item item;
     struct tl_vault vault = {.stage = TL_VAULT_OPEN};
+    bool has_customers;
 
     if (cases.count == 0)
         return TL_OK;
     tl_labels_begin(&labeling, records);
+    has_customers =
+        tl_customer_tables_exist(records) &&
+        tl_db_number(records->db, "SELECT 1 FROM customer_debt LIMIT 1", NULL, 0, 0) != 0;
     while (tl_list_next(&cases, &tl_case_item_record, &item)) {
         if (tl_record_decode(&tl_vault_record, &vault, item.value) != TL_OK)
             tl_db_fail(records->db, TL_ERR_ENCODING, "cannot decode the node's reply to VAULTS");
@@ -181,8 +205,8 @@ static enum tl_status take_page(struct following *f, struct tl_list cases, struc
             erase(&labeling, &item.case_id);
         else if (vault.version != 0 && (vault.entitled >> f->self & 1u) != 0)
             want(f, &vault);
-        if (vault.stage == TL_VAULT_OPEN && (tl_vault_custodians(&vault) >> f->self & 1u) == 0)
-            tl_search_tables_erase(records, &item.case_id);
+        if (vault.stage == TL_VAULT_OPEN)
+            follow_custody(f, &vault, has_customers);
     }
     f->erased = f->erased || labeling.erased > 0;
     return tl_records_commit(records->db, why);
@@ -271,6 +295,7 @@ static void keep(struct tl_labeling *labeling, const struct wanted *one, struct 
                              .learned = one->owner[0] != '\0',
                              .version = person->version};
     struct tl_personal_field field;
+    struct tl_bytes owner_name = TL_BYTES_NONE;
 
     while (tl_list_next(&person->fields, &tl_personal_field_record, &field)) {
         if (tl_bytes_eq(field.name, tl_bytes_str(TL_LABEL_NUMBER)))
@@ -279,7 +304,12 @@ static void keep(struct tl_labeling *labeling, const struct wanted *one, struct 
             label.customer = field.value;
         else if (tl_bytes_eq(field.name, tl_bytes_str(TL_LABEL_CREDITOR)))
             label.creditor = field.value;
+        else if (tl_bytes_eq(field.name, tl_bytes_str(TL_FIELD_OWNER_NAME)))
+            owner_name = field.value;
     }
+    if (label.learned && owner_name.len > 0 &&
+        (label.creditor.len == 0 || tl_bytes_eq(label.creditor, label.source)))
+        label.creditor = owner_name;
     label.shared = label.number.len > 0;
     tl_label_keep(labeling, &label);
 }

@@ -11,7 +11,7 @@
 #include "records/wording.h"
 #include "report/report.h"
 #include "work/disclosures.h"
-#include "workspace/inside.h"
+#include "workspace/creditor.h"
 
 #include "tl/case.h"
 
@@ -42,25 +42,15 @@ static void set_amount(struct tl_json *row, const char *key, int64_t minor)
         tl_json_set_int(row, key, minor);
 }
 
-static bool take_creditor(void *host, const struct tl_label *label)
-{
-    if (label->creditor.len > 0)
-        tl_json_set(host, "creditor", tl_json_text(label->creditor));
-    return false;
-}
-
 static void set_creditor(const struct telling *t, struct tl_json *row, const struct tl_case *c)
 {
-    struct tl_member owner;
+    struct tl_json *name = tl_creditor_name(t->ws, &c->id, c->owner, NULL);
 
-    tl_label_of(t->records, &c->id, &(struct tl_label_visitor){take_creditor, row});
-    if (tl_json_get(row, "creditor") != NULL)
-        return;
-    if (tl_genesis_member(tl_names(t->ws->client), c->owner, &owner))
-        tl_json_set(row, "creditor", tl_json_text(owner.id));
-    set_flag(row, "own", c->owner == t->self);
-    if (c->owner == t->self)
-        tl_json_set(row, "creditor", tl_json_keep(tl_json_get(t->wording, "name")));
+    set_flag(row, "own", name == NULL && c->owner == t->self);
+    if (name == NULL && c->owner == t->self)
+        name = tl_own_name(t->ws);
+    set_flag(row, "unnamed", name == NULL);
+    tl_json_set(row, "creditor", name != NULL ? name : tl_json_str("the creditor"));
 }
 
 /* A debt that is paid leaves its agency, whose copy of the case then stays as it was before.  The
@@ -156,7 +146,7 @@ static void set_disclosure(const struct telling *t, struct tl_json *row, const s
 
     if (form != NULL && form[0] != '\0' && creditor != NULL)
         tl_json_set(row, "disclosure",
-                    tl_disclosure_filled(form, name != NULL ? name : t->ws->key.member, creditor));
+                    tl_disclosure_filled(form, name != NULL ? name : "this company", creditor));
 }
 
 static void set_deal(struct tl_json *row, const struct tl_case *c)

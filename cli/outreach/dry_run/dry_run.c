@@ -1,14 +1,13 @@
 /* Runs the sender's dry run with the routine's copy of the settings. */
 #include "tl/dry_run.h"
 
+#include "rehearsal.h"
 #include "rules.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/messages.h"
 #include "settings/checks.h"
-#include "settings/sender_copy.h"
-#include "wording/compose.h"
 #include "work/ways.h"
 #include "workspace/inside.h"
 
@@ -69,11 +68,7 @@ enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_json **out, str
 
 struct rehearsal {
     struct tl_sink sink;
-    struct tl_json *copy; /* lends the sender's texts */
-    struct tl_sender sender;
-    struct tl_send_rules rules;
-    struct tl_wording *wording;
-    struct tl_composed composed;
+    struct tl_rehearsal words;
     struct tl_id written; /* the case of the last message */
     struct tl_json *result;
     struct tl_json *messages;
@@ -81,45 +76,10 @@ struct rehearsal {
     int64_t steps_skipped;
 };
 
-static enum tl_status rehearsal_open(struct rehearsal *r, struct tl_workspace *ws,
-                                     struct tl_why *why)
-{
-    struct tl_records *records;
-    struct tl_json *texts;
-    enum tl_status status = tl_settings_records(ws, &records, why);
-
-    if (status != TL_OK)
-        return status;
-    r->copy = tl_settings_copy(records, TL_COPY_SENDING);
-    r->sender = tl_sender_of_copy(r->copy);
-    status = tl_db_status(records->db, why);
-    if (status != TL_OK)
-        return status;
-    if (!tl_send_rules_take(&r->rules, tl_json_get(r->copy, "rules")) || r->sender.name == NULL)
-        return tl_why_set(why, TL_ERR_REFUSED, "messages need the name of your business");
-    r->rules.name = r->sender.name;
-    texts = tl_settings_copy(records, TL_COPY_TEMPLATES);
-    status = tl_wording_open_texts(&r->wording, texts, &r->sender, why);
-    tl_json_free(texts);
-    return status;
-}
-
 static void rehearsal_close(struct rehearsal *r)
 {
-    tl_composed_free(&r->composed);
-    tl_wording_close(r->wording);
-    tl_json_free(r->copy);
+    tl_rehearsal_close(&r->words);
     tl_json_free(r->result);
-}
-
-static enum tl_status compose(struct rehearsal *r, const struct tl_json *facts, struct tl_why *why)
-{
-    const struct tl_opt_out_ways ways = {
-        .address = tl_json_get_chars(r->copy, has(r->copy, "reply_to") ? "reply_to" : "from")};
-
-    tl_composed_free(&r->composed);
-    r->composed = (struct tl_composed){.language = NULL};
-    return tl_compose(r->wording, facts, &ways, &r->composed, why);
 }
 
 /* ---- the day ---- */
@@ -128,10 +88,11 @@ static enum tl_status write_words(void *host, const struct tl_outbound *message,
                                   struct tl_written *out, struct tl_why *why)
 {
     struct rehearsal *r = host;
-    const enum tl_status status = compose(r, message->facts, why);
+    const enum tl_status status = tl_rehearsal_compose(&r->words, message->facts, why);
 
     r->written = message->case_id;
-    *out = (struct tl_written){.subject = r->composed.subject, .text = r->composed.text};
+    *out =
+        (struct tl_written){.subject = r->words.composed.subject, .text = r->words.composed.text};
     return status;
 }
 
@@ -200,17 +161,17 @@ enum tl_status tl_dry_run(struct tl_workspace *ws, struct tl_json **out, struct 
                           .result = tl_json_object(),
                           .messages = tl_json_array(),
                           .skipped = tl_json_array()};
-    enum tl_status status = rehearsal_open(&r, ws, why);
+    enum tl_status status = tl_rehearsal_open(&r.words, ws, why);
 
     tl_json_set(r.result, "messages", r.messages);
     tl_json_set(r.result, "skipped", r.skipped);
-    r.rules.weekdays = EVERY_DAY;
+    r.words.rules.weekdays = EVERY_DAY;
     if (status == TL_OK)
         status = tl_messages_send(
             ws,
             &(struct tl_send_request){
                 .mode = TL_SEND_LIST,
-                .rules = r.rules,
+                .rules = r.words.rules,
                 .dry_run = true,
                 .carrier = {.write = write_words, .hand = hand, .skip = skip, .host = &r}},
             &r.sink, why);
@@ -232,9 +193,9 @@ static struct tl_json *message_of(const struct rehearsal *r, const struct tl_jso
     struct tl_json *address = tl_json_array();
 
     tl_json_set_str(message, "name", tl_json_get_str(facts, "name"));
-    tl_json_set_str(message, "text", r->composed.text);
-    if (r->composed.subject != NULL)
-        tl_json_set_str(message, "subject", r->composed.subject);
+    tl_json_set_str(message, "text", r->words.composed.text);
+    if (r->words.composed.subject != NULL)
+        tl_json_set_str(message, "subject", r->words.composed.subject);
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++)
         if (has(facts, lines[i]))
             tl_json_add(address, tl_json_str(tl_json_get_chars(facts, lines[i])));
@@ -247,7 +208,7 @@ static struct tl_json *message_of(const struct rehearsal *r, const struct tl_jso
 enum tl_status tl_dry_run_message(struct tl_workspace *ws, const struct tl_dry_run_request *request,
                                   struct tl_json **out, struct tl_why *why)
 {
-    struct rehearsal r = {.copy = NULL};
+    struct rehearsal r = {.result = NULL};
     struct tl_preview_request preview = {.case_name = {.name = request->case_id},
                                          .step = request->step};
     struct tl_json *facts = NULL;
@@ -258,12 +219,12 @@ enum tl_status tl_dry_run_message(struct tl_workspace *ws, const struct tl_dry_r
         preview.way++;
     if (preview.way == TL_ALL_WAYS)
         return tl_why_field(why, TL_ERR_NOT_FOUND, "channel", "unknown channel");
-    status = rehearsal_open(&r, ws, why);
-    preview.name = r.sender.name;
+    status = tl_rehearsal_open(&r.words, ws, why);
+    preview.name = r.words.sender.name;
     if (status == TL_OK)
         status = tl_message_preview(ws, &preview, &to, &facts, why);
     if (status == TL_OK)
-        status = compose(&r, facts, why);
+        status = tl_rehearsal_compose(&r.words, facts, why);
     if (status == TL_OK)
         *out = message_of(&r, facts, to);
     tl_json_free(facts);

@@ -28,6 +28,11 @@ static uint64_t count_since(struct tl_records *records, int64_t since_s)
         cells, sizeof cells / sizeof cells[0], 0);
 }
 
+uint64_t tl_allowance_used(struct tl_records *records)
+{
+    return count_since(records, tl_now_s() - DAY_S);
+}
+
 static uint64_t share_of(uint32_t limit, enum tl_email_kind kind)
 {
     return limit - (uint64_t)limit * (unsigned)kind / 20u;

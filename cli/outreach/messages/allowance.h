@@ -22,6 +22,8 @@ struct tl_allowance {
 /* tl_allowance_ask says whether one more email may go.  The message tables must exist. */
 enum tl_email_room tl_allowance_ask(struct tl_allowance *allowance, struct tl_records *records,
                                     const struct tl_email_limits *limits, enum tl_email_kind kind);
+/* How many emails count for the last 24 hours. */
+uint64_t tl_allowance_used(struct tl_records *records);
 /* Why an email waits; NULL for TL_ROOM_NOW.  Static. */
 const char *tl_allowance_reason(enum tl_email_room room);
 /* In how many seconds the steps that wait for the limit of a minute have room; 0 if none waits. */

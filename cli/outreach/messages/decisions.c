@@ -62,9 +62,13 @@ enum tl_status tl_reply_done(struct tl_workspace *ws, const char *id, struct tl_
     /* No erasure would find the words of a reply that belongs to no case. */
     if (tl_db_run(records->db,
                   "UPDATE inbound SET sealed = NULL WHERE id = ? AND message = '' AND way <> ?",
-                  (const struct tl_cell[]){tl_cell_text(full), tl_cell_int(TL_WAY_PORTAL)}, 2) == 1)
-        tl_db_put(records->db, "DELETE FROM ask WHERE id = ?",
-                  (const struct tl_cell[]){tl_cell_text(full)}, 1);
+                  (const struct tl_cell[]){tl_cell_text(full), tl_cell_int(TL_WAY_PORTAL)},
+                  2) == 1) {
+        const struct tl_cell cell = tl_cell_text(full);
+
+        tl_db_put(records->db, "DELETE FROM ask WHERE id = ?", &cell, 1);
+        tl_db_put(records->db, "DELETE FROM message_file WHERE owner = ?", &cell, 1);
+    }
     status = tl_given_end(&given, why);
     if (status == TL_OK)
         tl_reply_tell_disputes(ws, records, full);

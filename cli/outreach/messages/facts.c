@@ -1,10 +1,12 @@
 /* Gathers what a message says (tl/messages.h) from a row of an export. */
-#include "pass.h"
+#include "drafts.h"
 
 #include "autopay/account.h"
+#include "autopay/failures.h"
 #include "autopay/originator.h"
 #include "base/mem.h"
 #include "client/names.h"
+#include "vault/invoice_fields.h"
 
 #include "tl/file.h"
 
@@ -60,18 +62,23 @@ static const char *language_in(const struct tl_outgoing *o, const struct tl_outg
     return language;
 }
 
+static const char *notice_of(const struct tl_due *due)
+{
+    return due->debit        ? "debit_notice"
+           : due->validation ? "validation"
+           : due->suit       ? "legal_notice"
+           : due->correction ? "correction"
+                             : "notice";
+}
+
 static const char *step_of(const struct tl_told_debt *first)
 {
     const struct tl_due *due = &first->due;
 
     if (due->kind == TL_DUE_NOTICE)
-        return due->debit        ? "debit_notice"
-               : due->validation ? "validation"
-               : due->suit       ? "legal_notice"
-               : due->correction ? "correction"
-                                 : "notice";
+        return notice_of(due);
     if (due->news != TL_PLAN_NO_NEWS)
-        return "plan_notice";
+        return due->news == TL_PAYMENT_FAILED ? "payment_failed" : "plan_notice";
     if (due->kind == TL_DUE_CAMPAIGN)
         return "call";
     /* It was not sent in time, or it asks for the customer's other debts. */
@@ -91,7 +98,8 @@ static int64_t earlier(struct tl_outgoing *o, const struct tl_due *due, const ch
     return tl_db_number(
         o->book->db,
         "SELECT count(DISTINCT t.date) FROM answer t WHERE t.case_id = ? AND t.kind = ?"
-        " AND t.date > ? AND NOT EXISTS (SELECT 1 FROM returned b WHERE b.case_id = t.case_id"
+        " AND coalesce(t.ref, '') NOT LIKE '" TL_SKIP_REF
+        "%' AND t.date > ? AND NOT EXISTS (SELECT 1 FROM returned b WHERE b.case_id = t.case_id"
         " AND b.way = t.way AND b.leaf > t.leaf AND (b.ref IS NULL OR b.ref = t.ref))",
         (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_text(kind),
                                  tl_cell_text(day)},
@@ -121,6 +129,31 @@ static int64_t last_level(struct tl_outgoing *o, const struct tl_due *due)
         (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_int(due->due_on)}, 2, 0);
 }
 
+/* How many reminders the debt's own steps have asked for.  It is also named in those of others. */
+static int64_t own_reminders(struct tl_outgoing *o, const struct tl_due *due)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    char day[11];
+
+    tl_date_text(day, due->due_on != TL_DATE_NONE ? due->due_on : due->opened_on);
+    return tl_db_number(
+        o->book->db,
+        "SELECT count(DISTINCT date) FROM action WHERE case_id = ? AND kind ="
+        " 'reminder' AND date > ?",
+        (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_text(day)}, 2, 0);
+}
+
+/* Toward `wanted`, as far as the debt's own steps have come. */
+static int64_t level_raised(struct tl_outgoing *o, const struct tl_due *due, int64_t level,
+                            int64_t wanted)
+{
+    const int64_t own = wanted > level ? own_reminders(o, due) : 0;
+
+    if (own <= level)
+        return level;
+    return own < wanted ? own : wanted;
+}
+
 /* Every debt that it asks for counts, so a new invoice does not soften the tone about an old one.
  * A step before the due date repeats the last tone: the late debts' own steps raise it. */
 static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row)
@@ -129,6 +162,8 @@ static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row
     const int64_t raise = first->kind != TL_DUE_PREDUE_REMINDER || first->late;
     int64_t level = 1;
 
+    if (first->gentle)
+        return level;
     if (first->debtor != 0)
         return joint_level(o, first);
     for (size_t i = 0; i < row->tolds && level < LEVELS; i++) {
@@ -137,27 +172,19 @@ static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row
 
         if (reminders > 0 && earlier(o, due, "demand") > 0)
             return LEVELS;
-        level = reminders + raise > level ? reminders + raise : level;
+        level = level_raised(o, due, level, reminders + raise);
         if (!raise && !row->told[i].coming && last_level(o, due) > level)
             level = last_level(o, due);
     }
     return level < LEVELS ? level : LEVELS;
 }
 
-static bool take_creditor(void *host, const struct tl_label *label)
-{
-    if (label->creditor.len > 0)
-        tl_json_set(host, "creditor", tl_json_text(label->creditor));
-    return false;
-}
-
 static void set_creditor(struct tl_outgoing *o, struct tl_json *debt, const struct tl_due *due)
 {
     struct tl_member owner;
 
-    tl_label_of(o->records, &due->case_id, &(struct tl_label_visitor){take_creditor, debt});
-    if (tl_json_get(debt, "creditor") == NULL && !due->agency)
-        set_text(debt, "creditor", tl_json_get_chars(o->wording, "name"));
+    tl_json_set(debt, "creditor", tl_outgoing_creditor(o, due));
+    /* Only in a preview by a member without a name, or in a call, which does not say it. */
     if (tl_json_get(debt, "creditor") == NULL &&
         tl_genesis_member(tl_names(o->client), due->owner, &owner))
         tl_json_set(debt, "creditor", tl_json_text(owner.id));
@@ -170,6 +197,11 @@ static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt 
 
     set_text(debt, "number", due->number);
     set_creditor(o, debt, due);
+    set_text(debt, "po_number", tl_json_get_chars(told->fields, "po_number"));
+    set_text(debt, "description", tl_json_get_chars(told->fields, "description"));
+    if (due->business && o->request.way == TL_WAY_EMAIL &&
+        tl_invoice_may_have_pdf(o->book, &due->case_id))
+        tl_json_set(debt, "pdf_case", tl_json_hex(tl_bytes(due->case_id.b, TL_ID_BYTES)));
     tl_json_set_int(debt, "currency", due->currency);
     set_day(debt, "due_on", due->due_on);
     /* The ledger counts through the last closed day, and the message is dated a day later. */
@@ -255,11 +287,34 @@ static void set_mandate(struct tl_json *facts, struct tl_outgoing *o, const stru
 
 static void set_plan(struct tl_json *facts, const struct tl_due *due)
 {
-    static const char *const words[] = {NULL, "coming", "missed", "declined", "ended"};
+    static const char *const words[] = {NULL, "coming", "missed", "declined", "ended", NULL};
 
     set_text(facts, "plan", words[due->news]);
+    set_text(facts, "failure", tl_failure_flag((enum tl_failure)due->failure));
     if (due->automatic_minor > 0)
         tl_json_set_int(facts, "automatic_minor", due->automatic_minor);
+}
+
+/* A message about several jobs is to the customer, and not to the first of them. */
+static void set_name(struct tl_json *facts, const struct tl_outgoing *o,
+                     const struct tl_outgoing_row *row)
+{
+    const struct tl_work_person *first = &tl_outgoing_to(o, row->place[0].step)->person;
+    const char *name = first->name;
+    size_t len = strlen(name);
+
+    for (size_t i = 1; i < row->count; i++) {
+        const struct tl_work_person *other = &tl_outgoing_to(o, row->place[i].step)->person;
+
+        if (tl_hash_eq(&other->called, &first->called) ||
+            !tl_hash_eq(&other->family, &first->family))
+            continue;
+        if (tl_hash_eq(&other->called, &other->family))
+            name = other->name;
+        len = strcspn(name, ":");
+    }
+    if (len > 0)
+        tl_json_set(facts, "name", tl_json_text(tl_bytes(name, len)));
 }
 
 struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing_row *row)
@@ -279,7 +334,9 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     tl_json_set(facts, "consumer", tl_json_bool(due->consumer));
     tl_json_set(facts, "third_party", tl_json_bool(due->collector));
     tl_json_set(facts, "collector", tl_json_bool(due->collector && due->consumer));
-    set_text(facts, "name", person->name);
+    set_name(facts, o, row);
+    if (due->business)
+        set_text(facts, "contact", person->contact);
     set_text(facts, "customer", due->customer);
     if (!row->told[0].coming) /* else they are not those of the debt that it asks for */
         set_text(facts, "joint_debtors", person->joint);

@@ -52,7 +52,7 @@ static void check_day(struct tl_pass *p)
         hold(p, "today is closed already, and the next business day is %s", day);
 }
 
-static int64_t newest(struct tl_db *db, enum tl_source source)
+int64_t tl_source_newest(struct tl_db *db, enum tl_source source)
 {
     static const char *const tables[TL_SOURCES] = {"run", "bank_period", "run"};
     static const char *const queries[TL_SOURCES] = {
@@ -71,7 +71,7 @@ static void check_age(struct tl_pass *p, enum tl_source source)
 {
     static const char *const names[TL_SOURCES] = {"list of open items", "bank file", "import"};
     const struct tl_max_age *max = &p->rules->max_age[source];
-    const int64_t day = max->days > 0 ? newest(p->records->db, source) : p->day;
+    const int64_t day = max->days > 0 ? tl_source_newest(p->records->db, source) : p->day;
     char text[11];
 
     if (day == TL_DATE_NONE && max->required)
@@ -83,7 +83,7 @@ static void check_age(struct tl_pass *p, enum tl_source source)
     if (source == TL_SOURCE_BANK)
         hold(p,
              "the bank files end on %s, more than %u days ago, so payments may be missing; upload"
-             " a newer bank file, or have the operator raise the limit for a quiet account",
+             " a newer bank file, or raise the limit for a quiet account",
              text, (unsigned)max->days);
     hold(p, "the last %s is from %s, more than %u days ago, so payments may be missing",
          names[source], text, (unsigned)max->days);
@@ -122,7 +122,8 @@ static uint64_t people_due(const struct tl_pass *p)
     return people;
 }
 
-/* The usual volume is that of the busiest recent day, so a month's peak is not unusual. */
+/* The usual volume is that of the busiest recent day, so a month's peak is not unusual.  Nor is
+ * what holidays and days off have kept back. */
 static void check_volume(struct tl_pass *p)
 {
     const struct tl_cell days[] = {tl_cell_int(p->day - USUAL_DAYS), tl_cell_int(p->day)};
@@ -139,7 +140,7 @@ static void check_volume(struct tl_pass *p)
                                    " message WHERE day >= ? AND day < ? AND" TL_COUNTS
                                    " GROUP BY day) AS days",
                                    days, 2, 0);
-    if (usual > 0 && volume > usual * p->rules->surge)
+    if (usual > 0 && volume > usual * (p->rules->surge + tl_timing_days_missed(p)))
         hold(p,
              "about %" PRIu64 " messages are due today, and the busiest of the last %d days had"
              " %" PRIu64,
@@ -179,10 +180,11 @@ void tl_guards_check(struct tl_pass *p)
     char text[TL_DAY_LIMIT_TEXT];
     const bool early = day_is_not_over(p, text);
 
-    p->today = (uint64_t)tl_db_number(p->records->db,
-                                      "SELECT count(*) FROM message WHERE day = ? AND state <> "
-                                      "'" TL_UNSENT "' AND (state = '" TL_TESTED "') = (? = 1)",
-                                      cells, 2, 0);
+    p->today = (uint64_t)tl_db_number(
+        p->records->db,
+        "SELECT count(*) FROM message WHERE day = ? AND step <> '" TL_STEP_COPY "' AND state <> "
+        "'" TL_UNSENT "' AND (state = '" TL_TESTED "') = (? = 1)",
+        cells, 2, 0);
     if (tl_sender_number(p->records, "stopped") != 0)
         hold(p, "sending is stopped");
     if (p->request->hold != NULL)

@@ -1,8 +1,11 @@
 /* Takes one message from its row to the carrier: at most once, and only if it is still right. */
+#include "copies.h"
+#include "drafts.h"
 #include "faults.h"
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "book/answer_ref.h"
 #include "debtor/links.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
@@ -37,6 +40,7 @@ struct handing {
     struct tl_outbound outbound;
     struct tl_written written;
     struct put_off put_off;
+    struct tl_row_draft judged;
     bool out; /* its steps are skipped */
 };
 
@@ -61,27 +65,6 @@ static void close_channel(struct handing *h, const char *cause)
     char *closed = h->p->closed[h->message.way];
 
     (void)snprintf(closed, TL_REASON_TEXT, "%.300s", cause);
-}
-
-/* A tester's answer must never stop the debtor's address. */
-void tl_message_id_new(struct tl_journal_row *m, const struct tl_pass *p)
-{
-    const struct tl_addressed to = {m->address, m->way};
-
-    tl_token_new(m->id, TL_TOKEN_MESSAGE_ID, &p->records->key,
-                 p->request->mode == TL_SEND_LIVE ? &to : NULL);
-}
-
-/* A person is a name at an address, under whatever customer number. */
-struct tl_alias tl_person_alias(const struct tl_records *records,
-                                const struct tl_work_person *person, const char *to)
-{
-    const struct tl_alias where = tl_address_alias(records, to[0] != '\0' ? to : person->street);
-    char key[2u * TL_HASH_BYTES + sizeof where.text];
-
-    tl_hex(key, tl_bytes(person->called.b, TL_HASH_BYTES));
-    (void)memcpy(key + (size_t)2 * TL_HASH_BYTES, where.text, sizeof where.text);
-    return tl_alias_of(records, "person", key);
 }
 
 static void describe(struct handing *h)
@@ -178,6 +161,15 @@ static void await_channel(struct handing *h)
         await_repair(h);
 }
 
+/* A test shows what would go out once it is approved. */
+static struct tl_delay wait_for_staff(struct handing *h)
+{
+    tl_row_draft_read(&h->judged, h->p->own, h->o, h->row, h->to);
+    if (h->judged.verdict == TL_VERDICT_UNAPPROVED && h->p->request->mode != TL_SEND_LIVE)
+        return (struct tl_delay){.reason = NULL};
+    return (struct tl_delay){.reason = tl_verdict_reason(h->judged.verdict)};
+}
+
 static enum tl_status admit(struct handing *h, struct tl_why *why)
 {
     struct tl_pass *p = h->p;
@@ -191,7 +183,9 @@ static enum tl_status admit(struct handing *h, struct tl_why *why)
     }
     describe(h);
     read_put_off(h);
-    wait = tl_timing_follow_up(h->o, h->row);
+    wait = wait_for_staff(h);
+    if (wait.reason == NULL)
+        wait = tl_timing_follow_up(h->o, h->row);
     if (wait.reason == NULL)
         wait = tl_timing_caps(p, h->row, &h->message);
     if (wait.reason == NULL)
@@ -298,46 +292,31 @@ static void keep_message(struct handing *h, const char *state)
     struct tl_journal_row *m = &h->message;
     struct tl_json *words =
         tl_words_sent(h->to[0] != '\0' ? h->to : h->person->name, &h->written, h->outbound.secret);
-    char hex[2u * TL_ID_BYTES + 1u];
 
-    (void)snprintf(m->state, sizeof m->state, "%s", state);
     (void)snprintf(m->tracking, sizeof m->tracking, "%s",
                    h->written.batch != NULL ? h->written.batch : "");
-    tl_mem_free(tl_words_document(words, &m->commitment));
-    tl_journal_add(h->p->records, m, words);
+    tl_drafts_note_files(&h->judged.draft, words);
+    tl_message_keep(h->p->records, m, state, words, h->row);
     tl_json_free(words);
-    for (size_t i = 0; i < h->row->tolds; i++)
-        tl_db_put(h->p->records->db,
-                  "INSERT INTO message_case VALUES (?, ?) ON CONFLICT DO NOTHING",
-                  (const struct tl_cell[]){tl_cell_case(hex, &h->row->told[i].due.case_id),
-                                           tl_cell_text(m->id)},
-                  2);
-}
-
-static void keep_link(const struct handing *h)
-{
-    const char *language = tl_work_person_language(h->person);
-    struct tl_debtor_link link = {.case_id = h->message.case_id,
-                                  .debtor = h->message.debtor,
-                                  .way = h->message.way,
-                                  .question = tl_debtor_question_of(h->person)};
-
-    (void)memcpy(link.message, h->message.id, sizeof link.message);
-    (void)snprintf(link.language, sizeof link.language, "%s", language != NULL ? language : "");
-    tl_debtor_link_put(h->p->records, &link, h->secret);
 }
 
 static void claim(struct handing *h)
 {
-    tl_outgoing_claim_row(h->o, h->row);
+    if (h->p->own == NULL)
+        tl_outgoing_claim_row(h->o, h->row);
     h->out = h->row->json == NULL;
     if (h->out)
         return;
-    (void)snprintf(h->message.reference, sizeof h->message.reference, "%s",
-                   tl_json_chars(tl_json_get(h->row->json, "reference")));
+    if (h->p->own != NULL)
+        (void)snprintf(h->message.reference, sizeof h->message.reference, TL_ANSWER_REF "%s",
+                       h->message.id);
+    else
+        (void)snprintf(h->message.reference, sizeof h->message.reference, "%s",
+                       tl_json_chars(tl_json_get(h->row->json, "reference")));
+    tl_drafts_note_sent(h->p->records, &h->judged.draft, h->message.id);
     keep_message(h, h->message.way == TL_WAY_LETTERS ? TL_BATCHED : TL_SENDING);
     if (h->outbound.secret != NULL)
-        keep_link(h);
+        tl_message_keep_link(h->p->records, &h->message, h->person, h->secret);
     if (h->message.way == TL_WAY_LETTERS)
         tl_letter_note(h->o, h->row, &h->message, h->written.place);
 }
@@ -353,6 +332,8 @@ static enum tl_status intend(struct handing *h, struct tl_why *why)
         leave_for_now(h, h->p->hold);
     else if (!tl_outgoing_may_reach(h->o, first))
         leave(h, (struct tl_delay){step->reason, 0, !step->waits});
+    else if (!tl_row_draft_stands(&h->judged, h->p->own != NULL, h->o, h->row, h->to))
+        leave_for_now(h, "staff changed the message while it was prepared");
     else if (h->p->request->mode == TL_SEND_TEST)
         keep_message(h, TL_TESTED);
     else
@@ -481,7 +462,8 @@ static enum tl_status count_sent(struct handing *h, struct tl_why *why)
     tl_json_set_str(row, "name", h->person->name);
     tl_json_set_str(row, "to", h->to[0] != '\0' ? h->to : h->person->street);
     tl_json_set_int(row, "currency", h->due->currency);
-    tl_json_set(row, "total_minor", tl_json_keep(tl_json_get(facts, "total_minor")));
+    if (h->judged.draft.kind != TL_DRAFT_OWN)
+        tl_json_set(row, "total_minor", tl_json_keep(tl_json_get(facts, "total_minor")));
     return tl_emit_row(p->sink, 0, row, why);
 }
 
@@ -495,13 +477,20 @@ enum tl_status tl_handoff_row(struct tl_pass *p, struct tl_outgoing *o, struct t
                         .row = row,
                         .due = &o->due.item[first],
                         .person = &tl_outgoing_to(o, first)->person};
+    const bool copies = p->request->mode == TL_SEND_LIVE && o->request.way == TL_WAY_EMAIL &&
+                        (p->own == NULL || p->own->reply[0] == '\0');
+    struct tl_contact_list others = {.count = 0};
     struct tl_json *facts = NULL;
     enum tl_status status = admit(&h, why);
 
     if (status == TL_OK && !h.out) {
         facts = tl_message_facts(o, row);
+        tl_json_set(facts, "statement", tl_json_keep(p->statement));
+        tl_drafts_dress(&h.judged.draft, facts);
         write_words(&h, facts);
     }
+    if (status == TL_OK && !h.out && copies)
+        status = tl_copies_find(o, row, &h.message, &others, why);
     if (status == TL_OK && !h.out && sends)
         status = check_again(&h, why);
     if (status == TL_OK && !h.out && sends)
@@ -510,7 +499,11 @@ enum tl_status tl_handoff_row(struct tl_pass *p, struct tl_outgoing *o, struct t
         status = hand_over(&h, why);
     if (status == TL_OK && !h.out)
         status = count_sent(&h, why);
+    if (status == TL_OK && !h.out)
+        status = tl_copies_send(p, row, &h.message, &others, facts, why);
     tl_json_free(facts);
+    tl_json_free(h.judged.draft.body);
+    tl_wipe(&others, sizeof others);
     tl_wipe(h.to, sizeof h.to);
     tl_wipe(h.secret, sizeof h.secret);
     return status;

@@ -1,4 +1,5 @@
 /* Stores what comes back: replies, opt-outs, bounces and the results of calls. */
+#include "copies.h"
 #include "faults.h"
 #include "reply_intents.h"
 #include "returned.h"
@@ -10,6 +11,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "debtor/secrets.h"
+#include "records/message_files.h"
 #include "records/restores.h"
 #include "records/waiting_stops.h"
 #include "workspace/inside.h"
@@ -151,9 +153,16 @@ struct tl_json *tl_words_received(const char *address, const char *subject, cons
     return words;
 }
 
+/* Copies for further customers do without them. */
+static size_t count_files(const struct receiving *r)
+{
+    return r->kind == TL_INBOUND_REPLY && r->customers == NULL ? r->in->file_count : 0;
+}
+
 static struct tl_json *words_of(const struct receiving *r, bool from_debtor)
 {
     const struct tl_inbound *in = r->in;
+    struct tl_json *names = tl_json_array();
     struct tl_json *words =
         tl_words_received(in->address, in->subject, in->text != NULL ? in->text : in->detail);
 
@@ -163,6 +172,11 @@ static struct tl_json *words_of(const struct receiving *r, bool from_debtor)
         tl_json_set(words, "new_topic", tl_json_bool(true));
     if (in->thread != NULL)
         tl_json_set_str(words, "thread", in->thread);
+    if (in->references != NULL)
+        tl_json_set_str(words, "references", in->references);
+    for (size_t i = 0; i < count_files(r); i++)
+        tl_json_add(names, tl_json_str(in->files[i].name));
+    tl_json_set(words, "files", names);
     return words;
 }
 
@@ -182,17 +196,25 @@ static bool is_superseded(const struct receiving *r)
                         cells, 5, 0) != 0;
 }
 
+/* For the same reason, one contact's stop goes there only if no other contact is left. */
+static bool ends_channel(const struct receiving *r)
+{
+    return (r->kind == TL_INBOUND_OPT_OUT ||
+            (r->kind == TL_INBOUND_WRONG_PERSON && !is_superseded(r))) &&
+           !tl_copies_reach_others(r->records, &r->message, &r->address);
+}
+
 /* Only the recipient's own words count as the debtor's contact.  False: the event is known. */
 static bool keep(struct receiving *r)
 {
     const bool reply = r->kind == TL_INBOUND_REPLY;
     const bool for_ledger =
         r->message.id[0] != '\0' &&
-        (r->kind == TL_INBOUND_OPT_OUT ||
-         (r->kind == TL_INBOUND_WRONG_PERSON && !is_superseded(r)) ||
+        (ends_channel(r) ||
          (r->in->kind == TL_INBOUND_REPLY && reply && r->in->way != TL_WAY_VOICE &&
           r->address.text[0] != '\0' && is_from_recipient(r)));
-    struct tl_json *words = reply || for_ledger ? words_of(r, reply && for_ledger) : NULL;
+    const bool stops = r->kind == TL_INBOUND_OPT_OUT && r->message.id[0] != '\0';
+    struct tl_json *words = reply || for_ledger || stops ? words_of(r, reply && for_ledger) : NULL;
     const struct tl_bytes sealed =
         words != NULL ? tl_sealed_new(r->records, r->id.text, words) : TL_BYTES_NONE;
     const struct tl_cell cells[] = {
@@ -211,6 +233,8 @@ static bool keep(struct receiving *r)
         "INSERT INTO inbound VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING", cells,
         sizeof cells / sizeof cells[0]);
 
+    for (size_t i = 0; i < count_files(r) && added == 1; i++)
+        tl_message_file_put(r->records, r->id.text, i, r->in->files[i].bytes);
     tl_mem_free((void *)sealed.ptr);
     tl_json_free(words);
     return added == 1;
@@ -318,6 +342,7 @@ static void come_back(struct receiving *r)
     tl_journal_move(&r->given, m,
                     r->kind == TL_INBOUND_BOUNCE && is_from_recipient(r) ? TL_BOUNCED
                                                                          : TL_UNDELIVERED);
+    tl_copies_came_back(r->records, m);
 }
 
 static void disown(struct receiving *r)

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "debtor/secrets.h"
+#include "records/drafts.h"
 #include "workspace/inside.h"
 
 #include "tl/document_box.h"
@@ -24,6 +25,8 @@ enum tl_status tl_messages_open(struct tl_workspace *ws, struct tl_given *given,
                             "messages need the member's records, which this user cannot reach");
     if (status == TL_OK)
         status = tl_message_tables_need(*records, why);
+    if (status == TL_OK)
+        status = tl_drafts_need(*records, why);
     *given = (struct tl_given){.taker = 0};
     return status == TL_OK ? tl_given_open(given, *records, why) : status;
 }

@@ -27,8 +27,10 @@
 #define TL_UNDELIVERED "undelivered"
 #define TL_UNSENT      "unsent"
 #define TL_TESTED      "test"
-/* For a WHERE clause: it reached the person, or may have. */
-#define TL_COUNTS " state NOT IN ('unsent', 'test', 'bounced', 'undelivered')"
+/* The step of an email to a further contact (copies.h). */
+#define TL_STEP_COPY "copy"
+/* For a WHERE clause: it reached the person, or may have, and is no copy. */
+#define TL_COUNTS " state NOT IN ('unsent', 'test', 'bounced', 'undelivered') AND step <> 'copy'"
 /* Likewise: it left, or is a letter that was written. */
 #define TL_WENT_OUT " state NOT IN ('unsent', 'test', 'unclear')"
 /* The beginning of the `detail` of a message that the ledger did not take without fault. */

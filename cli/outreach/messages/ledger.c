@@ -1,9 +1,10 @@
 /* Posts the results of messages, and replies and opt-outs.  References follow from the journal, so
  * a repeat after a crash adds nothing. */
-#include "pass.h"
+#include "copies.h"
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "book/answer_ref.h"
 #include "import/import.h"
 #include "work/results.h"
 #include "workspace/inside.h"
@@ -25,10 +26,11 @@ static enum tl_status post(struct tl_client *client, struct tl_batch *batch,
 
 /* ---- results ---- */
 
-static struct tl_known_result result_of(const struct tl_journal_row *m)
+/* An email has reached the customer if any of its contacts got it. */
+static struct tl_known_result result_of(struct tl_records *records, const struct tl_journal_row *m)
 {
-    struct tl_known_result known = {.outcome = tl_journal_is(m, TL_SENT) ? TL_RESULT_SENT
-                                                                         : TL_RESULT_RETURNED,
+    const bool arrived = tl_journal_is(m, TL_SENT) || tl_copies_arrived(records, m);
+    struct tl_known_result known = {.outcome = arrived ? TL_RESULT_SENT : TL_RESULT_RETURNED,
                                     .day = m->day,
                                     .moment = {m->time_s, m->offset_min, m->day},
                                     .commitment = m->commitment};
@@ -99,7 +101,7 @@ static enum tl_status record_results(struct tl_workspace *ws, struct tl_journal_
     if (status == TL_OK)
         status = tl_results_open(&results, ws, why);
     for (size_t i = 0; i < rows->count; i++)
-        known[i] = result_of(&rows->item[i]);
+        known[i] = result_of(&ws->records, &rows->item[i]);
     if (status == TL_OK)
         status = tl_results_add(&results, book->db, known, rows->count, why);
     for (size_t i = 0; i < rows->count; i++)
@@ -126,7 +128,9 @@ uint32_t tl_answer_marks(const char *step)
     if (strcmp(step, TL_STEP_ACKNOWLEDGMENT) == 0)
         return TL_MARK_DISCLOSED | TL_MARK_OPT_OUT | TL_MARKS_ACKNOWLEDGES;
     return TL_MARK_DISCLOSED | TL_MARK_OPT_OUT |
-           (strcmp(step, TL_STEP_ANSWER) == 0 ? TL_MARK_REPLY : 0u);
+           (strcmp(step, TL_STEP_ANSWER) == 0 || strcmp(step, TL_STEP_OWN_ANSWER) == 0
+                ? TL_MARK_REPLY
+                : 0u);
 }
 
 /* An answer completes no step, so it has no row among the exports, and its bounce reopens none. */
@@ -174,6 +178,10 @@ static enum tl_status record_answers(struct tl_workspace *ws, struct tl_journal_
     TL_JOURNAL_SELECT "state <> recorded AND state IN ('" TL_SENT "', '" TL_BOUNCED                \
                       "', '" TL_UNDELIVERED "') AND"
 
+/* A copy has no reference, so it adds no entry.  An early reminder has that of an answer. */
+#define WITHOUT_STEP                                                                               \
+    " (step = '" TL_STEP_COPY "' OR reference LIKE '" TL_ANSWER_REF "%' OR" TL_IS_ANSWER ")"
+
 static enum tl_status record_all(struct tl_workspace *ws, bool answers, uint64_t *flagged,
                                  struct tl_why *why)
 {
@@ -182,8 +190,8 @@ static enum tl_status record_all(struct tl_workspace *ws, bool answers, uint64_t
     for (bool more = true; more && status == TL_OK;) {
         struct tl_journal_rows rows =
             tl_journal_rows(&ws->records,
-                            answers ? UNRECORDED TL_IS_ANSWER " ORDER BY time_s LIMIT 1000"
-                                    : UNRECORDED " NOT" TL_IS_ANSWER " ORDER BY time_s LIMIT 1000",
+                            answers ? UNRECORDED WITHOUT_STEP " ORDER BY time_s LIMIT 1000"
+                                    : UNRECORDED " NOT" WITHOUT_STEP " ORDER BY time_s LIMIT 1000",
                             NULL);
 
         more = rows.count > 0;

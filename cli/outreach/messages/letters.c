@@ -5,8 +5,10 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "book/money_waits.h"
+#include "book/policies.h"
 #include "book/table.h"
 #include "people/first_party.h"
+#include "settings/schedule_form.h"
 #include "workspace/inside.h"
 
 #include <string.h>
@@ -74,7 +76,9 @@ static bool take_standing(void *host, const struct tl_db_row *row)
 }
 
 #define FLAG(condition) ", CASE WHEN " condition " THEN 1 ELSE 0 END"
-#define MONEY_WAITS     TL_BOOK_MONEY_WAITS("c.case_id", "n.customer")
+#define MONEY_WAITS                                                                                \
+    TL_BOOK_MONEY_WAITS("c.case_id", "n.customer")                                                 \
+    " OR x.waits_for = 'payment_on_way' OR " TL_BOOK_MONEY_ON_WAY("c.case_id")
 #define STANDING                                                                                   \
     "SELECT c.record, c.case_id" FLAG("c.ended <> 0 OR c.holder <> p.member")                      \
         FLAG("c.disputes > 0") FLAG("x.waits_for IN ('promise', 'plan', 'settlement')")            \
@@ -125,6 +129,32 @@ static uint64_t waivers_of(struct tl_casebook *book, const struct tl_cell *case_
         " 'notice', 'settlement_offer')";
 
     return WAIVERS_MASK & (uint64_t)tl_db_number(book->db, sql, case_id, 1, 0);
+}
+
+struct gentleness {
+    struct tl_casebook *book;
+    bool gentle;
+};
+
+static bool take_gentle(void *host, const struct tl_db_row *row)
+{
+    struct gentleness *g = host;
+    struct tl_case c;
+    const struct tl_policy *policy = tl_case_decode(&c, row->cell[0].bytes) == TL_OK
+                                         ? tl_book_policy_fetch(g->book, &c.policy)
+                                         : NULL;
+
+    g->gentle = policy != NULL && tl_schedule_is_gentle(policy);
+    return false;
+}
+
+static bool is_gentle(struct tl_casebook *book, const struct tl_cell *case_id)
+{
+    struct gentleness g = {book, false};
+
+    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ? AND party <> 0", case_id, 1,
+              &(struct tl_db_visitor){take_gentle, &g});
+    return g.gentle;
 }
 
 /* The debt that the letter is about also stands for its customer. */
@@ -218,6 +248,9 @@ static bool compare_debt(void *host, const struct tl_db_row *row)
     if (c->news == NULL &&
         now.waivers != ((uint64_t)row->cell[3].number >> WAIVERS_AT & WAIVERS_MASK))
         c->news = "a step was waived";
+    if (c->news == NULL && strcmp(c->letter->step, "demand") == 0 &&
+        is_gentle(c->book, &row->cell[0]))
+        c->news = "the customer's schedule no longer has a demand";
     if (c->news == NULL && now.changes != (uint64_t)row->cell[3].number >> CHANGES_AT)
         c->news = "the name, the address or other personal data changed";
     c->replied = c->replied || tl_debt_has_reply(c->records, &row->cell[0]);

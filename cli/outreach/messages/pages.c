@@ -101,7 +101,7 @@ static enum tl_status load(struct page *g, struct tl_outgoing *o, enum stage sta
         if (!is_for(&g->tried[i], stage) || step->kind == TL_KIND_DEBIT_NOTICE)
             continue;
         if (step->kind == TL_KIND_PLAN_NOTICE && o->request.way != TL_WAY_LETTERS)
-            tl_outgoing_plan_notices(o, &step->case_id);
+            tl_outgoing_plan_notices(o, &step->case_id, !g->p->rules->links);
         else if (step->kind != TL_KIND_PLAN_NOTICE)
             tl_due_load_case(&o->due, o->book, o->request.way, TL_WORK_KIND(step->kind),
                              &step->case_id);
@@ -161,6 +161,15 @@ static void take_steps(struct page *g, const struct tl_outgoing *o, int64_t bega
     }
 }
 
+static enum tl_status take_row(struct tl_pass *p, struct tl_outgoing *o,
+                               struct tl_outgoing_row *row, struct tl_why *why)
+{
+    const struct tl_send_helper *helper = p->request->helper;
+
+    return helper != NULL && helper->row != NULL ? helper->row(p, o, row, why)
+                                                 : tl_handoff_row(p, o, row, why);
+}
+
 static enum tl_status try_way(struct page *g, enum tl_way way, enum stage stage, struct tl_why *why)
 {
     struct tl_pass *p = g->p;
@@ -190,7 +199,7 @@ static enum tl_status try_way(struct page *g, enum tl_way way, enum stage stage,
     }
     for (size_t i = 0; i < o->rows && status == TL_OK; i++)
         if (o->row[i].json != NULL)
-            status = tl_handoff_row(p, o, &o->row[i], why);
+            status = take_row(p, o, &o->row[i], why);
     if (status == TL_OK)
         take_steps(g, o, began_s);
     tl_outgoing_clear(o);

@@ -6,6 +6,7 @@
  *   timing.c   whether this person may get a message now
  *   facts.c    what the message says
  *   handoff.c  the last check, the intention on disk, and the carrier
+ *   drafts.h   what staff have decided in the outbox
  *   faults.h   channels that are held for a fault of ours
  *   letters.c  whether a letter is still right while its batch waits
  *   ledger.c   the results on the ledger
@@ -43,6 +44,7 @@ struct tl_pass_faults {
     char refusal[TL_MESSAGE_DETAIL]; /* the cause of the last that is ours */
 };
 
+struct tl_stored_draft;
 struct tl_pass {
     struct tl_workspace *ws;
     const struct tl_send_request *request;
@@ -53,6 +55,7 @@ struct tl_pass {
     int32_t day; /* the open business day */
     struct tl_queued *queue;
     size_t queued;
+    const struct tl_policy *calendar; /* the first step's, for its holidays; or NULL */
     struct tl_outgoing outgoing[TL_ALL_WAYS];
     char hold[TL_REASON_TEXT]; /* why nothing more goes out */
     bool awaits_day; /* `hold` is only that yesterday is not over yet, which needs nobody */
@@ -68,12 +71,19 @@ struct tl_pass {
     uint32_t refusals[TL_ALL_WAYS]; /* passing ones, in a row */
     struct tl_pass_faults faults[TL_ALL_WAYS];
     struct tl_allowance allowance;
+    bool has_hurried;                  /* staff want some message today (drafts.h) */
+    const struct tl_stored_draft *own; /* while its row is handed over */
+    struct tl_outgoing *own_export;    /* that has that row */
+    const struct tl_json *statement;   /* and the facts of its statement */
 };
 
 /* `read` follows the recording of new replies, and `answer` precedes the day's steps. */
 struct tl_send_helper {
     enum tl_status (*read)(struct tl_pass *p, struct tl_why *why);
     enum tl_status (*answer)(struct tl_pass *p, struct tl_why *why);
+    /* Optional: it takes the place of tl_handoff_row and of the carrier. */
+    enum tl_status (*row)(struct tl_pass *p, struct tl_outgoing *o, struct tl_outgoing_row *row,
+                          struct tl_why *why);
 };
 
 /* queue.c.  Steps are ordered by person. */
@@ -95,6 +105,8 @@ void tl_guards_check(struct tl_pass *p);
 /* Sets `hold` if the switch is off or the daily cap is reached, and says whether it is set. */
 bool tl_guards_hold(struct tl_pass *p);
 void tl_guards_count_unclear(struct tl_pass *p, enum tl_way way);
+/* The day of the newest file of that kind, or TL_DATE_NONE. */
+int64_t tl_source_newest(struct tl_db *db, enum tl_source source);
 
 /* allowance.c.  Why a message must wait for the mail server's limits, or NULL. */
 const char *tl_pass_lacks_room(struct tl_pass *p, enum tl_way way, enum tl_email_kind kind);
@@ -105,6 +117,11 @@ TL_MUST_USE enum tl_status tl_pages_send(struct tl_pass *p, struct tl_why *why);
 /* timing.c.  Each gives a wait without a reason if the message may go. */
 struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *due, enum tl_way way,
                                 int64_t now_s);
+/* The same without holidays and days off, for an answer to someone who has just written. */
+struct tl_delay tl_timing_clock(const struct tl_pass *p, const struct tl_due *due, enum tl_way way,
+                                int64_t now_s);
+/* The sending days just before today that were holidays or days off. */
+uint32_t tl_timing_days_missed(const struct tl_pass *p);
 struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing_row *row,
                                const struct tl_journal_row *message);
 struct tl_delay tl_timing_follow_up(const struct tl_outgoing *o, const struct tl_outgoing_row *row);
@@ -131,6 +148,13 @@ void tl_message_sender(struct tl_outgoing *o, const char *name);
 /* handoff.c.  A row that does not go out has its steps skipped, with the reason. */
 TL_MUST_USE enum tl_status tl_handoff_row(struct tl_pass *p, struct tl_outgoing *o,
                                           struct tl_outgoing_row *row, struct tl_why *why);
+
+/* keep.c.  In a transaction, these two store a message with the debts that it names, and its link.
+ */
+void tl_message_keep(struct tl_records *records, struct tl_journal_row *m, const char *state,
+                     const struct tl_json *words, const struct tl_outgoing_row *row);
+void tl_message_keep_link(struct tl_records *records, const struct tl_journal_row *m,
+                          const struct tl_work_person *person, const char *secret);
 /* The id names the row's address and way (records/address_token.h). */
 void tl_message_id_new(struct tl_journal_row *m, const struct tl_pass *p);
 struct tl_alias tl_person_alias(const struct tl_records *records,
@@ -158,9 +182,13 @@ TL_MUST_USE enum tl_status tl_ledger_record(struct tl_workspace *ws, uint64_t *f
 #define TL_STEP_CONFIRMATION   "confirmation"
 #define TL_STEP_ANSWER_WAITS   "answer_waits"
 #define TL_STEP_NEW_LINK       "new_link"
+/* And those that staff wrote themselves. */
+#define TL_STEP_OWN        "own_message"
+#define TL_STEP_OWN_ANSWER "own_answer"
 #define TL_IS_ANSWER                                                                               \
     " step IN ('" TL_STEP_ANSWER "', '" TL_STEP_CONFIRMATION "', '" TL_STEP_ANSWER_WAITS           \
-    "', '" TL_STEP_NEW_LINK "', '" TL_STEP_ACKNOWLEDGMENT "')"
+    "', '" TL_STEP_NEW_LINK "', '" TL_STEP_ACKNOWLEDGMENT "', '" TL_STEP_OWN                       \
+    "', '" TL_STEP_OWN_ANSWER "')"
 uint32_t tl_answer_marks(const char *step);
 
 #endif

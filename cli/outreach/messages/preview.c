@@ -1,6 +1,7 @@
 /* Makes the facts of any message about a debt, whether or not it is due. */
 #include "pass.h"
 
+#include "autopay/failures.h"
 #include "base/mem.h"
 #include "base/tell.h"
 #include "workspace/find_case.h"
@@ -14,12 +15,12 @@ struct step {
     uint8_t kind;
 };
 static const struct step steps[] = {
-    {"reminder", TL_DUE_REMINDER},   {"predue_reminder", TL_DUE_PREDUE_REMINDER},
-    {"demand", TL_DUE_DEMAND},       {"settlement_offer", TL_DUE_SETTLEMENT_OFFER},
-    {"validation", TL_DUE_NOTICE},   {"legal_notice", TL_DUE_NOTICE},
-    {"correction", TL_DUE_NOTICE},   {"notice", TL_DUE_NOTICE},
-    {"debit_notice", TL_DUE_NOTICE}, {"call", TL_DUE_CALL},
-    {"plan_notice", TL_DUE_REMINDER}};
+    {"reminder", TL_DUE_REMINDER},    {"predue_reminder", TL_DUE_PREDUE_REMINDER},
+    {"demand", TL_DUE_DEMAND},        {"settlement_offer", TL_DUE_SETTLEMENT_OFFER},
+    {"validation", TL_DUE_NOTICE},    {"legal_notice", TL_DUE_NOTICE},
+    {"correction", TL_DUE_NOTICE},    {"notice", TL_DUE_NOTICE},
+    {"debit_notice", TL_DUE_NOTICE},  {"call", TL_DUE_CALL},
+    {"plan_notice", TL_DUE_REMINDER}, {"payment_failed", TL_DUE_REMINDER}};
 
 static enum tl_status find_step(const struct tl_preview_request *request, const struct step **out,
                                 struct tl_why *why)
@@ -61,6 +62,11 @@ static enum tl_status pretend(struct tl_outgoing *o, const struct step *step, st
         due->news = TL_PLAN_COMING;
         due->due_on = o->day + 5;
     }
+    if (strcmp(step->name, "payment_failed") == 0) {
+        due->news = TL_PAYMENT_FAILED;
+        due->failure = TL_FAILURE_REFUSED;
+        due->due_on = o->day;
+    }
     due->late = due->late && due->kind != TL_DUE_PREDUE_REMINDER;
     due->asked_minor = due->asked_minor > 0 ? due->asked_minor : due->sums.owed_minor;
     due->offer_minor = due->sums.owed_minor / 100 * EXAMPLE_OFFER_PERCENT +
@@ -76,8 +82,8 @@ static enum tl_status load(struct tl_outgoing *o, const struct tl_preview_reques
 
     if (status != TL_OK)
         return status;
-    if (strcmp(step->name, "plan_notice") == 0)
-        tl_outgoing_plan_notices(o, &id);
+    if (strcmp(step->name, "plan_notice") == 0 || strcmp(step->name, "payment_failed") == 0)
+        tl_outgoing_plan_notices(o, &id, strcmp(step->name, "plan_notice") != 0);
     else if (request->step == NULL || step->kind != TL_DUE_NOTICE)
         tl_due_load_case(&o->due, o->book, request->way,
                          request->step != NULL || request->level > 0 ? TL_WORK_KIND(step->kind)

@@ -4,6 +4,7 @@
 #include "base/fnv.h"
 #include "base/mem.h"
 #include "base/today.h"
+#include "book/policies.h"
 #include "book/table.h"
 #include "workspace/inside.h"
 
@@ -52,6 +53,16 @@ static void add_key(struct loading *l, struct tl_bytes bytes)
     l->key[l->keys++] = (struct key){tl_fnv(TL_FNV_START, bytes), (uint32_t)l->p->queued};
 }
 
+/* "Acme:Warehouse" may share a message with "Acme". */
+static struct tl_bytes without_job(struct tl_bytes customer)
+{
+    const uint8_t *colon = customer.len > 0 ? memchr(customer.ptr, ':', customer.len) : NULL;
+
+    return colon != NULL && memchr(customer.ptr, ' ', customer.len) != NULL
+               ? tl_bytes(customer.ptr, (size_t)(colon - customer.ptr))
+               : customer;
+}
+
 /* kind, customer, case_id, record */
 static bool take_step(void *host, const struct tl_db_row *row)
 {
@@ -73,7 +84,10 @@ static bool take_step(void *host, const struct tl_db_row *row)
     ties = tl_ties_of(&l->facets->debtor[0]);
     for (uint32_t i = 0; i < ties.count; i++)
         add_key(l, tl_bytes(ties.key[i].b, TL_HASH_BYTES));
-    add_key(l, row->cell[row->cell[1].kind == TL_CELL_TEXT ? 1 : 2].bytes);
+    add_key(l, row->cell[1].kind == TL_CELL_TEXT ? without_job(row->cell[1].bytes)
+                                                 : row->cell[2].bytes);
+    if (p->calendar == NULL)
+        p->calendar = tl_book_policy_fetch(l->book, &c.policy);
     step.case_id = c.id;
     step.stamp = (int64_t)((c.last_leaf ^ p->request->stamp) & INT64_MAX);
     p->queue = tl_mem_grow(p->queue, &l->cap, p->queued + 1u, sizeof *p->queue);
@@ -206,7 +220,7 @@ static void add_notices(struct loading *l, const struct tl_due_list *list, uint8
     }
 }
 
-/* A letter would come too late for them, and they send the debtor to the portal. */
+/* A letter would come too late for them, and those about a plan send the debtor to the portal. */
 static void add_plan_notices(struct loading *l)
 {
     struct tl_pass *p = l->p;
@@ -215,8 +229,8 @@ static void add_plan_notices(struct loading *l)
 
     for (uint32_t i = 0; i < p->rules->reminder_count; i++)
         electronic = electronic || p->rules->reminders[i] != TL_WAY_LETTERS;
-    if (electronic && p->rules->links)
-        tl_outgoing_plan_notices(&o, NULL);
+    if (electronic)
+        tl_outgoing_plan_notices(&o, NULL, !p->rules->links);
     add_notices(l, &o.due, TL_KIND_PLAN_NOTICE);
     tl_due_free(&o.due);
 }

@@ -1,10 +1,12 @@
 /* Gives staff the replies that wait, and one reply with the message that it answers. */
+#include "drafts.h"
 #include "reply_acts.h"
 #include "reply_intents.h"
 #include "suggestions.h"
 
 #include "base/moment.h"
 #include "base/today.h"
+#include "records/message_files.h"
 #include "workspace/find_case.h"
 
 #include <string.h>
@@ -70,6 +72,42 @@ static struct tl_json *message_of(struct tl_records *records, const char *id)
     return r.row;
 }
 
+static const char *delivery_of(const struct tl_json *message)
+{
+    return tl_json_has_str(message, "state", TL_SENT) ? "It was sent."
+           : tl_json_has_str(message, "state", TL_BOUNCED) ||
+                   tl_json_has_str(message, "state", TL_UNDELIVERED)
+               ? "It came back."
+               : "It is unclear whether the message left.";
+}
+
+/* With the answers that staff wrote as emails. */
+static struct tl_json *answers_of(struct tl_records *records, const char *id)
+{
+    const struct tl_cell cell = tl_cell_text(id);
+    struct tl_json *answers = tl_reply_answers(records, id);
+    struct tl_stored_drafts all =
+        tl_drafts_read(records, TL_DRAFT_SELECT "d.reply = ? ORDER BY d.changed_s", &cell, 1);
+
+    for (const struct tl_stored_draft *d = all.item; all.count > 0 && d < all.item + all.count;
+         d++) {
+        struct tl_json *message = message_of(records, d->message);
+        struct tl_json *answer = tl_json_object();
+        const bool waits = message == NULL || tl_json_has_str(message, "state", TL_UNSENT);
+
+        set_time(answer, "at", d->changed_s);
+        tl_json_set_str(answer, "by", "staff");
+        tl_json_set_str(answer, "text", tl_json_get_str(waits ? d->body : message, "text"));
+        tl_json_set_str(answer, "delivery", waits ? "It is in the outbox." : delivery_of(message));
+        if (waits)
+            tl_json_set_str(answer, "draft", d->id);
+        tl_json_add(answers, answer);
+        tl_json_free(message);
+    }
+    tl_drafts_free(&all);
+    return answers;
+}
+
 static struct tl_json *reply_of(struct tl_records *records, const char *id)
 {
     struct tl_reply_reader reader = {.records = records};
@@ -90,7 +128,8 @@ static struct tl_json *reply_of(struct tl_records *records, const char *id)
         tl_json_set(row, "case", tl_json_hex(tl_bytes(shown.b, TL_ID_BYTES)));
     tl_json_set(row, "answers", message_of(records, reply.message));
     tl_json_set(row, "note", tl_reply_note(&reply.ask));
-    tl_json_set(row, "answered", tl_reply_answers(records, id));
+    tl_json_set(row, "answered", answers_of(records, id));
+    tl_json_set(row, "files", tl_json_keep(tl_json_get(reply.words, "files")));
     tl_json_set(row, "did", tl_acts_told(reply.ask.notes));
     tl_json_set(row, "suggestions", tl_suggestions(reply.ask.notes));
     tl_json_set(row, "can_undo", tl_json_bool(tl_acts_can_undo(reply.ask.notes)));
@@ -140,6 +179,21 @@ enum tl_status tl_message_read(struct tl_workspace *ws, const char *id, struct t
                                struct tl_why *why)
 {
     return read_one(ws, id, false, out, why);
+}
+
+enum tl_status tl_message_file(struct tl_workspace *ws, const char *owner, size_t place,
+                               struct tl_bytes *out, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_given given;
+    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+
+    if (status != TL_OK || tl_message_file_get(records, owner, place, out))
+        return status;
+    status = tl_db_status(records->db, why);
+    return status != TL_OK
+               ? status
+               : tl_why_field(why, TL_ERR_NOT_FOUND, "file", "there is no such attachment");
 }
 
 enum tl_status tl_replies_ranked(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)

@@ -1,13 +1,16 @@
 /* Runs one pass (pass.h), and reports it. */
+#include "drafts.h"
 #include "faults.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
+#include "customer/copies.h"
 #include "records/debtors.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 #include "workspace/outgoing_guard.h"
+#include "workspace/schedule_moves.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -53,8 +56,9 @@ static enum tl_status check(const struct tl_send_request *request, struct tl_why
     for (uint32_t i = 0; known && i < rules->reminder_count; i++)
         known =
             (unsigned)rules->reminders[i] < TL_ALL_WAYS && !tl_way_is_spoken(rules->reminders[i]);
-    if (!known || request->carrier.write == NULL || request->carrier.hand == NULL ||
-        rules->from_min >= rules->to_min)
+    if (request->helper == NULL || request->helper->row == NULL)
+        known = known && request->carrier.write != NULL && request->carrier.hand != NULL;
+    if (!known || rules->from_min >= rules->to_min)
         return tl_why_field(why, TL_ERR_USAGE, "rules", "the mode, channels or hours are invalid");
     if (request->dry_run && (request->mode != TL_SEND_LIST || request->accept_volume))
         return tl_why_field(why, TL_ERR_USAGE, "dry_run", "a dry run can only list");
@@ -79,6 +83,16 @@ static enum tl_status recover(struct tl_pass *p, struct tl_why *why)
     return tl_given_end(&p->given, why);
 }
 
+/* A new address or schedule can outdate a letter that waits. */
+static enum tl_status follow_customers(struct tl_pass *p, struct tl_why *why)
+{
+    enum tl_status status;
+
+    tl_customers_refresh(p->ws);
+    status = tl_schedules_follow(p->ws, NULL, why);
+    return status == TL_OK ? tl_letters_review(p->ws, p->records, why) : status;
+}
+
 /* Limits on contacts count what the ledger has, so it gets everything before more goes out. */
 static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
 {
@@ -99,7 +113,9 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
     if (status == TL_OK && p->request->helper != NULL)
         status = p->request->helper->read(p, why);
     if (status == TL_OK && !p->request->dry_run)
-        status = tl_letters_review(p->ws, p->records, why);
+        status = follow_customers(p, why);
+    if (status == TL_OK)
+        status = tl_drafts_begin(p, why);
     if (status == TL_OK)
         status = tl_queue_load(p, why);
     if (status != TL_OK)
@@ -214,6 +230,8 @@ static enum tl_status run(struct tl_pass *p, struct tl_why *why)
         status = tl_emit_begin(p->sink, &tl_send_shape, why);
     if (status == TL_OK && p->request->helper != NULL)
         status = p->request->helper->answer(p, why);
+    if (status == TL_OK)
+        status = tl_own_messages_send(p, why);
     if (status == TL_OK)
         status = tl_pages_send(p, why);
     if (status != TL_OK) {

@@ -1,11 +1,16 @@
 /* Decides whether a person may get a message at this time. */
-#include "pass.h"
+#include "drafts.h"
 
 #include "base/today.h"
+#include "records/days_off.h"
+
+#include "tl/reg_f.h"
 
 #define DEMAND_DAYS 14 /* without a figure in the policy */
 #define WEEK_DAYS   7
 #define REST_DAYS   3
+#define RECENT_DAYS 14
+#define ON_HOLIDAYS 0x80u /* among the weekdays */
 /* The messages that named a debt.  CROSS JOIN keeps SQLite from reading all recent ones. */
 #define NAMING " FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND m.id = c.message"
 
@@ -15,7 +20,7 @@ static int64_t time_at(int32_t day, int64_t minute, int32_t offset_min)
 }
 
 /* Letters keep to the member's clock, as does a person whose place is not known. */
-struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *due, enum tl_way way,
+struct tl_delay tl_timing_clock(const struct tl_pass *p, const struct tl_due *due, enum tl_way way,
                                 int64_t now_s)
 {
     const uint32_t places = way == TL_WAY_LETTERS ? 0 : due->places;
@@ -43,10 +48,46 @@ struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *du
                                  now_s < to_s ? NULL : "the sending hours are over for today"};
 }
 
-/* The person's messages of the last 7 days. */
+/* The law sets the day of a notice, and an automatic payment must be announced. */
+static bool is_timed(const struct tl_due *due)
+{
+    return due->kind == TL_DUE_NOTICE || due->debit || due->automatic_minor > 0;
+}
+
+struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *due, enum tl_way way,
+                                int64_t now_s)
+{
+    if (tl_step_is_hurried(p, due))
+        return (struct tl_delay){.reason = NULL};
+    if (!is_timed(due) && due->holiday && (p->rules->weekdays & ON_HOLIDAYS) == 0)
+        return (struct tl_delay){.reason = "no messages go out on a holiday"};
+    if (!is_timed(due) && tl_is_day_off(p->records, p->day)) /* staff may take it back today */
+        return (struct tl_delay){"no messages go out on your days off", TL_NEXT_PASS, false};
+    return tl_timing_clock(p, due, way, now_s);
+}
+
+uint32_t tl_timing_days_missed(const struct tl_pass *p)
+{
+    const struct tl_policy *policy = (p->rules->weekdays & ON_HOLIDAYS) == 0 ? p->calendar : NULL;
+    uint32_t missed = 0;
+
+    for (int32_t day = p->day - 1; day > p->day - 366; day--) {
+        if ((p->rules->weekdays >> tl_weekday(day) & 1u) == 0)
+            continue;
+        if (!tl_is_day_off(p->records, day) &&
+            (policy == NULL || !tl_holiday_on(policy->holiday, policy->holiday_count, day, true)))
+            break;
+        missed++;
+    }
+    return missed;
+}
+
+/* The person's messages of the last 14 days. */
 struct week {
     struct tl_json *ids;
-    int64_t count;
+    int64_t first_day; /* of the last 7 */
+    int64_t count;     /* since then */
+    int64_t recent;
     int64_t last_day;
 };
 
@@ -57,7 +98,8 @@ static bool take_message(void *host, const struct tl_db_row *row)
     char id[TL_MESSAGE_ID_TEXT];
 
     tl_cell_copy(id, sizeof id, &row->cell[0]);
-    week->count += tl_json_get(week->ids, id) == NULL;
+    week->count += tl_json_get(week->ids, id) == NULL && row->cell[1].number >= week->first_day;
+    week->recent += tl_json_get(week->ids, id) == NULL;
     tl_json_set_int(week->ids, id, 1);
     if (row->cell[1].number > week->last_day)
         week->last_day = row->cell[1].number;
@@ -69,8 +111,9 @@ static bool take_message(void *host, const struct tl_db_row *row)
 static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row *row,
                            const struct tl_journal_row *message)
 {
-    const struct tl_cell since = tl_cell_int(p->day - WEEK_DAYS + 1);
-    struct week week = {.ids = tl_json_object(), .last_day = INT64_MIN};
+    const struct tl_cell since = tl_cell_int(p->day - RECENT_DAYS + 1);
+    struct week week = {
+        .ids = tl_json_object(), .first_day = p->day - WEEK_DAYS + 1, .last_day = INT64_MIN};
     const struct tl_db_visitor visitor = {take_message, &week};
     char hex[2u * TL_ID_BYTES + 1u];
 
@@ -126,30 +169,53 @@ static bool has_reply(const struct tl_pass *p, const struct tl_outgoing_row *row
     return false;
 }
 
-/* The law sets the day of a notice, and an automatic payment must be announced. */
+/* Each invoice has its own steps, so many of them would bring a reminder every few days. */
+static const char *too_often(const struct tl_outgoing_row *row, const struct week *week)
+{
+    if (row->tolds < 2)
+        return NULL;
+    if (row->told[0].due.gentle && week->recent > 0)
+        return "the person has a gentle schedule, and had a message in the last 14 days";
+    return week->recent > 1 && week->count > 0
+               ? "the person had two messages lately, so the next comes a week after the last"
+               : NULL;
+}
+
+static struct tl_delay weekly_wait(const struct tl_pass *p, struct week week)
+{
+    const bool full = p->rules->weekly_cap > 0 && week.count >= p->rules->weekly_cap;
+
+    return (struct tl_delay){.reason = full ? "the person's weekly cap is reached" : NULL};
+}
+
+/* An answer is the person's own wish, so no cap holds it. */
 struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing_row *row,
                                const struct tl_journal_row *message)
 {
     const struct tl_due *due = &row->told[0].due;
     const bool reminds = tl_queue_is_reminder(due->kind) && due->news == TL_PLAN_NO_NEWS;
     struct week week;
+    bool rests;
 
-    if (due->kind == TL_DUE_NOTICE || due->automatic_minor > 0)
+    if (p->own != NULL && p->own->kind == TL_DRAFT_OWN && p->own->reply[0] == '\0')
+        return weekly_wait(p, week_of(p, row, message));
+    if (is_timed(due))
         return (struct tl_delay){.reason = NULL};
     if (has_reply(p, row))
         return (struct tl_delay){.reason = TL_REPLY_WAITS};
     week = week_of(p, row, message);
-    if (tl_json_get(p->served, message->customer.text) != NULL ||
-        tl_json_get(p->served, message->person.text) != NULL || week.last_day >= p->day)
+    rests = !tl_step_is_hurried(p, due);
+    if (rests && (tl_json_get(p->served, message->customer.text) != NULL ||
+                  tl_json_get(p->served, message->person.text) != NULL || week.last_day >= p->day))
         return (struct tl_delay){.reason = "the person gets another message today"};
     /* The steps of two debts can be a day apart, and each message asks for both. */
-    if (reminds && week.last_day >= p->day - REST_DAYS)
+    if (rests && reminds && week.last_day >= p->day - REST_DAYS)
         return (struct tl_delay){.reason = "the person had a message in the last 3 days"};
     if (reminds && is_under_demand(p, row, message))
         return (struct tl_delay){.reason = "the deadline of a demand to the person has not passed"};
-    if (p->rules->weekly_cap > 0 && week.count >= p->rules->weekly_cap)
-        return (struct tl_delay){.reason = "the person's weekly cap is reached"};
-    return (struct tl_delay){.reason = NULL};
+    if (weekly_wait(p, week).reason != NULL)
+        return weekly_wait(p, week);
+    return (struct tl_delay){.reason = rests && reminds ? too_often(row, &week) : NULL};
 }
 
 /* When the pause after "says paid" ends, a call by staff is due, and so is whatever the pause held
@@ -185,7 +251,7 @@ int64_t tl_timing_best(const struct tl_pass *p, const struct tl_due *due,
     int64_t best_s = time_at(p->day, hour_min < last_min ? hour_min : last_min,
                              tl_due_moment(due, now_s).offset_min);
 
-    if (replied_s == 0 || message->way == TL_WAY_LETTERS)
+    if (replied_s == 0 || message->way == TL_WAY_LETTERS || tl_step_is_hurried(p, due))
         return 0;
     /* Another of the person's clocks may be past the hours by then. */
     while (best_s > now_s && tl_timing_hours(p, due, message->way, best_s + 1800).reason != NULL)

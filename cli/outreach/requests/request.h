@@ -83,9 +83,6 @@ bool tl_request_claim(struct tl_records *records, const char *name, int64_t now_
 void tl_request_unclaim(struct tl_records *records, const char *name);
 /* The oldest that waits, as the caller's tree, from which *request borrows.  NULL: none. */
 struct tl_json *tl_request_waiting(struct tl_records *records, struct tl_debtor_request *request);
-/* The caller's object with the Unix time, by case id, at which a debtor last gave an address,
- * email, phone or language.  NULL: none has.  The table need not exist. */
-struct tl_json *tl_request_corrections(struct tl_records *records);
 /* How many files, and how many documents in all, requests have added to a case. */
 uint32_t tl_request_files(struct tl_records *records, const char *case_hex);
 uint32_t tl_request_documents(struct tl_records *records, const char *case_hex);

@@ -289,32 +289,6 @@ struct tl_json *tl_request_waiting(struct tl_records *records, struct tl_debtor_
     return w.tree;
 }
 
-static bool take_correction(void *host, const struct tl_db_row *row)
-{
-    struct tl_json **times = host;
-    char hex[TL_ACT_HEX];
-
-    if (*times == NULL)
-        *times = tl_json_object();
-    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
-    tl_json_set_int(*times, hex, row->cell[1].number);
-    return true;
-}
-
-struct tl_json *tl_request_corrections(struct tl_records *records)
-{
-    const struct tl_cell kinds[] = {tl_cell_int(TL_REQUEST_LANGUAGE),
-                                    tl_cell_int(TL_REQUEST_PHONE)};
-    struct tl_json *times = NULL;
-
-    if (tl_db_has(records->db, "request"))
-        tl_db_each(records->db,
-                   "SELECT case_id, max(time_s) FROM request WHERE kind >= ? AND kind <= ? AND"
-                   " result <> 0 GROUP BY case_id",
-                   kinds, 2, &(struct tl_db_visitor){take_correction, &times});
-    return times;
-}
-
 static uint32_t sum_of(struct tl_records *records, const char *sql, const char *case_hex)
 {
     return (uint32_t)tl_db_number(records->db, sql,

@@ -1,11 +1,14 @@
 /* Stores a change, wakes the routine, and waits a moment for its answer. */
 #include "checks.h"
+#include "forms.h"
 
+#include "base/mem.h"
 #include "base/today.h"
 #include "workspace/inside.h"
 
 #include "tl/clock.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define POLL_MS 50u
@@ -19,7 +22,10 @@ static enum tl_status check(const struct tl_checking *c, struct tl_why *why)
         return tl_schedule_check(c, why);
     case TL_SETTING_RULES:
         return tl_rules_check(c, why);
-    case TL_SETTING_SENDER:
+    case TL_SETTING_FORM:
+        return tl_form_change_check(c, why);
+    case TL_SETTING_TASK:
+        return tl_task_check(c, why);
     case TL_SETTING_MAIL:
     case TL_SETTING_MODE:
     case TL_SETTING_TEST_EMAIL:
@@ -31,8 +37,7 @@ static enum tl_status check(const struct tl_checking *c, struct tl_why *why)
     return tl_sending_check(c, why);
 }
 
-/* Without the bell, the routine finds the change in its next round. */
-static void ring(const struct tl_workspace *ws)
+void tl_changes_ring(const struct tl_workspace *ws)
 {
     char path[TL_PATH_MAX];
     FILE *bell = ws->place.folder[0] != '\0' &&
@@ -52,12 +57,18 @@ static enum tl_status store(struct tl_workspace *ws, struct tl_records *records,
     enum tl_status status = tl_typed_values(request->setting, request->values, &typed, why);
 
     (void)snprintf(change.reference, sizeof change.reference, "%s", request->reference);
+    (void)snprintf(change.subject, sizeof change.subject, "%s",
+                   request->subject != NULL ? request->subject : "");
     change.values = tl_json_object();
     if (status == TL_OK)
-        status = check(&(struct tl_checking){ws, records, typed, &change}, why);
+        status = check(
+            &(struct tl_checking){ws, records,
+                                  request->setting == TL_SETTING_FORM ? request->values : typed,
+                                  &change},
+            why);
     if (status == TL_OK && change.what[0] != '\0') {
         status = tl_change_add(ws, &change, request, why);
-        ring(ws);
+        tl_changes_ring(ws);
     }
     tl_json_free(change.values);
     tl_json_free(typed);
@@ -76,6 +87,21 @@ static struct tl_json *answer(struct tl_records *records, const struct tl_settin
         change = tl_change_find(records, request->reference);
     }
     return change;
+}
+
+static enum tl_status refusal(const struct tl_setting_request *request, const char *outcome,
+                              struct tl_why *why)
+{
+    const struct tl_setting_form *form =
+        request->setting == TL_SETTING_FORM && request->subject != NULL
+            ? tl_setting_form_named(request->subject)
+            : NULL;
+    const struct tl_setting_field *field =
+        form != NULL ? tl_setting_field_blamed(form, outcome) : NULL;
+
+    return field != NULL
+               ? tl_why_field(why, TL_ERR_USAGE, tl_setting_field_name(field), "%s", outcome)
+               : tl_why_set(why, TL_ERR_REFUSED, "%s", outcome);
 }
 
 enum tl_status tl_setting_ask(struct tl_workspace *ws, const struct tl_setting_request *request,
@@ -100,7 +126,7 @@ enum tl_status tl_setting_ask(struct tl_workspace *ws, const struct tl_setting_r
     found = answer(records, request);
     if (tl_json_get(found, "failed") == NULL)
         return tl_settings_result(records, found, change, why);
-    status = tl_why_set(why, TL_ERR_REFUSED, "%s", tl_json_get_str(found, "outcome"));
+    status = refusal(request, tl_json_get_str(found, "outcome"), why);
     tl_json_free(found);
     return status;
 }
@@ -124,4 +150,35 @@ enum tl_status tl_setting_last(struct tl_workspace *ws, enum tl_setting setting,
     return status == TL_OK
                ? tl_settings_result(records, tl_change_last(records, setting, subject), out, why)
                : status;
+}
+
+static int by_name(const void *left, const void *right)
+{
+    return strcmp(*(const char *const *)left, *(const char *const *)right);
+}
+
+enum tl_status tl_debit_files_waiting(struct tl_workspace *ws, struct tl_json **out,
+                                      struct tl_why *why)
+{
+    struct tl_records *records;
+    const enum tl_status status = tl_settings_records(ws, &records, why);
+    struct tl_json *copy = status == TL_OK ? tl_settings_copy(records, TL_COPY_FILES) : NULL;
+    const struct tl_json *kept = tl_json_get(copy, "debits");
+    const char **names;
+    struct tl_json *sorted;
+    size_t count = 0;
+
+    if (status != TL_OK)
+        return status;
+    names = (const char **)tl_mem_new(tl_json_count(kept) + 1u, sizeof *names);
+    for (size_t i = 0; i < tl_json_count(kept); i++)
+        if (tl_json_chars(tl_json_at(kept, i)) != NULL)
+            names[count++] = tl_json_chars(tl_json_at(kept, i));
+    qsort((void *)names, count, sizeof *names, by_name);
+    sorted = tl_json_array();
+    for (size_t i = 0; i < count; i++)
+        tl_json_add(sorted, tl_json_str(names[i]));
+    tl_mem_free((void *)names);
+    tl_json_free(copy);
+    return tl_settings_result(records, sorted, out, why);
 }

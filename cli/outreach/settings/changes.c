@@ -1,6 +1,8 @@
 /* Stores changes and copies.  A change's values are sealed, because they can hold a password. */
 #include "changes.h"
 
+#include "forms.h"
+
 #include "base/mem.h"
 #include "client/names.h"
 #include "records/messages.h"
@@ -26,6 +28,14 @@ static const struct tl_records_part part = {"settings", steps, sizeof steps / si
 enum tl_status tl_changes_need(struct tl_records *records, struct tl_why *why)
 {
     return tl_records_need(records, &part, why);
+}
+
+/* A change that an earlier release left waiting has no subject. */
+const struct tl_setting_form *tl_change_form(const struct tl_setting_change *change)
+{
+    if (change->setting != TL_SETTING_FORM)
+        return NULL;
+    return tl_setting_form_named(change->subject[0] != '\0' ? change->subject : "sender");
 }
 
 /* The seal also covers what the change is and when it was asked for. */

@@ -13,13 +13,17 @@
 struct tl_setting_change {
     enum tl_setting setting;
     char reference[TL_CHANGE_TEXT];
-    char subject[TL_CHANGE_TEXT]; /* the policy or template; else empty */
+    char subject[TL_CHANGE_TEXT]; /* the form, task, policy or template; else empty */
     char what[TL_CHANGE_TEXT];    /* for people; never a secret */
     int64_t at_s;
     struct tl_json *values; /* checked, and only those that change; the owner frees them */
     /* Of a change that waits: who signed it.  Zero: nobody, or the signature is wrong. */
     struct tl_pubkey signer;
 };
+
+/* The declared form that it changes (forms.h), or NULL. */
+struct tl_setting_form;
+const struct tl_setting_form *tl_change_form(const struct tl_setting_change *change);
 
 /* Call it before the others. */
 TL_MUST_USE enum tl_status tl_changes_need(struct tl_records *records, struct tl_why *why);
@@ -49,6 +53,8 @@ struct tl_json *tl_changes_recent(struct tl_records *records);
 
 #define TL_COPY_SENDING   "sending"   /* the keys of tl_settings_show, and the whole `sender` */
 #define TL_COPY_TEMPLATES "templates" /* as tl_wording_texts gives them */
+#define TL_COPY_FORMS     "forms"     /* by declared form, its values in the files */
+#define TL_COPY_FILES     "files"     /* the flag `backs_up`, and the file names in `debits` */
 /* NULL: the routine has left none. */
 struct tl_json *tl_settings_copy(struct tl_records *records, const char *name);
 void tl_settings_copy_keep(struct tl_records *records, const char *name,
@@ -56,5 +62,7 @@ void tl_settings_copy_keep(struct tl_records *records, const char *name,
 
 /* A file of this name in the folder of the records ends the routine's pause. */
 #define TL_CHANGES_BELL "changes-wait"
+/* Makes the routine begin its next round now, if it can hear the bell. */
+void tl_changes_ring(const struct tl_workspace *ws);
 
 #endif

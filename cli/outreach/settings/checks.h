@@ -13,7 +13,10 @@ struct tl_checking {
     struct tl_setting_change *change;
 };
 
-/* SENDER, MAIL, MODE and TEST_EMAIL. */
+/* form_check.c.  The subject is set, and a form's `typed` is not cleaned yet. */
+TL_MUST_USE enum tl_status tl_form_change_check(const struct tl_checking *c, struct tl_why *why);
+TL_MUST_USE enum tl_status tl_task_check(const struct tl_checking *c, struct tl_why *why);
+/* MAIL, MODE, TEST_EMAIL, and what live sending needs of the form `sender`. */
 TL_MUST_USE enum tl_status tl_sending_check(const struct tl_checking *c, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_template_check(const struct tl_checking *c, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_schedule_check(const struct tl_checking *c, struct tl_why *why);
@@ -23,6 +26,9 @@ TL_MUST_USE enum tl_status tl_rules_check(const struct tl_checking *c, struct tl
  * control characters. */
 TL_MUST_USE enum tl_status tl_typed_values(enum tl_setting setting, const struct tl_json *values,
                                            struct tl_json **out, struct tl_why *why);
+/* The same of one value, which may have `several` lines. */
+TL_MUST_USE enum tl_status tl_typed_text(struct tl_json *into, const char *key, const char *text,
+                                         bool several, struct tl_why *why);
 /* Opens the member's records with the tables of changes.h. */
 TL_MUST_USE enum tl_status tl_settings_records(struct tl_workspace *ws, struct tl_records **records,
                                                struct tl_why *why);

@@ -3,6 +3,8 @@
 
 #include "schedule_form.h"
 
+#include "base/decimal.h"
+
 #include "tl/entry.h"
 
 #include <stdlib.h>
@@ -39,6 +41,8 @@ static const char *step_words(const struct tl_rule *rule)
 
     if (rule->trigger != TL_TRIGGER_TIMER && rule->trigger != TL_TRIGGER_BOTH)
         return NULL;
+    if (strstr(rule->id, ".late-fee-") != NULL) /* the first stands for all */
+        return strcmp(strrchr(rule->id, '-'), "-1") == 0 ? "Late fee" : NULL;
     if (rule->action == TL_ACTION_ACTION_DUE)
         return task_words(rule);
     return rule->action < sizeof words / sizeof words[0] ? words[rule->action] : NULL;
@@ -127,14 +131,35 @@ static int32_t days_of(const struct tl_policy *policy, const struct tl_rule *rul
     return first != INT32_MAX && first > rule->days ? first : rule->days;
 }
 
+static bool needs_agency(const struct tl_rule *rule)
+{
+    return rule->action == TL_ACTION_OFFER_PLACEMENT || rule->anchor == TL_FEATURE_PLACED_ON ||
+           rule->anchor == TL_FEATURE_AGENCY_WORKED_ON ||
+           rule->anchor == TL_FEATURE_RECALL_NOTICE_ON || rule->anchor == TL_FEATURE_RECALLED_ON ||
+           rule->from_stages == tl_stage_bit(TL_STAGE_PLACED);
+}
+
+static const char *fee_words(char out[WHEN_TEXT], const struct tl_rule *rule)
+{
+    char size[TL_DECIMAL_TEXT];
+
+    tl_decimal_print(size, rule->fee == TL_FEE_FLAT ? rule->amount_minor : rule->rate_bp, 2);
+    (void)snprintf(out, WHEN_TEXT, "Late fee of %s%s", size,
+                   rule->fee == TL_FEE_FLAT ? ", once" : "%, every 30 days for up to a year");
+    return out;
+}
+
 static struct tl_json *step_row(const struct tl_rule *rule, int32_t days, int32_t due_on)
 {
     struct tl_json *row = tl_json_object();
     char when[WHEN_TEXT];
 
-    tl_json_set_str(row, "what", step_words(rule));
+    tl_json_set_str(row, "what",
+                    strstr(rule->id, ".late-fee-") != NULL ? fee_words(when, rule)
+                                                           : step_words(rule));
     tl_json_set_str(row, "when", when_words(when, days, anchor_words(rule)));
     tl_json_set_str(row, "source", source_of(rule));
+    tl_json_set(row, "agency", tl_json_bool(needs_agency(rule)));
     if (is_dated(rule))
         date_set(row, "on", due_on + days);
     return row;
@@ -166,6 +191,11 @@ void tl_course_set(struct tl_json *out, const struct tl_policy *policy, int32_t 
     for (size_t i = 0; i < count; i++)
         tl_json_add(rows, step_row(order[i], days_of(policy, order[i]), due_on));
     tl_json_set(out, "course", rows);
+    if (tl_schedule_is_gentle(policy)) {
+        const struct tl_rule *again = tl_schedule_rule(policy, "keep-reminding");
+
+        tl_json_set_int(out, "gentle_every", again != NULL ? again->days : 0);
+    }
     date_set(out, "due_on", due_on);
 }
 
@@ -204,6 +234,9 @@ struct counting {
     int64_t minimum_minor;
     int64_t open;
     int64_t under_minimum;
+    const struct tl_json *only;
+    const struct tl_rule *fee; /* the first late fee, or NULL */
+    int64_t past_fee;
 };
 
 /* One debt on its way through the new version.  Days count from its due date. */
@@ -220,14 +253,13 @@ static int64_t larger(int64_t a, int64_t b)
     return a > b ? a : b;
 }
 
-/* A debt below the demand's minimum reaches no step, except a consumer's charge-off. */
+/* A debt below the schedule's minimum reaches no step, except a consumer's charge-off. */
 static int64_t least_for(const struct tl_policy *policy, const struct tl_rule *rule)
 {
     if (rule != NULL && rule->action == TL_ACTION_CHARGE_OFF &&
         tl_schedule_rule(policy, "charge-off-small") != NULL)
         return 0;
-    return larger(tl_schedule_minimum(rule),
-                  tl_schedule_minimum(tl_schedule_rule(policy, "demand")));
+    return larger(tl_schedule_minimum(rule), tl_schedule_smallest(policy));
 }
 
 static void step_add(struct counting *c, size_t step, const struct tl_policy *const versions[2])
@@ -306,6 +338,9 @@ static bool debt_count(void *host, const struct tl_db_row *row)
     struct debt d = {.late_days = c->today - row->cell[0].number,
                      .owed_minor = row->cell[1].number};
 
+    if (c->only != NULL && tl_json_get(c->only, (const char *)row->cell[2].bytes.ptr) == NULL)
+        return true;
+    c->past_fee += c->fee != NULL && d.late_days > c->fee->days;
     d.past_day = d.late_days > 0 ? 0 : INT64_MIN; /* a late debt gets no early reminder */
     c->open++;
     c->under_minimum += d.owed_minor < c->minimum_minor;
@@ -339,29 +374,34 @@ static struct tl_json *effect_row(const struct counting *c, size_t step)
 }
 
 void tl_effect_set(struct tl_json *out, struct tl_casebook *book, const char *member,
-                   const struct tl_policy *const versions[2])
+                   const struct tl_policy *const versions[2], const struct tl_json *only)
 {
-    struct counting c = {.today = book->closed_on + 1,
+    struct counting c = {.only = only,
+                         .fee = tl_schedule_rule(versions[1], "late-fee-1"),
+                         .today = book->closed_on + 1,
                          .last_day = INT64_MAX,
-                         .minimum_minor =
-                             tl_schedule_minimum(tl_schedule_rule(versions[1], "demand"))};
+                         .minimum_minor = tl_schedule_smallest(versions[1])};
     struct tl_json *rows = tl_json_array();
     char prefix[TL_POLICY_NAME_MAX + 2];
     const int len = snprintf(prefix, sizeof prefix, "%s@", versions[0]->name);
-    const struct tl_cell cells[] = {tl_cell_text(member), tl_cell_int(len), tl_cell_text(prefix)};
+    const struct tl_cell cells[] = {tl_cell_text(member), tl_cell_int(only == NULL ? len : 0),
+                                    tl_cell_text(only == NULL ? prefix : "")};
 
     for (size_t i = 0; i < STEPS; i++)
         step_add(&c, i, versions);
-    tl_db_each(book->db,
-               "SELECT due_day, owed_minor FROM case_now WHERE party <> 0 AND ended = 0 AND"
-               " owner = ? AND holder = owner AND due_day IS NOT NULL AND owed_minor > 0 AND"
-               " substr(strategy, 1, CAST(? AS INT)) = ?",
-               cells, 3, &(struct tl_db_visitor){debt_count, &c});
+    tl_db_each(
+        book->db,
+        "SELECT due_day, owed_minor, case_id FROM case_now WHERE party <> 0 AND ended = 0 AND"
+        " owner = ? AND holder = owner AND due_day IS NOT NULL AND owed_minor > 0 AND"
+        " substr(strategy, 1, CAST(? AS INT)) = ?",
+        cells, 3, &(struct tl_db_visitor){debt_count, &c});
     for (size_t i = 0; i < STEPS; i++)
         if (steps[i][1] != NULL && (c.rule[i][0] != NULL || c.rule[i][1] != NULL))
             tl_json_add(rows, effect_row(&c, i));
     tl_json_set(out, "effect", rows);
     tl_json_set_int(out, "open", c.open);
     tl_json_set_int(out, "under_minimum", c.under_minimum);
+    if (c.fee != NULL)
+        tl_json_set_int(out, "past_fee", c.past_fee);
     tl_json_set_int(out, "weeks", WEEKS);
 }

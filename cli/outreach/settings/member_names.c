@@ -58,6 +58,24 @@ const char *tl_member_called(const struct tl_json *names, const char *id)
     return name != NULL ? name : id;
 }
 
+static bool is_agency(const struct tl_member *member)
+{
+    return (member->roles & (TL_ROLE_AGENCY | TL_ROLE_CREDITOR | TL_ROLE_DEBT_BUYER)) ==
+           TL_ROLE_AGENCY;
+}
+
+bool tl_member_is_alone(struct tl_workspace *ws)
+{
+    const struct tl_genesis *heard =
+        ws->client != NULL ? &tl_client_names(ws->client)->genesis : NULL;
+    const struct tl_genesis_file *file;
+    struct tl_member member;
+
+    return tl_workspace_genesis(ws, &file, &(struct tl_why){0}) == TL_OK &&
+           (heard == NULL || heard->members.count <= 1) && file->genesis.members.count == 1 &&
+           tl_genesis_member(&file->genesis, 0, &member) && !is_agency(&member);
+}
+
 void tl_member_describe_own(struct tl_workspace *ws, struct tl_json *to)
 {
     struct tl_json *names = tl_member_names(ws);
@@ -71,9 +89,7 @@ void tl_member_describe_own(struct tl_workspace *ws, struct tl_json *to)
     if (tl_workspace_client(ws, &client, &ignored) == TL_OK &&
         tl_client_place(client, &place, &ignored) == TL_OK &&
         tl_genesis_member(tl_names(client), place, &member))
-        tl_json_set(to, "agency",
-                    tl_json_bool((member.roles & (TL_ROLE_AGENCY | TL_ROLE_CREDITOR |
-                                                  TL_ROLE_DEBT_BUYER)) == TL_ROLE_AGENCY));
+        tl_json_set(to, "agency", tl_json_bool(is_agency(&member)));
 }
 
 static struct tl_json *rows_of(struct tl_workspace *ws, const struct tl_genesis *genesis)

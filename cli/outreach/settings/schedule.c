@@ -7,8 +7,10 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "base/words.h"
 #include "client/catalog.h"
 #include "client/names.h"
+#include "records/schedules.h"
 #include "workspace/inside.h"
 
 #include "tl/policy_yaml.h"
@@ -17,8 +19,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define SAMPLE_DUE_DAYS 30
-#define OWNERS          (TL_ROLE_CREDITOR | TL_ROLE_DEBT_BUYER)
+#define OWNERS (TL_ROLE_CREDITOR | TL_ROLE_DEBT_BUYER)
 
 /* Free the catalog whether or not this fails. */
 static enum tl_status catalog_read(struct tl_workspace *ws, struct tl_catalog *catalog,
@@ -38,6 +39,8 @@ static struct tl_json *head_of(const struct tl_policy *policy)
     tl_json_set_str(row, "policy", policy->name);
     tl_json_set_int(row, "version", policy->version);
     tl_json_set_str(row, "title", policy->title);
+    tl_json_set_str(row, "schedule", tl_policy_schedule(policy->name));
+    tl_json_set(row, "family", tl_json_text(tl_policy_family(tl_bytes_str(policy->name))));
     return row;
 }
 
@@ -115,6 +118,21 @@ static const char *others_concerned(struct tl_workspace *ws, const struct versio
                 : "this schedule belongs to the creditors whose debts follow it";
 }
 
+enum tl_status tl_schedule_newest(struct tl_workspace *ws, const char *name, struct tl_policy *out,
+                                  struct tl_why *why)
+{
+    struct versions *v = tl_mem_new(1, sizeof *v);
+    enum tl_status status;
+
+    v->name = name;
+    status = versions_read(ws, v, why);
+    if (status == TL_OK && others_concerned(ws, v) != NULL)
+        status = tl_why_set(why, TL_ERR_USAGE, "%s", others_concerned(ws, v));
+    *out = v->newest;
+    tl_mem_free(v);
+    return status;
+}
+
 static const char by_hand[] = "this schedule was written by hand and has rules that a form cannot "
                               "hold, so your operator changes it";
 
@@ -151,7 +169,7 @@ static struct tl_json *agencies_of(struct tl_workspace *ws, const char *chosen)
 
 static int32_t sample_due_on(void)
 {
-    return tl_today() + SAMPLE_DUE_DAYS;
+    return tl_today() + TL_SAMPLE_DUE_DAYS;
 }
 
 enum tl_status tl_schedule_show(struct tl_workspace *ws, const char *policy, struct tl_json **out,
@@ -227,6 +245,57 @@ static bool says_same(const struct tl_policy *next, const struct tl_json *old_va
     return same;
 }
 
+static enum tl_status name_check(struct tl_workspace *ws, const char *family, const char *name,
+                                 struct tl_why *why)
+{
+    if (!tl_rules_have_publishers(tl_names(ws->client)->rules))
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "a further schedule needs rules 16; an admin can adopt them");
+    if (strchr(family, ':') != NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "policy", "start from a standard schedule");
+    if (strlen(name) > TL_SCHEDULE_NAME_MAX || strpbrk(name, ":@") != NULL ||
+        !tl_utf8_ok(tl_bytes_str(name)) || strlen(family) + strlen(name) >= TL_POLICY_NAME_MAX)
+        return tl_why_field(why, TL_ERR_USAGE, "new_name",
+                            "choose a name of at most %u letters, without : or @",
+                            TL_SCHEDULE_NAME_MAX);
+    return TL_OK;
+}
+
+/* Makes the next version the first of a further schedule. */
+static enum tl_status draft_new(struct tl_workspace *ws, const char *name, struct drafting *d,
+                                struct tl_why *why)
+{
+    struct tl_catalog catalog = {.count = 0};
+    enum tl_status status = name_check(ws, d->v.name, name, why);
+
+    if (status != TL_OK)
+        return status;
+    memset(d->next.name, 0, sizeof d->next.name);
+    memset(d->next.title, 0, sizeof d->next.title);
+    (void)tl_schedule_policy(d->next.name, sizeof d->next.name, tl_bytes_str(d->v.name), name);
+    (void)snprintf(d->next.title, sizeof d->next.title, "%s", name);
+    d->next.version = 1;
+    d->same = d->published = false;
+    status = catalog_read(ws, &catalog, why);
+    for (size_t i = 0; i < catalog.count && status == TL_OK; i++) {
+        const struct tl_catalog_version *other = &catalog.at[i];
+
+        if (other->source == TL_POLICY_MISSING || other->source == TL_POLICY_TO_COPY ||
+            !tl_bytes_eq(tl_policy_family(tl_bytes_str(other->name)), tl_bytes_str(d->v.name)) ||
+            !tl_word_same(tl_bytes_str(tl_policy_schedule(other->name)), tl_bytes_str(name)))
+            continue;
+        tl_catalog_decode(other, &d->v.newest);
+        d->published = strchr(other->name, ':') != NULL && are_equal(&d->next, &d->v.newest);
+        if (!d->published)
+            status =
+                tl_why_field(why, TL_ERR_USAGE, "new_name", "a schedule has that name already");
+    }
+    tl_catalog_free(&catalog);
+    if (status == TL_OK && strchr(d->next.name, ':') == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "new_name", "a schedule has that name already");
+    return status;
+}
+
 static enum tl_status draft(struct tl_workspace *ws, const struct tl_json *values,
                             struct drafting *d, struct tl_why *why)
 {
@@ -255,6 +324,8 @@ static enum tl_status draft(struct tl_workspace *ws, const struct tl_json *value
     d->same = status == TL_OK && says_same(&d->next, old_values);
     d->published = status == TL_OK && are_equal(&d->next, &d->v.newest);
     tl_json_free(old_values);
+    if (status == TL_OK && tl_json_get_str(values, "new_name")[0] != '\0')
+        return draft_new(ws, tl_json_get_str(values, "new_name"), d, why);
     if (status == TL_OK && !d->published && d->v.newest.version != d->v.wanted)
         return tl_why_set(why, TL_ERR_USAGE, overtaken);
     return status;
@@ -288,7 +359,7 @@ enum tl_status tl_schedule_preview(struct tl_workspace *ws, const struct tl_json
     if (status == TL_OK) {
         tl_course_set(shown, &d->next, sample_due_on());
         tl_effect_set(shown, book, ws->key.member,
-                      (const struct tl_policy *const[]){&d->v.base, &d->next});
+                      (const struct tl_policy *const[]){&d->v.base, &d->next}, NULL);
         tl_json_set(shown, "same", tl_json_bool(d->same));
         status = tl_db_status(book->db, why);
     }
@@ -313,9 +384,12 @@ enum tl_status tl_schedule_check(const struct tl_checking *c, struct tl_why *why
     if (status == TL_OK && !d->same && !d->published) {
         tl_json_each(c->typed, value_keep, c->change->values);
         (void)snprintf(c->change->subject, TL_CHANGE_TEXT, "%s", d->next.name);
-        (void)snprintf(c->change->what, TL_CHANGE_TEXT,
-                       "Changed the schedule %s, to version %" PRIu32, d->next.name,
-                       d->next.version);
+        if (d->next.version == 1)
+            (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Added the schedule %s", d->next.title);
+        else
+            (void)snprintf(
+                c->change->what, TL_CHANGE_TEXT, "Changed the schedule %s, to version %" PRIu32,
+                strchr(d->next.name, ':') != NULL ? d->next.title : d->next.name, d->next.version);
     }
     tl_mem_free(d);
     return status;

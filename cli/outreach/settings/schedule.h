@@ -12,5 +12,9 @@
 TL_MUST_USE enum tl_status tl_schedule_next(struct tl_workspace *ws, const struct tl_json *values,
                                             struct tl_policy *out, bool *published,
                                             struct tl_why *why);
+/* tl_schedule_newest gives the version that the member's new debts get.  TL_ERR_USAGE: other
+ * members have a say in it. */
+TL_MUST_USE enum tl_status tl_schedule_newest(struct tl_workspace *ws, const char *name,
+                                              struct tl_policy *out, struct tl_why *why);
 
 #endif

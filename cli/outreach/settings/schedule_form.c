@@ -34,9 +34,23 @@ int64_t tl_schedule_minimum(const struct tl_rule *rule)
     return rule != NULL && rule->guard_count > 0 ? rule->guard[0].constant : 0;
 }
 
+int64_t tl_schedule_smallest(const struct tl_policy *policy)
+{
+    return tl_schedule_minimum(tl_schedule_rule(policy, "promise-broken"));
+}
+
 static bool is_consumer(const struct tl_policy *policy)
 {
     return policy->rule_count > 0 && strncmp(policy->rule[0].id, "consumer.", 9) == 0;
+}
+
+bool tl_schedule_is_gentle(const struct tl_policy *policy)
+{
+    for (uint32_t i = 0; i < policy->rule_count; i++)
+        if (policy->rule[i].action == TL_ACTION_ACTION_DUE && policy->rule[i].kind == TL_DUE_DEMAND)
+            return false;
+    return policy->waiting && tl_schedule_rule(policy, "overdue") != NULL &&
+           (is_consumer(policy) || strncmp(policy->rule[0].id, "commercial.", 11) == 0);
 }
 
 /* ---- from values to a policy ---- */
@@ -143,14 +157,56 @@ static void after(struct reading *r, const char *key, int32_t day, const char *o
                                  (int)other_day, (int)other_day + 1);
 }
 
+static void fee_read(struct reading *r, struct schedule *s)
+{
+    const char *kind = tl_json_get_str(r->values, "fee_kind");
+    const char *grace = tl_json_get_str(r->values, "fee_grace");
+    const char *rate = tl_json_get_str(r->values, "fee");
+    int64_t rate_bp;
+
+    if (kind[0] == '\0')
+        return;
+    if (s->consumer)
+        refuse(r, "fee_kind", "the law limits fees on consumer debts, so a schedule has none");
+    if (strcmp(kind, "flat") == 0) {
+        s->fee_minor = amount_read(r, "fee");
+        if (s->fee_minor == 0)
+            refuse(r, "fee", "enter an amount such as 25.00");
+    } else if (strcmp(kind, "monthly") == 0) {
+        rate_bp = hundredths_at(&rate);
+        if (rate_bp <= 0 || rate_bp > SCHEDULE_FEE_BP_MAX || rate[strspn(rate, " %")] != '\0')
+            refuse(r, "fee", "enter the percentage for one month, such as 1.5; the most is 5");
+        s->fee_bp = (uint32_t)rate_bp;
+    } else {
+        refuse(r, "fee_kind", "choose a flat or a monthly fee, or none");
+    }
+    s->fee_day = 1 + (strcmp(grace, "0") != 0 ? day_at(&grace, SCHEDULE_GRACE_MAX) : 0);
+    if (strcmp(grace, "0") != 0 && (s->fee_day == 1 || *grace != '\0'))
+        refuse(r, "fee_grace", "enter a whole number of days from 0 to 365");
+}
+
+/* Without a demand its deadline means nothing, and nothing may follow it. */
+static void demand_read(struct reading *r, struct schedule *s)
+{
+    s->demand = days_read(r, "demand", DAYS_MAX, true);
+    if (s->demand != SCHEDULE_NONE)
+        s->deadline_days = days_read(r, "demand_deadline", PERIOD_DAYS_MAX, false);
+    s->follow_up_days =
+        days_read(r, "follow_up_every", PERIOD_DAYS_MAX, s->demand == SCHEDULE_NONE);
+    if (s->demand != SCHEDULE_NONE)
+        return;
+    if (tl_json_get_str(r->values, "handoff")[0] != '\0')
+        refuse(r, "handoff", "an offer to an agency comes only after a demand; leave it empty too");
+    if (tl_json_get_str(r->values, "charge_off")[0] != '\0' && !s->consumer)
+        refuse(r, "charge_off", "a charge-off comes only after a demand; leave it empty too");
+}
+
 static void schedule_read(struct reading *r, struct schedule *s)
 {
     s->before_due_days = days_read(r, "remind_before_due", PERIOD_DAYS_MAX, true);
     reminders_read(r, s);
     s->call = days_read(r, "call", DAYS_MAX, true);
-    s->demand = days_read(r, "demand", DAYS_MAX, false);
-    s->deadline_days = days_read(r, "demand_deadline", PERIOD_DAYS_MAX, false);
-    s->follow_up_days = days_read(r, "follow_up_every", PERIOD_DAYS_MAX, false);
+    demand_read(r, s);
     s->minimum_minor = amount_read(r, "minimum_balance");
     s->handoff = days_read(r, "handoff", DAYS_MAX, true);
     if (s->handoff != SCHEDULE_NONE)
@@ -164,6 +220,7 @@ static void schedule_read(struct reading *r, struct schedule *s)
     after(r, "charge_off", s->charge_off, "the offer to an agency", s->handoff);
     if (s->consumer && (s->charge_off == SCHEDULE_NONE || s->charge_off > CONSUMER_CHARGE_OFF_DAY))
         refuse(r, "charge_off", "consumer debts are charged off by day 180; enter 180 or less");
+    fee_read(r, s);
 }
 
 static void day_write(FILE *to, const char *key, int32_t day)
@@ -172,6 +229,17 @@ static void day_write(FILE *to, const char *key, int32_t day)
         (void)fprintf(to, "%s: none\n", key);
     else
         (void)fprintf(to, "%s: %d\n", key, (int)day);
+}
+
+static void fee_write(FILE *to, const struct schedule *s)
+{
+    char size[TL_DECIMAL_TEXT];
+
+    if (s->fee_day == SCHEDULE_NONE)
+        return;
+    tl_decimal_print(size, s->fee_bp != 0 ? s->fee_bp : s->fee_minor, 2);
+    (void)fprintf(to, "late_fee: {%s: %s%s, grace: %d}\n", s->fee_bp != 0 ? "monthly" : "amount",
+                  size, s->fee_bp != 0 ? "%" : "", (int)s->fee_day - 1);
 }
 
 /* Only numbers reach the text.  The name and the agencies are set afterward. */
@@ -197,6 +265,7 @@ static enum tl_status compile(struct tl_policy *out, const struct schedule *s, s
     day_write(to, "demand_deadline", s->deadline_days);
     day_write(to, "follow_up_every", s->follow_up_days);
     day_write(to, "charge_off", s->charge_off);
+    fee_write(to, s);
     tl_decimal_print(amount, s->handoff_minor, 2);
     if (s->handoff == SCHEDULE_NONE)
         day_write(to, "handoff", SCHEDULE_NONE);
@@ -218,6 +287,8 @@ static void rest_keep(struct tl_policy *out, const struct tl_policy *old)
     memcpy(out->commission, old->commission, sizeof out->commission);
     out->agency_count = old->agency_count;
     out->commission_count = old->commission_count;
+    out->has_menu = old->has_menu;
+    out->menu = old->menu;
     out->version = old->version + 1u;
 }
 
@@ -365,9 +436,23 @@ static void handoff_set(struct tl_json *values, const struct tl_policy *policy)
         rate_set(values, "commission", policy->commission[terms - 1u].rate_bp[0]);
 }
 
+static void fee_set(struct tl_json *values, const struct tl_policy *policy)
+{
+    const struct tl_rule *fee = tl_schedule_rule(policy, "late-fee-1");
+    char grace[16];
+
+    if (fee == NULL)
+        return;
+    (void)snprintf(grace, sizeof grace, "%d", (int)fee->days - 1);
+    tl_json_set_str(values, "fee_kind", fee->fee == TL_FEE_FLAT ? "flat" : "monthly");
+    hundredths_set(values, "fee", fee->fee == TL_FEE_FLAT ? fee->amount_minor : fee->rate_bp);
+    tl_json_set_str(values, "fee_grace", grace);
+}
+
 static struct tl_json *values_of(const struct tl_policy *policy)
 {
     struct tl_json *values = tl_json_object();
+    const bool demands = tl_schedule_rule(policy, "demand") != NULL;
     char days[SCHEDULE_REMINDERS_MAX * 16u] = "";
     char name[24];
 
@@ -378,16 +463,17 @@ static struct tl_json *values_of(const struct tl_policy *policy)
                            i > 1 ? ", " : "", (int)day_of(policy, name));
     }
     tl_json_set_str(values, "policy", policy->name);
+    tl_json_set(values, "consumer", tl_json_bool(is_consumer(policy)));
     number_set(values, "version", policy->version);
     number_set(values, "remind_before_due", -(int64_t)day_of(policy, "predue"));
     tl_json_set_str(values, "reminders", days);
     number_set(values, "call", day_of(policy, "call"));
     number_set(values, "demand", day_of(policy, "demand"));
-    number_set(values, "demand_deadline", policy->demand_days);
-    number_set(values, "follow_up_every", day_of(policy, "follow-up"));
+    number_set(values, "demand_deadline", demands ? policy->demand_days : 0);
+    number_set(values, "follow_up_every", day_of(policy, demands ? "follow-up" : "keep-reminding"));
     number_set(values, "charge_off", day_of(policy, "charge-off"));
-    hundredths_set(values, "minimum_balance",
-                   tl_schedule_minimum(tl_schedule_rule(policy, "demand")));
+    hundredths_set(values, "minimum_balance", tl_schedule_smallest(policy));
+    fee_set(values, policy);
     handoff_set(values, policy);
     return values;
 }

@@ -11,6 +11,10 @@
 const struct tl_rule *tl_schedule_rule(const struct tl_policy *policy, const char *name);
 /* The least balance for which the rule acts; 0 without one. */
 int64_t tl_schedule_minimum(const struct tl_rule *rule);
+/* The schedule's minimum_balance. */
+int64_t tl_schedule_smallest(const struct tl_policy *policy);
+/* It is a schedule without a demand, so its reminders keep the tone of the first. */
+bool tl_schedule_is_gentle(const struct tl_policy *policy);
 
 /* tl_schedule_values gives the caller the values of TL_SETTING_SCHEDULE.  NULL: the policy differs
  * from a shipped one in more than they say, so that saving them would lose something. */

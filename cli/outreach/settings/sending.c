@@ -1,5 +1,6 @@
 /* The sender, the mail server and the mode: what is in force, and what a person may ask for. */
 #include "checks.h"
+#include "forms.h"
 
 #include "base/email_address.h"
 
@@ -69,7 +70,10 @@ static bool is_server(const char *scheme, const char *url)
 
 static void values_take(struct tl_json *into, enum tl_setting setting, const struct tl_json *from)
 {
-    for (const char *const *key = tl_setting_keys(setting); *key != NULL; key++) {
+    static const char *const sender[] = {"name", "address", "phone", "pay", NULL};
+
+    for (const char *const *key = setting == TL_SETTING_FORM ? sender : tl_setting_keys(setting);
+         *key != NULL; key++) {
         const char *text = tl_json_chars(tl_json_get(from, *key));
 
         if (text != NULL && strstr(*key, "password") == NULL)
@@ -83,7 +87,7 @@ static struct tl_json *values_of(const struct tl_json *copy)
     struct tl_json *values = tl_json_object();
 
     tl_json_set_str(values, "mode", "list");
-    values_take(values, TL_SETTING_SENDER, tl_json_get(copy, "sender"));
+    values_take(values, TL_SETTING_FORM, tl_json_get(copy, "sender"));
     values_take(values, TL_SETTING_MAIL, copy);
     values_take(values, TL_SETTING_LOGIN, copy);
     values_take(values, TL_SETTING_MODE, copy);
@@ -105,7 +109,9 @@ static void waiting_take(void *asked, const struct tl_setting_change *change)
         values_clear(asked, TL_SETTING_MAIL);
         tl_json_set_str(asked, "from", tl_json_get_str(change->values, "account"));
     }
-    if (change->setting <= TL_SETTING_MODE || change->setting == TL_SETTING_LOGIN)
+    if (change->setting == TL_SETTING_MAIL || change->setting == TL_SETTING_MODE ||
+        change->setting == TL_SETTING_LOGIN ||
+        tl_change_form(change) == tl_setting_form_named("sender"))
         values_take(asked, change->setting, change->values);
 }
 
@@ -153,11 +159,7 @@ static bool changes(const struct tl_checking *c, const char *key)
 
 static const char *noun_of(const char *key)
 {
-    static const char *const nouns[][2] = {{"name", "business name"},
-                                           {"address", "postal address"},
-                                           {"phone", "phone number"},
-                                           {"pay", "how to pay"},
-                                           {"from", "sending address"},
+    static const char *const nouns[][2] = {{"from", "sending address"},
                                            {"smtp", "mail server"},
                                            {"user", "user name"},
                                            {"mailbox_user", "mailbox user name"},
@@ -344,12 +346,11 @@ static enum tl_status check_against(const struct tl_checking *c, const struct tl
         (void)snprintf(c->change->what, TL_CHANGE_TEXT, "Counted today's messages");
         return sender_need(asked, why);
     }
-    differences_take(c, asked);
-    if (setting == TL_SETTING_MAIL)
+    if (setting == TL_SETTING_MAIL) {
+        differences_take(c, asked);
         return mail_check(c, why);
-    if (is_empty(c->typed, "name"))
-        return tl_why_field(why, TL_ERR_USAGE, "name", "enter your business's name");
-    if (changes(c, "address") && is_empty(c->typed, "address") &&
+    }
+    if (changes(c, "address") && is_empty(c->change->values, "address") &&
         strcmp(tl_json_get_str(asked, "mode"), "live") == 0)
         return tl_why_field(why, TL_ERR_USAGE, "address",
                             "enter your postal address: sending is live, and messages need it");

@@ -31,16 +31,20 @@ static const struct listed {
     {"debit_notice", "Notice of a debit", LETTERS, TL_FORM_DEBIT, ANY},
     {"plan_notice", "Notice about a plan", WRITTEN, TL_FORM_PLAN, ANY},
     {"text_plan_notice", "Text about a plan", SHORT, TL_FORM_TEXT_PLAN, ANY},
+    {"payment_failed", "Notice of a failed payment", WRITTEN, TL_FORM_FAILED, ANY},
+    {"text_payment_failed", "Text about a failed payment", SHORT, TL_FORM_TEXT_FAILED, ANY},
     {"text_predue_reminder", "Text before the due date", SHORT, TL_FORM_TEXT_PREDUE, ANY},
     {"text_reminder", "Reminder by text", SHORT, TL_FORM_TEXT_REMINDER, ANY},
     {"call_business", "Recorded call to a business", SHORT, TL_FORM_CALL_BUSINESS, ANY},
     {"call_consumer", "Recorded call to a consumer", SHORT, TL_FORM_CALL_CONSUMER, COLLECTOR},
+    {"own_message", "End of your own emails", PARTS, TL_FORM_OWN, ANY},
     {"opening", "Greeting", PARTS, TL_FORM_REMINDER_1, ANY},
     {"debts", "List of debts", PARTS, TL_FORM_REMINDER_1, ANY},
     {"how_to_pay", "How to pay", PARTS, TL_FORM_REMINDER_1, ANY},
     {"online", "Link to the portal", PARTS, TL_FORM_REMINDER_1, ANY},
     {"contact", "How to reach you", PARTS, TL_FORM_REMINDER_1, ANY},
     {"closing", "Closing and opt-out", PARTS, TL_FORM_REMINDER_1, ANY},
+    {"failure", "Why a payment failed", PARTS, TL_FORM_FAILED, ANY},
     {"itemization", "Itemized amount", PARTS, TL_FORM_NOTICE, ANY},
     {"text_ending", "End of a text", PARTS, TL_FORM_TEXT_REMINDER, ANY},
     {"collector_subject", "Subject of a collector's email", PARTS, TL_FORM_REMINDER_1, COLLECTOR}};
@@ -118,6 +122,7 @@ static struct tl_json *row_of(const struct listed *item)
     tl_json_set_str(row, "template", item->name);
     tl_json_set_str(row, "title", item->title);
     tl_json_set_str(row, "channels", channels_of(item));
+    tl_json_set(row, "consumer_law", tl_json_bool(item->needs == COLLECTOR));
     return row;
 }
 

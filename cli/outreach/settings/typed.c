@@ -16,8 +16,8 @@
 
 const char *const *tl_setting_keys(enum tl_setting setting)
 {
-    static const char *const keys[][16] = {
-        [TL_SETTING_SENDER] = {"name", "address", "phone", "pay"},
+    static const char *const keys[][24] = {
+        [TL_SETTING_FORM] = {NULL},
         [TL_SETTING_MAIL] = {"from", "smtp", "user", "password", "mailbox", "mailbox_user",
                              "mailbox_password"},
         [TL_SETTING_MODE] = {"mode", "test_address"},
@@ -25,12 +25,13 @@ const char *const *tl_setting_keys(enum tl_setting setting)
         [TL_SETTING_SCHEDULE] = {"policy", "version", "remind_before_due", "reminders", "call",
                                  "demand", "demand_deadline", "follow_up_every", "minimum_balance",
                                  "handoff", "handoff_minimum", "agencies", "commission",
-                                 "charge_off"},
+                                 "charge_off", "fee_kind", "fee", "fee_grace", "new_name"},
         [TL_SETTING_TEST_EMAIL] = {"to"},
         [TL_SETTING_COUNT] = {NULL},
         [TL_SETTING_LOGIN] = {"login", "account", "client_id", "tenant", "client_password"},
         [TL_SETTING_SIGN_IN] = {"ended_on"},
-        [TL_SETTING_RULES] = {"shipped_policy", "replace_edits"}};
+        [TL_SETTING_RULES] = {"shipped_policy", "replace_edits"},
+        [TL_SETTING_TASK] = {"value"}};
 
     return keys[setting];
 }
@@ -42,11 +43,11 @@ static size_t field_bytes(const char *key, bool lines)
     return lines ? LINES_BYTES : LINE_BYTES;
 }
 
-static enum tl_status clean(struct tl_json *into, const char *key, const char *text,
-                            struct tl_why *why)
+enum tl_status tl_typed_text(struct tl_json *into, const char *key, const char *text, bool several,
+                             struct tl_why *why)
 {
     const bool template = strcmp(key, "text") == 0;
-    const bool lines = template || strcmp(key, "address") == 0 || strcmp(key, "pay") == 0;
+    const bool lines = template || several;
     const bool exact = template || strstr(key, "password") != NULL;
     const size_t most = template ? TEMPLATE_BYTES : field_bytes(key, lines);
     const struct tl_bytes raw =
@@ -82,7 +83,7 @@ enum tl_status tl_typed_values(enum tl_setting setting, const struct tl_json *va
     struct tl_json *typed = tl_json_object();
 
     for (const char *const *key = tl_setting_keys(setting); *key != NULL && status == TL_OK; key++)
-        status = clean(typed, *key, tl_json_get_str(values, *key), why);
+        status = tl_typed_text(typed, *key, tl_json_get_str(values, *key), false, why);
     if (status == TL_OK)
         *out = typed;
     else

@@ -4,6 +4,7 @@
 #include "draft.h"
 #include "html.h"
 #include "markup.h"
+#include "own_words.h"
 #include "phrases.h"
 #include "plain.h"
 #include "postal.h"
@@ -22,6 +23,7 @@ struct part {
     struct tl_finished finished;
     struct tl_markup markup;
     char *text;
+    char *own_text;
 };
 
 static void part_free(struct part *p)
@@ -29,6 +31,7 @@ static void part_free(struct part *p)
     tl_json_free(p->view);
     tl_markup_free(&p->markup);
     tl_mem_free(p->text);
+    tl_mem_free(p->own_text);
 }
 
 static const char *sender_name(const struct part *p)
@@ -121,6 +124,18 @@ static enum tl_status add_online(struct part *p, const struct tl_wording *w, str
     return status;
 }
 
+static void add_own_words(struct part *p)
+{
+    const char *words = tl_fact_text(p->o.facts, "own_text");
+
+    if ((p->o.medium != TL_BY_EMAIL && p->o.medium != TL_BY_LETTER) ||
+        tl_forms[p->o.form].step == NULL)
+        return;
+    p->own_text = tl_own_words_of(&p->markup, p->view);
+    if (words != NULL)
+        tl_own_words_put(&p->markup, p->view, words, p->o.form != TL_FORM_OWN);
+}
+
 /* Fills a part that has its occasion.  Free it also after a failure. */
 static enum tl_status write_part(struct part *p, const struct tl_wording *w, struct tl_why *why)
 {
@@ -135,6 +150,7 @@ static enum tl_status write_part(struct part *p, const struct tl_wording *w, str
         status = add_online(p, w, why);
     if (status != TL_OK)
         return status;
+    add_own_words(p);
     p->text = tl_blocks_plain(p->markup.blocks);
     return check_part(p, why);
 }
@@ -233,6 +249,26 @@ static enum tl_status set_subject(struct tl_composed *out, struct part *p,
     return status;
 }
 
+/* In an answer, a collector's usual subject takes the place of one that reveals the debt. */
+static enum tl_status set_own_subject(struct tl_composed *out, const struct part *p,
+                                      struct tl_why *why)
+{
+    const char *own = tl_fact_text(p->o.facts, "own_subject");
+    struct tl_why cause = {0};
+
+    if (own == NULL)
+        return TL_OK;
+    if (p->o.collector && tl_required_discretion(&p->finished, own, &cause) != TL_OK)
+        return tl_json_get(p->o.facts, "thread") != NULL
+                   ? TL_OK
+                   : tl_why_field(why, TL_ERR_USAGE, "subject",
+                                  "a collector's subject must not reveal a debt, because other "
+                                  "people may see it");
+    tl_mem_free(out->subject);
+    out->subject = tl_one_line(tl_mem_copy(own, strlen(own)));
+    return TL_OK;
+}
+
 static enum tl_status set_html(struct tl_composed *out, const struct part *p,
                                const struct tl_wording *w, struct tl_why *why)
 {
@@ -267,8 +303,14 @@ static enum tl_status finish_email(struct tl_composed *out, struct part *p,
     statement.o.medium = TL_BY_ATTACHMENT;
     if (stop_url != NULL)
         out->stop_url = tl_mem_copy(stop_url, strlen(stop_url));
+    if (p->o.form == TL_FORM_OWN)
+        statement.o.facts = tl_json_get(p->o.facts, "statement");
+    if (status == TL_OK)
+        status = set_own_subject(out, p, why);
     if (status == TL_OK)
         status = set_html(out, p, w, why);
+    if (statement.o.facts == NULL)
+        return status;
     if (status == TL_OK)
         status = write_part(&statement, w, why);
     if (status == TL_OK)
@@ -299,6 +341,7 @@ static enum tl_status compose_step(const struct tl_wording *wording, const struc
     else if (status == TL_OK)
         (void)tl_one_line(p.text);
     out->text = take(&p.text);
+    out->own_text = take(&p.own_text);
     part_free(&p);
     if (status != TL_OK)
         tl_composed_free(out);

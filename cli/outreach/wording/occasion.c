@@ -27,10 +27,13 @@ const struct tl_form_kind tl_forms[] = {
     [TL_FORM_DEBIT] = {"debit_notice", "debit_notice", "amount", LETTER, .deadline = true},
     [TL_FORM_PLAN] = {"plan_notice", "plan_notice", "total", .media = 1u << TL_BY_EMAIL},
     [TL_FORM_TEXT_PLAN] = {"text_plan_notice", "plan_notice", "total", .media = TEXT},
+    [TL_FORM_FAILED] = {"payment_failed", "payment_failed", "total", .media = 1u << TL_BY_EMAIL},
+    [TL_FORM_TEXT_FAILED] = {"text_payment_failed", "payment_failed", "total", .media = TEXT},
     [TL_FORM_TEXT_PREDUE] = {"text_predue_reminder", "predue_reminder", "total", .media = TEXT},
     [TL_FORM_TEXT_REMINDER] = {"text_reminder", "reminder", "total", .media = TEXT},
     [TL_FORM_CALL_BUSINESS] = {"call_business", "call", .media = VOICE},
     [TL_FORM_CALL_CONSUMER] = {"call_consumer", "call", .media = VOICE, .discreet = true},
+    [TL_FORM_OWN] = {"own_message", "own_message", .media = 1u << TL_BY_EMAIL},
     [TL_FORM_STATEMENT] = {"statement", .amount = "total"},
     [TL_FORM_COLLECTOR_SUBJECT] = {"collector_subject", .discreet = true},
 };
@@ -88,7 +91,7 @@ enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why *why)
         (tl_json_get_bool(o->facts, "consumer") && tl_json_get_bool(o->facts, "third_party"));
     o->consumer = o->collector || tl_json_get_bool(o->facts, "consumer");
     o->third_party = o->collector || tl_json_get_bool(o->facts, "third_party");
-    if (!find_form(o, step, channel))
+    if (!find_form(o, is(step, "own_answer") ? "own_message" : step, channel))
         return tl_why_set(why, TL_ERR_NOT_FOUND, "no template serves the step \"%.40s\" by %.20s",
                           step != NULL ? step : "", channel != NULL ? channel : "no channel");
     if (o->form == TL_FORM_CALL_BUSINESS && o->consumer)
@@ -106,7 +109,7 @@ enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why *why)
 bool tl_occasion_has_link(const struct tl_occasion *o)
 {
     return o->portal.link[0] != '\0' && o->medium != TL_BY_VOICE && o->medium != TL_BY_ATTACHMENT &&
-           !tl_forms[o->form].discreet;
+           !tl_forms[o->form].discreet && o->form != TL_FORM_OWN;
 }
 
 const char *tl_occasion_stop_url(const struct tl_occasion *o)

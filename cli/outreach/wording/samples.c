@@ -95,6 +95,13 @@ static void set_debts(struct tl_json *facts, const struct tl_sample *s)
         tl_json_add(debts, coming);
         tl_json_set_int(facts, "credit_minor", 5000);
     }
+    for (size_t i = 0; several && !tl_json_get_bool(facts, "consumer") && i < 3; i += 2) {
+        struct tl_json *one = tl_json_keep(tl_json_at(debts, i));
+
+        tl_json_set_str(one, "po_number", i == 0 ? "7731" : "7790");
+        tl_json_set_str(one, "description", i == 0 ? "Shelving and delivery" : "Brackets");
+        tl_json_free(one);
+    }
     tl_json_set(facts, "debts", debts);
     tl_json_set_int(facts, "total_minor", several ? 154725 : 128450);
 }
@@ -125,6 +132,8 @@ static void set_plan(struct tl_json *facts, const struct tl_sample *s)
     const char *missed = s->full ? "declined" : "missed";
 
     tl_json_set_str(facts, "plan", s->level == 1 ? "coming" : s->level == 2 ? missed : "ended");
+    if (s->level == 2 && s->full)
+        tl_json_set_str(facts, "failure", "card_expired");
     if (s->level == 1 && s->full)
         tl_json_set_int(facts, "automatic_minor", 120000);
 }
@@ -148,6 +157,8 @@ struct tl_json *tl_sample_facts(const struct tl_sample *s)
     set_debts(facts, s);
     if (is_plan(s))
         set_plan(facts, s);
+    if (s->form == TL_FORM_FAILED || s->form == TL_FORM_TEXT_FAILED)
+        tl_json_set_str(facts, "failure", s->full ? "debit_retried" : "bank_refused");
     if (s->full)
         tl_json_set_str(facts, "customer", "C-2291");
     if (s->full && s->consumer)

@@ -116,6 +116,8 @@ static size_t set_list(struct summing *s, bool coming)
         item = tl_json_object();
         set_debt(s, item, debt, true);
         tl_json_set(item, "creditor", tl_typed_line(creditor_of(s, debt)));
+        tl_json_set(item, "po_number", tl_typed_line(tl_fact_text(debt, "po_number")));
+        tl_json_set(item, "description", tl_typed_line(tl_fact_text(debt, "description")));
         tl_json_add(list, item);
     }
     tl_json_set_int(s->view, coming ? "more_coming" : "more_debts",

@@ -1,5 +1,6 @@
 #include "view.h"
 
+#include "autopay/failures.h"
 #include "draft.h"
 #include "names.h"
 #include "phrases.h"
@@ -161,6 +162,9 @@ static void set_plan(struct tl_json *view, const struct tl_occasion *o)
     int64_t automatic = 0;
     int64_t total = 0;
 
+    for (enum tl_failure failure = TL_FAILURE_DECLINED; failure <= TL_FAILURE_NETWORK; failure++)
+        tl_json_set(view, tl_failure_flag(failure),
+                    tl_json_bool(tl_json_has_str(o->facts, "failure", tl_failure_flag(failure))));
     (void)tl_json_number(tl_json_get(o->facts, "automatic_minor"), &automatic);
     (void)tl_json_number(tl_json_get(o->facts, "total_minor"), &total);
     tl_json_set(view, "plan_coming", tl_json_bool(tells(o, "coming")));

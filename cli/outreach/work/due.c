@@ -6,11 +6,14 @@
 #include "tl/contact_cap.h"
 #include "tl/facets.h"
 #include "tl/policy.h"
+#include "tl/reg_f.h"
 
 #include "base/filed_number.h"
 #include "base/mem.h"
+#include "book/money_waits.h"
 #include "book/table.h"
 #include "records/labels.h"
+#include "settings/schedule_form.h"
 
 #include <string.h>
 
@@ -238,6 +241,17 @@ static void take_consents(const struct loading *l, struct tl_due *due, const str
                        (due->takes_voice || debtor->d.revoked_on == TL_DATE_NONE);
 }
 
+static void take_policy(const struct loading *l, struct tl_due *due, const struct tl_case *c)
+{
+    const struct tl_policy *policy =
+        l->list->outlook != NULL ? tl_outlook_of(l->list->outlook, c).policy : NULL;
+
+    if (policy == NULL)
+        return;
+    due->gentle = !due->agency && tl_schedule_is_gentle(policy);
+    due->holiday = tl_holiday_on(policy->holiday, policy->holiday_count, l->closed_on + 1, true);
+}
+
 static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_row *row)
 {
     struct tl_case c;
@@ -277,6 +291,7 @@ static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_
                   (!l->facets->used || l->facets->f.validation_on == TL_DATE_NONE);
     take_law(l, due, &c, &row->cell[2]);
     take_cap(l, due, &c);
+    take_policy(l, due, &c);
     return true;
 }
 
@@ -438,8 +453,9 @@ void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const cha
                      " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
                      " (c.days_past_due > 0 OR c.due_on = p.closed_on)"
                      " AND NOT EXISTS (SELECT 1 FROM next_step x WHERE x.case_id ="
-                     " c.case_id AND (x.says_paid_until > p.closed_on OR (x.waiting <> 0 AND"
-                     " x.waits_for = 'promise'))) ORDER BY n.number || ''",
+                     " c.case_id AND (x.says_paid_until > p.closed_on OR x.waits_for ="
+                     " 'payment_on_way' OR (x.waiting <> 0 AND x.waits_for = 'promise'))) AND "
+                     "NOT " TL_BOOK_MONEY_ON_WAY("c.case_id") " ORDER BY n.number || ''",
          customer, hex);
 }
 

@@ -38,13 +38,14 @@ struct tl_contact_cap {
     uint8_t count[TL_CAP_DAYS_MAX][TL_CAP_SORTS]; /* the holder's, by days before the open day */
 };
 
-/* What a reminder tells of a plan or settlement. */
+/* What a reminder tells of a plan, a settlement or a payment. */
 enum tl_plan_news {
     TL_PLAN_NO_NEWS,
     TL_PLAN_COMING,
     TL_PLAN_MISSED,
     TL_PLAN_DECLINED,
-    TL_PLAN_ENDED
+    TL_PLAN_ENDED,
+    TL_PAYMENT_FAILED /* with or without a plan */
 };
 
 #define TL_PLACES_MAX 8u
@@ -83,6 +84,8 @@ struct tl_due {
     int64_t credit_minor;         /* the customer's, on this case */
     uint8_t owner;                /* member index */
     uint32_t demand_days;         /* by its policy; 0: that sets none */
+    bool gentle;                  /* on a schedule without a demand; both need the outlook */
+    bool holiday;                 /* the open day is one, by its policy */
     int16_t place[TL_PLACES_MAX]; /* clocks where the debtor may be (tl/zones.h) */
     uint32_t places;
     int32_t quiet_from_min; /* of the day, when he is not to be called; none when both are equal */
@@ -104,7 +107,8 @@ struct tl_due {
     int64_t offer_minor;         /* of a settlement offer */
     uint32_t marks;              /* of an answer, in place of those of its way */
     enum tl_plan_news
-        news; /* if there is some, `due_on` is the day of that payment, or of the end */
+        news;        /* if there is some, `due_on` is the day of that payment, or of the end */
+    uint8_t failure; /* enum tl_failure, of the payment that the news is about */
     int64_t automatic_minor; /* what will be charged or debited of a payment that is coming */
 };
 

@@ -5,10 +5,12 @@
 
 #include "base/mem.h"
 #include "base/tell.h"
+#include "customer/copies.h"
 #include "import/runs.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 #include "workspace/outgoing_guard.h"
+#include "workspace/schedule_moves.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -67,6 +69,10 @@ static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, stru
 
     if (status == TL_OK)
         status = tl_workspace_may_send(ws, why);
+    if (status == TL_OK && !o->preview)
+        tl_customers_refresh(ws);
+    if (status == TL_OK && !o->preview)
+        status = tl_schedules_follow(ws, NULL, why);
     if (status == TL_OK)
         status = tl_outgoing_open(o, ws, why);
     if (status != TL_OK)

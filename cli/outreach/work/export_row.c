@@ -83,7 +83,21 @@ static void note_barred(struct beside *beside, const struct tl_due *due)
         beside->disclosure = tl_disclosure_of(beside->wording, due);
 }
 
-static void keep_told(const struct beside *beside, const struct tl_due *due)
+/* What a consumer's debt was for may be private, and a collector's message may reach others. */
+static struct tl_json *fields_of(const struct tl_due *due, const struct tl_work_person *person)
+{
+    struct tl_json *fields;
+
+    if ((person->po_number[0] | person->description[0]) == 0 || (due->collector && !due->business))
+        return NULL;
+    fields = tl_json_object();
+    tl_json_set_str(fields, "po_number", person->po_number);
+    tl_json_set_str(fields, "description", person->description);
+    return fields;
+}
+
+static void keep_told(const struct beside *beside, const struct tl_due *due,
+                      const struct tl_work_person *person)
 {
     struct tl_outgoing_row *row = beside->told;
     struct tl_told_debt *told;
@@ -92,15 +106,17 @@ static void keep_told(const struct beside *beside, const struct tl_due *due)
         return;
     row->told = tl_mem_grow(row->told, &row->tolds_cap, row->tolds + 1u, sizeof *row->told);
     told = &row->told[row->tolds++];
-    *told = (struct tl_told_debt){*due, !is_asked(beside, due)};
+    *told = (struct tl_told_debt){*due, !is_asked(beside, due), fields_of(due, person)};
     told->due.number = tl_mem_copy(due->number, strlen(due->number));
     told->due.customer = NULL;
 }
 
 void tl_outgoing_row_untell(struct tl_outgoing_row *row)
 {
-    for (; row->tolds > 0; row->tolds--)
+    for (; row->tolds > 0; row->tolds--) {
         tl_mem_free(row->told[row->tolds - 1u].due.number);
+        tl_json_free(row->told[row->tolds - 1u].fields);
+    }
 }
 
 static void ask_for(struct beside *beside, const struct tl_due *due)
@@ -111,11 +127,12 @@ static void ask_for(struct beside *beside, const struct tl_due *due)
     beside->of[due->owner].asked_minor += due->asked_minor;
 }
 
-static void name_beside(struct beside *beside, const struct tl_due *due)
+static void name_beside(struct beside *beside, const struct tl_due *due,
+                        const struct tl_work_person *person)
 {
     bool asked = is_asked(beside, due);
 
-    keep_told(beside, due);
+    keep_told(beside, due, person);
     note_barred(beside, due);
     name_debt(asked ? &beside->others : &beside->coming, due);
     if (asked && due->currency == beside->first->currency)
@@ -133,11 +150,20 @@ static bool is_left_alone(const struct tl_due *due)
     return (due->holds & (1u << TL_HOLD_CEASE | 1u << TL_HOLD_ATTORNEY)) != 0;
 }
 
-/* May a debt be named to a person: it is his, and he may be told of it by that way; calls keep to
- * its hours. */
-static enum tl_status may_name(struct tl_outgoing *o, const struct tl_reached *reached,
-                               size_t place, size_t step, bool *may, struct tl_why *why)
+/* A reached debt, and the step whose addressee may be told of it. */
+struct naming {
+    size_t place;
+    size_t step;
+};
+
+/* Names a debt to a person if it may be: it is his, and he may be told of it by that way; calls
+ * keep to its hours. */
+static enum tl_status try_name(struct tl_outgoing *o, const struct tl_reached *reached,
+                               struct naming naming, struct beside *beside, bool *may,
+                               struct tl_why *why)
 {
+    const size_t place = naming.place;
+    const size_t step = naming.step;
     const struct tl_permission *permission = &reached->debt[place].permission;
     const struct tl_addressee *to = tl_outgoing_to(o, step);
     struct tl_permission joined = to->permission;
@@ -156,6 +182,8 @@ static enum tl_status may_name(struct tl_outgoing *o, const struct tl_reached *r
     if (*may && to->person.language[0] == '\0' && person.language[0] != '\0')
         (void)memcpy(tl_outgoing_edit_to(o, step)->person.language, person.language,
                      sizeof person.language);
+    if (*may)
+        name_beside(beside, reached->debt[place].due, &person);
     tl_wipe(&person, sizeof person);
     if (status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
         return status;
@@ -284,7 +312,8 @@ static void find_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
         const struct tl_due *other = &row->others.item[i];
 
         if (other->asked_minor != 0 && !is_left_alone(other) &&
-            !tl_outgoing_lacks_words(o, other) && !in_letter(&index, &other->case_id) &&
+            !tl_outgoing_lacks_words(o, other) && !tl_outgoing_lacks_creditor(o, other) &&
+            !in_letter(&index, &other->case_id) &&
             !tl_hold_gaps_has(&o->gaps, other->customer, &other->case_id) &&
             !tl_outgoing_guards(o, place[0].step, other) && belongs(o, &index, other) &&
             !is_too_small(o, tl_outgoing_due(o, place[0].step), other))
@@ -336,11 +365,10 @@ static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
         bool may = false;
 
         if (tl_outgoing_words_fit(o, beside->first, beside->disclosure, reached->debt[i].due))
-            status = may_name(o, reached, i, row->place[0].step, &may, why);
-        if (!may)
-            continue;
-        name_beside(beside, reached->debt[i].due);
-        keep_named(o, row, reached->debt[i].due);
+            status =
+                try_name(o, reached, (struct naming){i, row->place[0].step}, beside, &may, why);
+        if (may)
+            keep_named(o, row, reached->debt[i].due);
     }
     row->asked_ahead = NULL; /* the next time it has other steps */
     tl_reached_clear(&own);
@@ -429,11 +457,24 @@ static void set_day(struct tl_json *row, const char *key, int32_t day)
     tl_json_set_str(row, key, day == TL_DATE_NONE ? "" : text);
 }
 
-static bool set_creditor(void *host, const struct tl_label *label)
+static bool take_creditor(void *host, const struct tl_label *label)
 {
     if (label->creditor.len > 0)
         tl_json_set(host, "creditor", tl_json_text(label->creditor));
     return false;
+}
+
+/* Staff see a list before it goes out, so it keeps the member's id where there is no name. */
+static void set_creditor(struct tl_outgoing *o, struct tl_json *row, const struct tl_due *due)
+{
+    struct tl_json *name = tl_outgoing_creditor(o, due);
+
+    if (name != NULL) {
+        tl_json_set(row, "creditor", name);
+        return;
+    }
+    o->nameless += due->owner != due->holder;
+    tl_label_of(o->records, &due->case_id, &(struct tl_label_visitor){take_creditor, row});
 }
 
 static void set_debt(struct tl_json *row, const struct tl_due *due, const struct tl_id *paid_first)
@@ -564,7 +605,7 @@ static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_ro
     tl_outgoing_row_untell(row);
     beside->wording = o->wording;
     beside->told = o->automatic ? row : NULL;
-    keep_told(beside, beside->first);
+    keep_told(beside, beside->first, &tl_outgoing_to(o, row->place[0].step)->person);
     note_barred(beside, beside->first);
     if (is_asked(beside, beside->first))
         ask_for(beside, beside->first);
@@ -572,7 +613,8 @@ static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_ro
         name_debt(&beside->coming, beside->first);
     for (size_t i = 1; i < row->count; i++) /* two steps of one debt are one debt */
         if (tl_row_first_of_case(&index, &tl_outgoing_due(o, row->place[i].step)->case_id) == i)
-            name_beside(beside, tl_outgoing_due(o, row->place[i].step));
+            name_beside(beside, tl_outgoing_due(o, row->place[i].step),
+                        &tl_outgoing_to(o, row->place[i].step)->person);
     if (!tl_outgoing_is_alone(beside->first)) {
         status = name_others(o, beside, row, why);
         if (status == TL_OK && row->may_have_credit)
@@ -611,7 +653,7 @@ static void set_row(struct tl_outgoing *o, struct tl_outgoing_row *out, struct b
     out->pay_by = first->debit ? first->debit_on : pay_by_of(o, out);
     tl_json_set_str(row, "reference", ""); /* follows from all the rest */
     set_debt(row, first, &beside->paid_first);
-    tl_label_of(o->records, &first->case_id, &(struct tl_label_visitor){set_creditor, row});
+    set_creditor(o, row, first);
     set_person(row, &one->person, &one->permission, tl_ways[o->request.way].like);
     if (o->request.way == TL_WAY_LETTERS) {
         set_day(row, "pay_by", has_deadline(first) ? out->pay_by : TL_DATE_NONE);

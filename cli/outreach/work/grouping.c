@@ -2,6 +2,7 @@
 #include "outgoing.h"
 
 #include "base/mem.h"
+#include "base/words.h"
 
 #include "tl/file.h"
 
@@ -12,6 +13,33 @@ bool tl_outgoing_is_alone(const struct tl_due *due)
 {
     return due->kind == TL_DUE_NOTICE || due->kind == TL_DUE_SETTLEMENT_OFFER ||
            due->news != TL_PLAN_NO_NEWS;
+}
+
+/* The jobs of one business share a message if it goes to the same address, and only then. */
+static size_t mark_family(struct tl_mark_of *out, const struct tl_outgoing *o,
+                          const struct tl_work_person *person, const struct tl_debt_of *debt)
+{
+    const enum tl_way way = o->request.way;
+    const char *where = way == TL_WAY_EMAIL     ? person->email
+                        : tl_ways[way].by_phone ? person->phone
+                                                : person->street;
+    struct tl_hasher hasher;
+    struct tl_hash address;
+
+    if (debt->consumer || where[0] == '\0' || person->name[0] == '\0')
+        return 0;
+    tl_hasher_domain(&hasher, "family");
+    tl_hasher_put(&hasher, tl_bytes(person->family.b, TL_HASH_BYTES));
+    tl_hasher_u64(&hasher, debt->owner);
+    if (way == TL_WAY_LETTERS) {
+        tl_outgoing_address(&address, person, way);
+        tl_hasher_put(&hasher, tl_bytes(address.b, TL_HASH_BYTES));
+    }
+    for (const char *at = where; way != TL_WAY_LETTERS && *at != '\0'; at++)
+        tl_hasher_u64(&hasher, tl_word_lower((uint8_t)*at));
+    tl_hasher_done(&hasher, &out->mark);
+    out->debt = debt->place;
+    return 1;
 }
 
 size_t tl_outgoing_marks(const struct tl_outgoing *o, bool notices, struct tl_mark_of *marks,
@@ -26,8 +54,10 @@ size_t tl_outgoing_marks(const struct tl_outgoing *o, bool notices, struct tl_ma
         const struct tl_debt_of debt = {i, due->customer, due->owner, !due->business};
 
         identity[i] = person->identity;
-        if (!o->step[i].out && (notices || !tl_outgoing_is_alone(due)))
+        if (!o->step[i].out && (notices || !tl_outgoing_is_alone(due))) {
             count += tl_person_marks(marks + count, person, &debt);
+            count += mark_family(marks + count, o, person, &debt);
+        }
         tl_outgoing_tidy(o);
     }
     return count;

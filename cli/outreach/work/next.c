@@ -36,8 +36,10 @@ const struct tl_shape tl_work_next_shape = {
     " LEFT JOIN name n ON n.case_id = x.case_id"                                                   \
     " WHERE c.party <> 0 AND p.member IN (c.owner, c.holder)"
 #define PAUSED "x.says_paid_until > p.closed_on AND x.waits_for IS DISTINCT FROM 'dispute'"
+#define ON_WAY "coalesce(x.waits_for, 'task') = 'task' AND " TL_BOOK_MONEY_ON_WAY("x.case_id")
 #define MONEY_WAITS                                                                                \
-    "coalesce(x.waits_for, 'task') = 'task' AND " TL_BOOK_MONEY_WAITS("x.case_id", "n.customer")
+    "coalesce(x.waits_for, 'task') IN ('task', 'payment_on_way') AND " TL_BOOK_MONEY_WAITS(        \
+        "x.case_id", "n.customer")
 
 struct listing {
     struct tl_casebook *book;
@@ -93,7 +95,7 @@ enum tl_status tl_work_next(struct tl_workspace *ws, struct tl_sink *sink, struc
     tl_db_each(book->db,
                "SELECT x.case_id, n.number, n.customer, c.currency, c.owed_minor, x.step, x.due_on,"
                " x.owner, x.member, x.rule, CASE WHEN " PAUSED " THEN '" TL_SAYS_PAID_ACT
-               "' WHEN " MONEY_WAITS " THEN 'bank_inbox' ELSE"
+               "' WHEN " MONEY_WAITS " THEN 'bank_inbox' WHEN " ON_WAY " THEN 'payment_on_way' ELSE"
                " x.waits_for END AS waits_for, CASE WHEN " PAUSED " THEN x.says_paid_until ELSE"
                " x.until_on END AS until_on, x.detail, c.record" OPEN
                " ORDER BY x.due_on IS NULL, x.due_on, c.owed_minor DESC, x.case_id",

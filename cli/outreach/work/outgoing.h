@@ -46,7 +46,8 @@ struct tl_outgoing_place {
 /* A debt that an automatic message names.  It owns its number, and has no customer. */
 struct tl_told_debt {
     struct tl_due due;
-    bool coming; /* not asked for yet */
+    bool coming;            /* not asked for yet */
+    struct tl_json *fields; /* its own: po_number and description; NULL: it shows none */
 };
 
 /* One letter, call or email.  Its first step is the one that it is about. */
@@ -122,6 +123,7 @@ struct tl_outgoing {
     size_t unreachable;            /* steps that lack an address or number */
     size_t unsigned_notices;       /* validation notices without the member's address */
     size_t wordless;               /* steps that lack their state's disclosure */
+    size_t nameless;               /* rows that have a member's id for a name */
     size_t renamed;                /* rows that had another reference on this day */
     size_t found[TL_GIVEN_STATES]; /* steps, by what earlier exports did with them */
 };
@@ -211,9 +213,10 @@ TL_MUST_USE enum tl_status tl_outgoing_read_if_any(struct tl_outgoing *o, const 
                                                    struct tl_work_person *out, struct tl_why *why);
 struct tl_permission_when tl_outgoing_when(const struct tl_outgoing *o);
 
-/* plan_notices.c: adds what is to be told of plans and settlements, at most one step for a debt.
+/* plan_notices.c: adds what is to be told of plans, settlements and failed payments, at most one
+ * step for a debt.
  * `only` is a case, or NULL.  Failures stay in the databases' handles. */
-void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only);
+void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only, bool failures_only);
 
 /* recipients.c */
 TL_MUST_USE enum tl_status tl_outgoing_read(struct tl_outgoing *o, struct tl_why *why);
@@ -252,6 +255,10 @@ void tl_outgoing_row_untell(struct tl_outgoing_row *row);
 /* statements.c.  `disclosure` is that of a time-barred debt in the row, or NULL. */
 void tl_outgoing_statements(struct tl_outgoing *o, struct tl_json *row,
                             const struct tl_outgoing_place *first, const char *disclosure);
+/* The caller gets the creditor's name, or NULL. */
+struct tl_json *tl_outgoing_creditor(const struct tl_outgoing *o, const struct tl_due *due);
+/* No automatic message may mention the debt, because its creditor has no name. */
+bool tl_outgoing_lacks_creditor(const struct tl_outgoing *o, const struct tl_due *due);
 /* The debt must not be mentioned: its state requires a disclosure, and the words are not known. */
 bool tl_outgoing_lacks_words(const struct tl_outgoing *o, const struct tl_due *due);
 /* A row has one disclosure, with the creditor of its first debt.  Whether `due` can be in a row

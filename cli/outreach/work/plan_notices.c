@@ -1,13 +1,16 @@
 /* Finds what a debtor with a plan or settlement has yet to be told: a payment that is coming, one
- * that was missed or declined, and the end of the agreement. */
+ * that was missed or declined, and the end of the agreement.  Any debtor is told of a payment that
+ * failed. */
 #include "outgoing.h"
 
+#include "autopay/failures.h"
 #include "autopay/forecast.h"
 #include "autopay/installments.h"
 #include "base/mem.h"
 #include "book/rows.h"
 #include "book/table.h"
 #include "records/labels.h"
+#include "records/on_way.h"
 
 #include "tl/facets.h"
 #include "tl/menu.h"
@@ -23,7 +26,10 @@ struct finding {
     struct tl_outgoing *o;
     struct tl_facets *facets;
     int32_t today;
-    uint8_t debtor; /* who gets the notices of the case at hand */
+    uint8_t debtor;                  /* who gets the notices of the case at hand */
+    struct tl_failed_payment failed; /* of that case */
+    struct tl_json *unseen; /* true for each case that may have one, and is still to come */
+    bool failures_only;
 };
 
 struct notice {
@@ -37,24 +43,6 @@ static int64_t within(int64_t amount, int64_t most)
     return amount < 0 ? 0 : amount < most ? amount : most;
 }
 
-/* Counts the debt's card payments since a day that meet a condition (cards/store.c). */
-#define CARDS                                                                                      \
-    "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout WHERE s.case_id"  \
-    " = ? AND c.made_s >= ? AND "
-#define DECLINED   CARDS "c.automatic = 1 AND c.state = 3"
-#define ON_ITS_WAY CARDS "(c.state = 1 OR c.due <> c.done)"
-
-static bool has_card(const struct finding *f, const struct tl_case *c, const char *sql,
-                     int32_t since_on)
-{
-    struct tl_db *db = f->o->records->db;
-    char hex[2u * TL_ID_BYTES + 1u];
-    const struct tl_cell cells[] = {tl_cell_case(hex, &c->id),
-                                    tl_cell_int((int64_t)since_on * 86400)};
-
-    return tl_db_has(db, "card_share") && tl_db_number(db, sql, cells, 2, 0) > 0;
-}
-
 /* The debtor must not be told to send nothing, unless the payment will be taken. */
 static int64_t automatic_most(const struct finding *f, const struct tl_case *c)
 {
@@ -66,37 +54,80 @@ static int64_t automatic_most(const struct finding *f, const struct tl_case *c)
     return tl_authorization_most(&given, &f->facets->f);
 }
 
+/* Why the charge of an installment failed, if it did. */
+static enum tl_failure charge_failure(const struct finding *f, int32_t due_on)
+{
+    return f->failed.charge && f->failed.made_s >= (int64_t)due_on * 86400 ? f->failed.reason
+                                                                           : TL_FAILURE_NONE;
+}
+
+static bool was_declined(const struct finding *f, int32_t due_on)
+{
+    return charge_failure(f, due_on) != TL_FAILURE_NONE && !tl_failure_is_ours(f->failed.reason);
+}
+
+/* Counts the debt's declined charges since a day. */
+#define DECLINES                                                                                   \
+    "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout JOIN "            \
+    "card_failure"                                                                                 \
+    " x ON x.checkout = c.id WHERE s.case_id = ? AND c.made_s >= ? AND c.automatic = 1 AND "       \
+    "c.state"                                                                                      \
+    " = 3 AND x.reason < ?"
+
+/* A debtor who entered another card must hear that it was declined too. */
+static bool is_declined_again(const struct finding *f, const struct tl_case *c, int32_t due_on)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, &c->id), tl_cell_int((int64_t)due_on * 86400),
+                                    tl_cell_int(TL_FAILURE_ACCOUNT)};
+
+    return tl_db_number(f->o->records->db, DECLINES, cells, 3, 0) > 1;
+}
+
 /* Of a payment whose day has come. */
 static enum tl_plan_news news_of(const struct finding *f, const struct tl_case *c, int32_t due_on)
 {
-    if (due_on + NEWS_DAYS < f->today || has_card(f, c, ON_ITS_WAY, due_on - NEWS_DAYS))
+    if (due_on + NEWS_DAYS < f->today)
         return TL_PLAN_NO_NEWS;
-    if (has_card(f, c, DECLINED, due_on))
+    if (was_declined(f, due_on))
         return TL_PLAN_DECLINED;
     return due_on + (automatic_most(f, c) > 0 ? CHARGE_DAYS : 0) < f->today ? TL_PLAN_MISSED
                                                                             : TL_PLAN_NO_NEWS;
+}
+
+static enum tl_failure failure_of(const struct finding *f, struct notice notice)
+{
+    if (notice.news == TL_PAYMENT_FAILED)
+        return f->failed.reason;
+    if (notice.news == TL_PLAN_COMING)
+        return TL_FAILURE_NONE;
+    return charge_failure(f, notice.on - (notice.news == TL_PLAN_ENDED ? NEWS_DAYS : 0));
 }
 
 /* False: there is nothing to tell, or it was told. */
 static bool add(const struct finding *f, const struct tl_case *c, struct notice notice)
 {
     const bool failed = notice.news == TL_PLAN_MISSED || notice.news == TL_PLAN_DECLINED;
+    const bool alone = notice.news == TL_PAYMENT_FAILED;
     struct tl_due key = {.case_id = c->id};
     struct tl_hasher hasher;
     struct tl_due *due;
 
-    if (notice.news == TL_PLAN_NO_NEWS || notice.minor <= 0)
+    if (notice.news == TL_PLAN_NO_NEWS || notice.minor <= 0 || (f->failures_only && !alone))
         return false;
     tl_hasher_domain(&hasher, "plan notice");
     tl_hasher_u64(&hasher, failed ? TL_PLAN_MISSED : notice.news);
-    tl_hasher_u64(&hasher, (uint64_t)notice.on);
+    tl_hasher_u64(&hasher, alone ? 0 : (uint64_t)notice.on);
+    if (alone || (notice.news == TL_PLAN_DECLINED && is_declined_again(f, c, notice.on)))
+        tl_hasher_put(&hasher, tl_bytes_str(f->failed.id));
     tl_hasher_done(&hasher, &key.step);
     due = tl_given_was_sent(&f->o->given, &key)
               ? NULL
-              : tl_due_add_debtor(&f->o->due, f->o->book, &c->id, f->debtor);
+              : tl_due_add_debtor(&f->o->due, f->o->book, &c->id,
+                                  alone ? f->failed.debtor : f->debtor);
     if (due == NULL)
         return false;
-    due->leaf = c->deal_leaf;
+    due->leaf = alone ? due->opened_leaf : c->deal_leaf;
     due->kind = TL_DUE_REMINDER;
     due->step = key.step;
     due->step_on = notice.on - (notice.news == TL_PLAN_COMING ? AHEAD_DAYS : 0);
@@ -104,9 +135,22 @@ static bool add(const struct finding *f, const struct tl_case *c, struct notice 
     due->asked_minor = notice.minor;
     due->due_on = notice.on;
     due->late = false;
+    due->failure = (uint8_t)failure_of(f, notice);
     if (notice.news == TL_PLAN_COMING)
         due->automatic_minor = within(automatic_most(f, c), notice.minor);
     return true;
+}
+
+/* A charge that was declined has the notice of its installment, or of the plan's end. */
+static struct notice failed_notice(const struct finding *f, const struct tl_case *c)
+{
+    const struct tl_failed_payment *failed = &f->failed;
+
+    if (failed->reason == TL_FAILURE_NONE || tl_failure_is_ours(failed->reason) || failed->charge ||
+        failed->on + NEWS_DAYS < f->today || tl_case_owed(c, f->today - 1) <= 0 ||
+        (f->facets->used && f->facets->debtor[failed->debtor].d.holds != 0))
+        return (struct notice){.news = TL_PLAN_NO_NEWS};
+    return (struct notice){TL_PAYMENT_FAILED, failed->on, failed->amount_minor};
 }
 
 /* A miss goes before the next payment, which then waits for another pass. */
@@ -114,8 +158,10 @@ static void add_running(const struct finding *f, const struct tl_case *c)
 {
     const struct tl_installments list = tl_installments_of(f->o->book, c);
     int64_t left = tl_case_owed(c, f->today - 1);
+    int64_t on_way = tl_on_way_minor(f->o->records, &c->id, TL_ON_WAY_ANY);
     struct notice missed = {.news = TL_PLAN_NO_NEWS};
     struct notice coming = {.news = TL_PLAN_NO_NEWS};
+    const struct notice failed = failed_notice(f, c);
 
     for (uint32_t i = 0; i < list.count && coming.minor == 0; i++) {
         const struct tl_installment *part = &list.item[i];
@@ -128,13 +174,20 @@ static void add_running(const struct finding *f, const struct tl_case *c)
         left -= open;
         if (open == 0 || tl_plan_deferred(c, i))
             continue;
+        on_way -= open;
+        if (on_way >= 0)
+            continue;
         if (part->due_on > f->today)
             coming = (struct notice){TL_PLAN_COMING, part->due_on, open};
         else
             missed = (struct notice){news_of(f, c, part->due_on), part->due_on, open};
     }
     tl_mem_free(list.item);
-    if (!add(f, c, missed) && !has_card(f, c, ON_ITS_WAY, f->today - NEWS_DAYS))
+    /* The notice of a failure may wait for staff, and that of an automatic payment must not. */
+    if (failed.news != TL_PLAN_NO_NEWS &&
+        ((automatic_most(f, c) > 0 && add(f, c, coming)) || add(f, c, failed)))
+        return;
+    if (!add(f, c, missed))
         (void)add(f, c, coming);
 }
 
@@ -159,6 +212,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
 {
     struct finding *f = host;
     const int32_t ended_on = tl_book_date(row->cell[2], TL_DATE_NONE);
+    char hex[2u * TL_ID_BYTES + 1u];
     struct tl_case c;
 
     if (tl_case_decode(&c, row->cell[0].bytes) != TL_OK) {
@@ -167,12 +221,19 @@ static bool take_case(void *host, const struct tl_db_row *row)
     }
     tl_facets_read(f->facets, c.facets);
     f->debtor = payer_of(f, &c);
+    f->failed = (struct tl_failed_payment){.reason = TL_FAILURE_NONE};
+    tl_cell_copy(hex, sizeof hex, &row->cell[1]);
+    if (tl_json_get_bool(f->unseen, hex)) {
+        f->failed = tl_failed_payment_of(f->o->records->db, f->o->book, &c.id);
+        tl_json_set(f->unseen, hex, tl_json_bool(false));
+    }
     if (c.holds != 0 || c.unconfirmed || c.disputes.count > 0 ||
         (f->facets->used && f->facets->debtor[f->debtor].d.holds != 0))
         return true;
     if (c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT)
         add_running(f, &c);
-    else if (ended_on != TL_DATE_NONE)
+    else if (!add(f, &c, failed_notice(f, &c)) && ended_on != TL_DATE_NONE &&
+             tl_on_way_minor(f->o->records, &c.id, TL_ON_WAY_ANY) == 0)
         (void)add(f, &c, (struct notice){TL_PLAN_ENDED, ended_on, tl_case_owed(&c, f->today - 1)});
     return true;
 }
@@ -184,17 +245,42 @@ static bool take_case(void *host, const struct tl_db_row *row)
     " case_now c ON c.case_id = a.case_id CROSS JOIN progress p WHERE c.party <> 0 AND c.ended ="  \
     " 0 AND c.holder = p.member ORDER BY c.case_id"
 
-void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only)
+/* A debt without an agreement.  Its member of `unseen` changes, but no member comes or goes. */
+static void take_unseen(void *host, const char *hex, const struct tl_json *value)
 {
-    struct finding f = {
-        .o = o, .facets = tl_mem_new(1, sizeof *f.facets), .today = o->book->closed_on + 1};
+    struct finding *f = host;
+
+    (void)value;
+    if (tl_json_get_bool(f->unseen, hex))
+        tl_db_each(f->o->book->db,
+                   "SELECT c.record, c.case_id, CAST(NULL AS TEXT) FROM case_now c CROSS JOIN"
+                   " progress p WHERE c.case_id = ? AND c.party <> 0 AND c.ended = 0 AND c.holder ="
+                   " p.member",
+                   (const struct tl_cell[]){tl_cell_text(hex)}, 1,
+                   &(struct tl_db_visitor){take_case, f});
+}
+
+void tl_outgoing_plan_notices(struct tl_outgoing *o, const struct tl_id *only, bool failures_only)
+{
+    struct finding f = {.o = o,
+                        .facets = tl_mem_new(1, sizeof *f.facets),
+                        .today = o->book->closed_on + 1,
+                        .unseen = only != NULL ? tl_json_object()
+                                               : tl_failed_payment_cases(o->records->db),
+                        .failures_only = failures_only};
     char hex[2u * TL_ID_BYTES + 1u];
     char since[11];
 
+    if (only != NULL) {
+        tl_hex(hex, tl_bytes(only->b, TL_ID_BYTES));
+        tl_json_set(f.unseen, hex, tl_json_bool(true));
+    }
     tl_date_text(since, f.today - NEWS_DAYS);
     tl_db_each(o->book->db, only != NULL ? AGREEMENTS(" AND case_id = ?") : AGREEMENTS(""),
                (const struct tl_cell[]){tl_cell_text(since), only != NULL ? tl_cell_case(hex, only)
                                                                           : tl_cell_text(NULL)},
                only != NULL ? 2 : 1, &(struct tl_db_visitor){take_case, &f});
+    tl_json_each(f.unseen, take_unseen, &f);
+    tl_json_free(f.unseen);
     tl_mem_free(f.facets);
 }

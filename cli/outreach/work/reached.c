@@ -47,6 +47,8 @@ enum tl_status tl_outgoing_first_party(struct tl_outgoing *o, const struct tl_du
     if (first.name[0] != '\0' && first.street[0] != '\0') {
         (void)memcpy(first.phone, out->phone, sizeof first.phone);
         (void)memcpy(first.email, out->email, sizeof first.email);
+        (void)memcpy(first.contact, out->contact, sizeof first.contact);
+        first.more_contacts = out->more_contacts;
         (void)memcpy(first.language, out->language, sizeof first.language);
         (void)memcpy(first.joint, out->joint, sizeof first.joint);
         (void)memcpy(first.original_creditor, out->original_creditor,
@@ -56,6 +58,7 @@ enum tl_status tl_outgoing_first_party(struct tl_outgoing *o, const struct tl_du
     } else if (first.name[0] != '\0') {
         (void)memcpy(out->name, first.name, sizeof out->name);
         out->called = first.called;
+        out->family = first.family;
         out->given = first.given;
     }
     tl_wipe(&first, sizeof first);

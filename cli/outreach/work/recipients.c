@@ -1,6 +1,7 @@
 /* Checks which due steps may go out, and reads their recipients from the vault. */
 #include "outgoing.h"
 
+#include "contacts.h"
 #include "joint.h"
 #include "leaf_order.h"
 #include "people/first_party.h"
@@ -34,6 +35,8 @@ enum tl_status tl_outgoing_permission(struct tl_outgoing *o, const struct tl_due
 
 static const char came_back[] =
     "the last one was returned: correct the address with Change contact details";
+static const char awaits_name[] = "the creditor's name is not known: the creditor sets it on its "
+                                  "letterhead, or you do under Settings, Members";
 static const char awaits_holds[] = "it lacks its customer's protection; the next import sets that";
 
 enum tl_status tl_outgoing_person(struct tl_outgoing *o, const struct tl_due *due,
@@ -66,6 +69,8 @@ static const char *needless(struct tl_outgoing *o, const struct tl_due *due)
         return "no consent is on record";
     if (tl_hold_gaps_has(&o->gaps, due->customer, &due->case_id))
         return awaits_holds;
+    if (tl_outgoing_lacks_creditor(o, due))
+        return awaits_name;
     if (is_uncorrected(o, due))
         return came_back;
     if (!o->request.again && due->news == TL_PLAN_NO_NEWS && tl_outgoing_just_told(o, due))
@@ -145,8 +150,8 @@ static void skip_unasked(struct tl_outgoing *o, const struct planned *plan)
 
     if (!tl_outgoing_take(o, plan->step, &plan->before))
         return;
-    if (plan->needless == awaits_holds) {
-        tl_outgoing_defer(o, plan->step, awaits_holds, 0);
+    if (plan->needless == awaits_holds || plan->needless == awaits_name) {
+        tl_outgoing_defer(o, plan->step, plan->needless, 0);
         return;
     }
     if (plan->needless != NULL) {
@@ -207,6 +212,8 @@ static enum tl_status read_one(struct tl_outgoing *o, const struct page *page,
         tl_outgoing_skip(o, i, reason);
         return TL_OK;
     }
+    if (status == TL_OK)
+        status = tl_outgoing_choose_contact(o, &plan->due, &one->person, why);
     lacks = status == TL_OK ? missing(o->request.way, &one->person) : NULL;
     if (lacks != NULL && tl_outgoing_due(o, i)->debtor != 0)
         lacks = tl_ways[o->request.way].by_phone ? "no phone number of a joint debtor in the vault"

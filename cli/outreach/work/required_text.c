@@ -7,6 +7,7 @@
 #include "base/tell.h"
 #include "client/names.h"
 #include "records/labels.h"
+#include "workspace/creditor.h"
 
 #include <string.h>
 
@@ -84,6 +85,23 @@ static void long_date(char out[32], int32_t day)
     const struct tl_civil date = tl_date_to_civil(day);
 
     (void)snprintf(out, 32, "%s %d, %d", months[date.month - 1], (int)date.day, (int)date.year);
+}
+
+struct tl_json *tl_outgoing_creditor(const struct tl_outgoing *o, const struct tl_due *due)
+{
+    return tl_creditor_name(o->ws, &due->case_id, due->owner, tl_json_get(o->wording, "name"));
+}
+
+/* A recorded call names no creditor, and the sender has a name for its own debts. */
+bool tl_outgoing_lacks_creditor(const struct tl_outgoing *o, const struct tl_due *due)
+{
+    struct tl_json *name;
+
+    if (!o->automatic || o->request.way == TL_WAY_VOICE || due->owner == due->holder)
+        return false;
+    name = tl_outgoing_creditor(o, due);
+    tl_json_free(name);
+    return name == NULL;
 }
 
 /* A text of the object, or else the member's id. */
@@ -222,6 +240,11 @@ void tl_outgoing_tell_statements(const struct tl_outgoing *o)
                 "%zu validation notices lack your mailing address for disputes, which 12 CFR"
                 " 1006.34(c)(2)(i) requires",
                 o->unsigned_notices);
+    if (o->nameless > 0)
+        tl_warn(o->listener, "creditor",
+                "%zu items have a member's id in place of the creditor's name, which the debtor "
+                "will not know; give that member a name before you send them",
+                o->nameless);
     if (o->wordless > 0)
         tl_warn(o->listener, "disclosure",
                 "%zu items are about time-barred debts, and wait for their state's disclosure",

@@ -56,6 +56,8 @@ static int by_hash(const void *left, const void *right)
 /* An interim report is a kind of its own, because the statement may renumber its entries. */
 static const char *format_of(const struct tl_bank_file *file, const struct tl_bank_line *line)
 {
+    if (file->of_processor)
+        return TL_BANK_PROCESSOR;
     return file->format == TL_BANK_MT940 && !file->statement[line->statement].has_closing
                ? "MT942"
                : tl_bank_format_name(file->format);
@@ -125,6 +127,24 @@ static void identify(const struct admitting *a, struct entry *alike, size_t coun
     }
 }
 
+/* A row that has failed is the first entry of its identity that the file does not have as money. */
+static void failed_find(const struct admitting *a)
+{
+    const struct tl_bank_file *file = &a->input->file;
+
+    for (size_t i = 0; i < file->failures; i++) {
+        struct entry e = {.line = &file->failed[i]};
+        struct tl_item *item;
+
+        tl_bank_line_hash(&e.hash, file->statement[e.line->statement].account, e.line);
+        while ((item = item_of(a, &e)) != NULL && item->in_file)
+            e.alike++;
+        if (item != NULL)
+            item->in_file = true;
+        a->input->item[file->lines + i] = item;
+    }
+}
+
 /* Lists the register's entries that the file does not have as they are. */
 static void known_list(struct admitting *a)
 {
@@ -138,6 +158,7 @@ static void known_list(struct admitting *a)
             to++;
         identify(a, &a->entry[from], to - from);
     }
+    failed_find(a);
     for (size_t i = 0; i < all->count; i++) {
         struct tl_item *item = all->item[i];
 
@@ -377,7 +398,8 @@ static bool is_inside(const struct tl_bank_file *file, const struct tl_item *ite
 {
     if (file->format == TL_BANK_CAMT052 || file->format == TL_BANK_CAMT054 ||
         file->format == TL_BANK_NACHA || file->format == TL_BANK_PAIN002 ||
-        strcmp(item->format, tl_bank_format_name(file->format)) != 0)
+        strcmp(item->format,
+               file->of_processor ? TL_BANK_PROCESSOR : tl_bank_format_name(file->format)) != 0)
         return false;
     for (size_t i = 0; i < file->statements; i++) {
         const struct tl_bank_statement *s = &file->statement[i];
@@ -402,8 +424,8 @@ static const char *why_held(const struct admitting *a)
         return file->held;
     a->input->new_account = account != NULL;
     if (account != NULL)
-        (void)snprintf(text, sizeof text, "the account ending in %s is new to the register",
-                       account + (strlen(account) > 4 ? strlen(account) - 4u : 0));
+        (void)snprintf(text, sizeof text, "the account %s is new to the register",
+                       tl_bank_account_words((char[TL_ACCOUNT_WORDS]){0}, tl_bytes_str(account)));
     for (size_t i = 0; i < a->count && text[0] == '\0'; i++) {
         const struct tl_item *item = a->entry[i].item;
 
@@ -437,6 +459,10 @@ static void add_lines(const struct admitting *a, const struct entry *e)
         item->format = e->format;
         item->place = &e->line[i] - a->input->file.line;
         item->seen = true;
+        a->input->item[item->place] = item;
+        /* A row's words may change with its status.  Then a person must see both. */
+        if (e->doubtful && item->line.standing == TL_ROW_GONE)
+            a->input->item[item->place] = NULL;
         if (e->doubtful)
             tl_repeat_doubt(all, item, e->known);
     }
@@ -448,7 +474,13 @@ static void count_known(const struct admitting *a, const struct entry *e)
 
     for (size_t i = 0; i < file->totals && tl_bank_line_is_credit(e->line); i++)
         if (file->total[i].currency == e->line->currency)
-            a->input->known_minor[i] += e->line->entry_minor;
+            a->input->known_minor[i] +=
+                e->line->detail == 0 ? e->line->amount_minor : e->line->entry_minor;
+    a->input->item[e->line - file->line] = e->known;
+    /* An earlier release or another format may not have stated it. */
+    if (e->known->state == TL_ITEM_WAITING && e->known->line.fee_minor == 0 &&
+        e->known->line.amount_minor == e->line->amount_minor)
+        e->known->line.fee_minor = e->line->fee_minor;
     if (tl_bank_is_report(e->known->format) && !tl_bank_is_report(e->format))
         e->known->echoed = true;
     for (size_t i = 0; i < e->lines; i++) {
@@ -485,6 +517,8 @@ void tl_bank_session_admit(struct tl_bank_session *b, struct tl_bank_input *inpu
 
     input->known_minor =
         tl_pool_new(&b->all.debts.pool, input->file.totals, sizeof *input->known_minor);
+    input->item = (struct tl_item **)tl_pool_new(
+        &b->all.debts.pool, input->file.lines + input->file.failures, sizeof(struct tl_item *));
     entries_list(&a);
     known_list(&a);
     twins_find(&a);

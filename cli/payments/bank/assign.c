@@ -1,6 +1,9 @@
 /* Posts an entry of the inbox where a person says. */
 #include "decide.h"
 
+#include "seen.h"
+#include "seen_assign.h"
+#include "terms.h"
 #include "tokens.h"
 
 #include "actions/act.h"
@@ -13,6 +16,7 @@ struct target {
     struct tl_id *id; /* the invoice's, or all of the customer's */
     size_t count;
     int64_t minor; /* 0: not stated */
+    uint32_t currency;
     bool customer;
     struct tl_bank_key entry; /* instead of the rest, for a return */
 };
@@ -22,15 +26,17 @@ struct assigning {
     const struct tl_bank_assign_request *request;
     struct target *target;
     size_t debts; /* of all targets */
+    struct tl_terms terms;
+    struct tl_bank_line worth; /* the entry's line, in the currency of the terms */
+    bool all_known;            /* the targets only repeat the named payments */
 };
 
 /* ---- targets ---- */
 
 static void target_find(struct assigning *a, const struct tl_bank_target *typed, struct target *out)
 {
-    const struct tl_currency *currency = tl_currency_numbered(a->d.key.currency);
     const struct tl_target target = {.name = typed->name,
-                                     .currency = currency != NULL ? currency->code : NULL};
+                                     .currency = tl_terms_currency(&a->d, a->request, typed)};
     struct tl_action_session act;
 
     if (tl_deciding_find(&a->d, typed->name, &out->entry) == 1)
@@ -41,6 +47,7 @@ static void target_find(struct assigning *a, const struct tl_bank_target *typed,
     tl_act_find(&act, TL_TARGET_EITHER);
     out->minor =
         tl_act_amount(&act, &(struct tl_amount){typed->amount, typed->amount_minor}, false);
+    out->currency = act.currency;
     out->customer = act.whole;
     out->id = tl_pool_new(&a->d.b.all.debts.pool, act.debts, sizeof *out->id);
     for (size_t i = 0; i < act.debts; i++)
@@ -48,20 +55,28 @@ static void target_find(struct assigning *a, const struct tl_bank_target *typed,
             out->id[out->count++] = act.debt[i].c.id;
     a->debts += out->count;
     a->d.status = tl_act_free(&act);
+    if (a->d.status != TL_OK && a->request->currency == NULL && a->d.why->field != NULL &&
+        strcmp(a->d.why->field, "currency") == 0)
+        a->d.why->field = "rate";
 }
 
 static void request_check(struct assigning *a)
 {
     const struct tl_bank_assign_request *r = a->request;
 
-    if ((r->candidate == 0) == (r->target_count == 0))
+    if ((r->candidate == 0) == (r->target_count == 0 && r->same_as == NULL))
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets",
                          "name either a candidate, or invoices or a customer");
+    if (r->again && r->target_count == 0)
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets", "another payment needs its invoices");
     if (r->candidate != 0 && r->rest_aside)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets", "a candidate leaves no rest");
     if (r->candidate != 0 && r->listed != TL_PAY_LISTED_UNKNOWN)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets",
                          "a candidate says by itself whether a list has shown it");
+    if (r->candidate != 0 && tl_terms_given(r))
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets",
+                         "a fee or a rate needs the invoices, and no candidate");
     if (r->once && r->payer != NULL)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "a payer is either remembered or not");
 }
@@ -135,12 +150,11 @@ static void give(struct tl_choice *choice, const struct tl_fit *fit, bool custom
 
 static void check_rest(struct assigning *a, int64_t left)
 {
-    const struct tl_bank_line *line = &a->d.item->line;
     char money[TL_MONEY_TEXT];
 
-    (void)tl_money_text(money, left < 0 ? -left : left, line->currency, TL_MONEY_FULL);
+    (void)tl_money_text(money, left < 0 ? -left : left, a->terms.currency, TL_MONEY_FULL);
     if (left < 0)
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "the amounts are %s more than the entry",
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, "fee", "the amounts are %s more than the entry",
                          money);
     else if (left > 0 && !a->request->rest_aside)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, "rest_aside", "%s of the entry is left over", money);
@@ -148,11 +162,53 @@ static void check_rest(struct assigning *a, int64_t left)
         tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL, "nothing is left to set aside");
 }
 
-static struct tl_choice divide(struct assigning *a)
+static void terms_find(struct assigning *a, const struct tl_choice *known)
+{
+    const bool targets = a->request->target_count > 0;
+    const uint32_t currency = targets            ? a->target[0].currency
+                              : known->count > 0 ? known->currency
+                                                 : a->d.key.currency;
+    int64_t stated = 0;
+    bool all_stated = true;
+
+    for (size_t i = 0; i < a->request->target_count; i++) {
+        if (a->target[i].entry.id[0] != '\0')
+            tl_deciding_fail(&a->d, TL_ERR_NOT_FOUND, "targets", "that is none of your debts");
+        if (a->target[i].currency != a->target[0].currency)
+            tl_deciding_fail(&a->d, TL_ERR_USAGE, "targets",
+                             "the debts are in different currencies");
+        all_stated = all_stated && a->target[i].minor > 0;
+        stated += a->target[i].minor;
+    }
+    if (known->count > 0 && known->currency != currency)
+        tl_deciding_fail(&a->d, TL_ERR_USAGE, NULL,
+                         "the named payments and the debts are in different currencies");
+    if (!targets)
+        stated = tl_choice_sum(known);
+    if (a->d.status == TL_OK)
+        a->terms = tl_terms_of(&a->d, a->request, currency, all_stated ? stated : 0);
+    if (a->d.status != TL_OK || currency == a->worth.currency)
+        return;
+    a->worth.currency = currency;
+    a->worth.fee_minor = a->terms.fee_minor;
+    a->worth.amount_minor = a->terms.gross_minor - a->terms.fee_minor;
+}
+
+/* A currency also keeps a fee of 0 from being taken for the line's. */
+static void terms_apply(const struct assigning *a, struct tl_choice *choice)
+{
+    const struct tl_bank_line *line = &a->d.item->line;
+
+    choice->fee_minor = a->terms.fee_minor;
+    if (a->terms.currency != line->currency || (a->terms.fee_minor == 0 && line->fee_minor != 0))
+        choice->currency = a->terms.currency;
+}
+
+static struct tl_choice divide(struct assigning *a, int64_t known_minor)
 {
     const struct tl_bank_assign_request *r = a->request;
     struct tl_choice choice = tl_choice_new(&a->d.b.all, a->debts, "a person's choice", true);
-    int64_t left = a->d.item->line.amount_minor;
+    int64_t left = a->terms.gross_minor - known_minor;
     size_t last = r->target_count; /* without an amount: it takes the rest */
 
     for (size_t i = 0; i < r->target_count; i++) {
@@ -178,6 +234,7 @@ static struct tl_choice divide(struct assigning *a)
             give(&choice, &fit, a->target[i].customer);
     }
     check_rest(a, left);
+    terms_apply(a, &choice);
     if (r->rest_aside)
         choice.reason = "a person's choice; the rest is set aside";
     return choice;
@@ -234,25 +291,6 @@ static void remember(struct assigning *a)
 
 /* ---- candidates ---- */
 
-static bool has_share(const struct tl_choice *choice, const struct tl_share *share)
-{
-    for (size_t i = 0; i < choice->count; i++)
-        if (choice->share[i].debt == share->debt &&
-            strcmp(choice->share[i].payment, share->payment) == 0)
-            return true;
-    return false;
-}
-
-static struct tl_item *foreign_of(const struct tl_items *all, const struct tl_choice *choice)
-{
-    for (size_t i = 0; i < all->foreigns && choice->count > 0; i++)
-        if (all->foreign[i]->state == TL_ITEM_FOREIGN &&
-            has_share(&all->foreign[i]->chosen, &choice->share[0]) &&
-            tl_choice_sum(&all->foreign[i]->chosen) == tl_choice_sum(choice))
-            return all->foreign[i];
-    return NULL;
-}
-
 static const struct tl_choice *candidate_of(struct assigning *a)
 {
     const struct tl_item *item = a->d.item;
@@ -278,17 +316,6 @@ static const struct tl_choice *candidate_of(struct assigning *a)
 
 /* ---- lists ---- */
 
-static void ask_about_list(struct assigning *a, int32_t list_on)
-{
-    char day[11];
-
-    tl_date_text(day, list_on);
-    tl_deciding_fail(&a->d, TL_ERR_CONFLICT, "listed",
-                     "the list of %s lowered this customer's balance without explanation; was "
-                     "that this payment?",
-                     day);
-}
-
 /* A candidate is the answer if the inbox has offered both. */
 static void heed_lists(struct assigning *a, struct tl_choice *choice)
 {
@@ -303,6 +330,8 @@ static void heed_lists(struct assigning *a, struct tl_choice *choice)
     } else if (answer == TL_PAY_LISTED_YES ||
                (found == TL_LISTED_EITHER && answer != TL_PAY_LISTED_NO)) {
         listed.reason = choice->reason;
+        listed.fee_minor = choice->fee_minor;
+        listed.currency = choice->currency;
         *choice = listed;
     } else if (found == TL_LISTED_NOWHERE) {
         return;
@@ -310,7 +339,7 @@ static void heed_lists(struct assigning *a, struct tl_choice *choice)
                (a->request->candidate != 0 && tl_listed_offered(item) != NULL)) {
         choice->reason = tl_item_not_listed;
     } else {
-        ask_about_list(a, listed.listed_on);
+        tl_deciding_ask_about_list(&a->d, listed.listed_on);
     }
 }
 
@@ -347,150 +376,105 @@ static void warn_of_lists(const struct assigning *a, const struct tl_choice *cho
 
 /* ---- assigning a credit ---- */
 
+static bool names_invoices(const struct assigning *a)
+{
+    for (size_t i = 0; i < a->request->target_count; i++)
+        if (a->target[i].customer)
+            return false;
+    return true;
+}
+
+static bool has_share_of(const struct target *target, const struct tl_choice *known)
+{
+    for (size_t i = 0; i < target->count; i++)
+        for (size_t k = 0; k < known->count; k++)
+            if (memcmp(target->id[i].b, known->share[k].id.b, TL_ID_BYTES) == 0)
+                return true;
+    return false;
+}
+
+/* A converted entry never equals its payments, and what a rate leaves over is no new money. */
+static bool is_all_known(const struct assigning *a, const struct tl_choice *known)
+{
+    if (known->count == 0 || a->worth.currency == a->d.key.currency)
+        return false;
+    for (size_t i = 0; i < a->request->target_count; i++)
+        if (!has_share_of(&a->target[i], known))
+            return false;
+    return a->request->target_count == 0 ||
+           tl_rates_may_differ(tl_choice_sum(known), a->terms.gross_minor);
+}
+
+/* What the targets take and the ledger lacks.  An entry that was undone has lost its link. */
+static struct tl_choice new_money(struct assigning *a, struct tl_choice *known)
+{
+    struct tl_choice choice = tl_choice_new(&a->d.b.all, 0, "a person's choice", true);
+
+    if (a->request->target_count == 0 && !tl_terms_given(a->request) &&
+        known->currency == a->d.key.currency)
+        return choice;
+    terms_find(a, known);
+    a->all_known = is_all_known(a, known);
+    if (a->all_known) {
+        terms_apply(a, &choice);
+        return choice;
+    }
+    if (a->d.status == TL_OK)
+        choice = divide(a, tl_choice_sum(known));
+    if (a->d.status == TL_OK && !a->request->again && !a->d.item->manual)
+        tl_seen_sort_out(&a->d, &a->worth, &choice, known, names_invoices(a));
+    return choice;
+}
+
 static void assign_credit(struct assigning *a)
 {
     struct tl_items *all = &a->d.b.all;
     const struct tl_choice *candidate = a->request->candidate != 0 ? candidate_of(a) : NULL;
+    struct tl_choice known;
     struct tl_choice choice;
 
-    if (candidate != NULL && strcmp(candidate->reason, tl_item_is_earlier) == 0) {
-        struct tl_item *foreign = foreign_of(all, candidate);
-
-        if (foreign == NULL)
+    a->worth = a->d.item->line;
+    tl_bank_session_load_seen(&a->d.b);
+    a->d.item->names_invoice = names_invoices(a);
+    if (candidate != NULL && tl_seen_is_known(candidate)) {
+        if (!tl_seen_take(all, a->d.item, *candidate))
             tl_deciding_fail(&a->d, TL_ERR_CONFLICT, "inbox", "another entry has that payment");
-        else
-            tl_recorded_claim(a->d.item, foreign);
         return;
     }
-    choice = candidate != NULL ? *candidate : divide(a);
-    if (a->d.status != TL_OK)
-        return;
+    known = tl_seen_named(&a->d, a->request->same_as);
+    choice = candidate != NULL ? *candidate : new_money(a, &known);
     choice.reason = candidate != NULL ? "a person's choice" : choice.reason;
-    heed_lists(a, &choice);
+    if (a->d.status == TL_OK && choice.count > 0)
+        heed_lists(a, &choice);
     if (a->d.status != TL_OK)
         return;
     warn_of_lists(a, &choice);
+    if (known.count > 0) {
+        struct tl_bank_assign_request request = *a->request;
+
+        request.target_count = a->all_known ? 0 : request.target_count;
+        tl_seen_assign(&a->d, &a->worth, known, choice, &request);
+        return;
+    }
     tl_item_post(all, a->d.item, choice);
     remember(a);
 }
 
 /* ---- returns ---- */
 
-static bool is_standing(const struct tl_item *credit)
-{
-    return credit->line.amount_minor > 0 && !credit->reversed && credit->chosen.other[0] == '\0' &&
-           credit->state != TL_ITEM_OUT && credit->state != TL_ITEM_UNDOING;
-}
-
-static bool is_on(const struct tl_item *credit, const struct target *target)
-{
-    for (size_t i = 0; i < credit->chosen.count; i++)
-        for (size_t k = 0; k < target->count; k++)
-            if (memcmp(credit->chosen.share[i].id.b, target->id[k].b, TL_ID_BYTES) == 0)
-                return true;
-    return false;
-}
-
-/* The one payment on the target that has the return's amount, or else its only one. */
-static struct tl_item *payment_on(struct assigning *a, const struct target *target)
-{
-    const struct tl_items *all = &a->d.b.all;
-    const struct tl_bank_line *line = &a->d.item->line;
-    struct tl_item *found[2] = {NULL, NULL};
-    size_t count[2] = {0, 0};
-
-    for (size_t i = 0; i < all->credits; i++) {
-        struct tl_item *credit = all->credit[i];
-        const bool equal = credit->line.amount_minor == -line->amount_minor;
-
-        if (is_standing(credit) && credit->line.booked_on <= line->booked_on &&
-            is_on(credit, target)) {
-            found[equal] = credit;
-            count[equal]++;
-        }
-    }
-    if (count[1] == 1 || (count[1] == 0 && count[0] == 1))
-        return found[count[1]];
-    tl_deciding_fail(&a->d, TL_ERR_USAGE, "return", "'%s' has %s that this return could take back",
-                     a->request->targets[0].name,
-                     count[0] + count[1] == 0 ? "no payment" : "several payments");
-    return NULL;
-}
-
-static struct tl_item *payment_meant(struct assigning *a)
+static void assign_return(struct assigning *a)
 {
     const struct tl_bank_assign_request *r = a->request;
     const struct tl_choice *candidate = r->candidate != 0 ? candidate_of(a) : NULL;
+    struct tl_bank_debtor *named =
+        tl_pool_new(&a->d.b.all.debts.pool, r->target_count, sizeof *named);
+    const bool given = r->fee.text != NULL || r->fee.minor != 0;
+    const int64_t fee = given ? tl_terms_fee(&a->d, &r->fee) : 0;
 
-    if (r->target_count > 1 || r->rest_aside || r->payer != NULL || r->once ||
-        (r->target_count == 1 && (r->targets[0].amount != NULL || r->targets[0].amount_minor != 0)))
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, "return", "a return takes back one whole payment");
-    if (a->d.status != TL_OK)
-        return NULL;
-    if (candidate != NULL)
-        return candidate->other[0] != '\0' ? tl_bank_session_item(&a->d.b, candidate->other)
-                                           : foreign_of(&a->d.b.all, candidate);
-    return a->target[0].entry.id[0] != '\0' ? tl_bank_session_item(&a->d.b, a->target[0].entry.id)
-                                            : payment_on(a, &a->target[0]);
-}
-
-/* A payment that a list has shown must be on the ledger for its return to raise the balance. */
-static void post_if_listed(struct assigning *a, struct tl_item *credit)
-{
-    const struct tl_bank_assign_request *r = a->request;
-    const struct tl_choice *offered = tl_listed_offered(credit);
-    const bool chosen = r->candidate != 0 && a->d.item->candidate[r->candidate - 1u].listed_on != 0;
-    const struct tl_bank_debts *d = &a->d.b.all.debts;
-
-    if (offered == NULL) {
-        if (r->listed == TL_PAY_LISTED_YES)
-            tl_deciding_fail(&a->d, TL_ERR_CONFLICT, NULL,
-                             "its payment waits too; assign entry %.*s first", TL_ITEM_SHOWN,
-                             credit->id);
-        else if (r->listed == TL_PAY_LISTED_UNKNOWN && d->last_list_on != TL_DATE_NONE &&
-                 credit->line.booked_on <= d->last_list_on &&
-                 !tl_bank_lists_cover(d, a->d.item->line.booked_on))
-            tl_warn(tl_workspace_listener(a->d.b.ws), NULL,
-                    "its payment was never posted; if a list has shown it, the balance is too low "
-                    "until a list shows the return");
-    } else if (chosen || r->listed == TL_PAY_LISTED_YES) {
-        struct tl_choice choice = *offered;
-
-        choice.reason = "a person's choice";
-        credit->decided_by = tl_bank_session_who(&a->d.b);
-        tl_item_post(&a->d.b.all, credit, choice);
-    } else if (r->candidate == 0 && r->listed == TL_PAY_LISTED_UNKNOWN) {
-        ask_about_list(a, offered->listed_on);
-    }
-}
-
-static void assign_return(struct assigning *a)
-{
-    const struct tl_bank_line *line = &a->d.item->line;
-    struct tl_item *credit = payment_meant(a);
-    char money[TL_MONEY_TEXT];
-
-    if (credit == NULL || credit->line.amount_minor <= 0 ||
-        credit->line.booked_on > line->booked_on || credit->line.currency != line->currency ||
-        credit->state == TL_ITEM_UNDOING) {
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, "return",
-                         "that is no payment in the %d days before the return", TL_RETURN_DAYS);
-        return;
-    }
-    (void)tl_money_text(money, credit->line.amount_minor, line->currency, TL_MONEY_FULL);
-    /* It may be more, by the bank's fee. */
-    if (credit->line.amount_minor > -line->amount_minor)
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, "partial",
-                         "the payment of %s is more than the return", money);
-    else if (credit->chosen.count > 0 && credit->chosen.share[0].payment[0] == '\0')
-        tl_deciding_fail(&a->d, TL_ERR_REFUSED, NULL,
-                         "the payment has no reference by which to reverse it");
-    else if (credit->state == TL_ITEM_WAITING)
-        post_if_listed(a, credit);
-    else if (a->request->listed != TL_PAY_LISTED_UNKNOWN)
-        tl_deciding_fail(&a->d, TL_ERR_USAGE, "return", "a return takes back one whole payment");
-    if (a->d.status == TL_OK)
-        tl_return_take(&a->d.b.all, a->d.item, credit, "a person's choice");
+    for (size_t i = 0; i < r->target_count; i++)
+        named[i] = (struct tl_bank_debtor){r->targets[i].name, a->target[i].entry.id,
+                                           a->target[i].id, a->target[i].count, a->target[i].minor};
+    tl_deciding_take_back(&a->d, r, candidate, named, fee);
 }
 
 enum tl_status tl_bank_assign(struct tl_workspace *ws, const struct tl_bank_assign_request *request,
@@ -505,6 +489,9 @@ enum tl_status tl_bank_assign(struct tl_workspace *ws, const struct tl_bank_assi
     for (size_t i = 0; i < request->target_count && a.d.status == TL_OK; i++)
         target_find(&a, &request->targets[i], &a.target[i]);
     tl_deciding_begin(&a.d, true);
+    if (a.d.status == TL_OK && a.d.item->line.amount_minor < 0 &&
+        (request->same_as != NULL || request->again))
+        tl_deciding_fail(&a.d, TL_ERR_USAGE, "return", "money that went out holds no payments");
     if (a.d.status == TL_OK && a.d.item->line.amount_minor == 0)
         tl_deciding_fail(&a.d, TL_ERR_USAGE, "aside", "the entry has no money");
     if (a.d.status == TL_OK && a.d.item->line.booked_on > a.d.b.all.today)

@@ -1,6 +1,8 @@
 /* The steps that every operation on the register takes. */
 #include "bank_session.h"
 
+#include "actions/move_payment.h"
+#include "autopay/started_payments.h"
 #include "base/today.h"
 #include "client/names.h"
 #include "records/register.h"
@@ -79,6 +81,21 @@ enum tl_status tl_bank_session_begin(struct tl_bank_session *b, int32_t from_on,
     return tl_bank_session_status(b, why);
 }
 
+static void move_payments(const struct tl_bank_session *b)
+{
+    for (size_t i = 0; i < b->all.count; i++) {
+        const struct tl_item *item = b->all.item[i];
+
+        if (item->invoices > 0 && item->state == TL_ITEM_RECORDED && item->chosen.count > 0)
+            tl_move_payment(b->ws, &item->chosen.share[0].id, item->chosen.share[0].payment,
+                            item->invoice, item->invoices);
+        for (size_t k = 0;
+             item->state == TL_ITEM_POSTED && item->names_invoice && k < item->chosen.count; k++)
+            if (tl_item_owns(item, &item->chosen.share[k]))
+                tl_move_payment_aside(b->ws, &item->chosen.share[k].id);
+    }
+}
+
 enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *why)
 {
     enum tl_status status = tl_bank_session_status(b, why);
@@ -102,6 +119,10 @@ enum tl_status tl_bank_session_finish(struct tl_bank_session *b, struct tl_why *
     if (status == TL_OK)
         status = tl_why_wrap(why, tl_bank_session_post(b, why),
                              "the register has the entries, and the next run posts the rest");
+    if (status == TL_OK)
+        move_payments(b);
+    if (status == TL_OK)
+        tl_started_payments_try(b->ws, TL_ON_WAY_RECEIPT);
     if (status == TL_OK && reopens)
         tl_customer_holds_extend(b->ws);
     return status;

@@ -34,10 +34,11 @@ struct tl_bank_session {
 struct tl_bank_input {
     const char *path;
     struct tl_bank_file file;
-    const char *held;     /* why it does not post; or NULL */
-    bool new_account;     /* is the reason */
-    bool accepted;        /* it posts all the same */
-    int64_t *known_minor; /* of each of the file's totals: credits that the register had */
+    const char *held;      /* why it does not post; or NULL */
+    bool new_account;      /* is the reason */
+    bool accepted;         /* it posts all the same */
+    int64_t *known_minor;  /* of each of the file's totals: credits that the register had */
+    struct tl_item **item; /* of each line, and then of each failed row; or NULL */
 };
 
 /* ---- banking.c ---- */
@@ -81,7 +82,15 @@ void tl_bank_session_load_items(struct tl_bank_session *b, int32_t from_on, int3
 void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
                                 const struct tl_cell *cells, size_t count);
 void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_item *item);
+/* sighted.c; tl_bank_session_write_item calls it. */
+void tl_bank_session_write_sightings(struct tl_bank_session *b, const struct tl_item *item);
 void tl_bank_session_write_pauses(struct tl_bank_session *b);
+
+/* The register's format for the entries of a payment processor's export. */
+#define TL_BANK_PROCESSOR "processor"
+
+/* standings.c: the reason of a reversal that is a refund to the books. */
+extern const char tl_item_was_refunded[];
 
 /* ---- identity.c, admit.c, periods.c ---- */
 
@@ -102,6 +111,9 @@ bool tl_bank_session_was_accepted(struct tl_bank_session *b, const struct tl_ban
 bool tl_bank_account_same(const char *a, const char *b);
 /* An account of the file that is new to a register that has others; or NULL. */
 const char *tl_bank_session_new_account(struct tl_bank_session *b, const struct tl_bank_file *file);
+/* "ending in 1234" for a number, and a name in quotes.  It gives `out`. */
+#define TL_ACCOUNT_WORDS 96u
+const char *tl_bank_account_words(char out[TL_ACCOUNT_WORDS], struct tl_bytes account);
 void tl_bank_session_keep_periods(struct tl_bank_session *b, const struct tl_bank_input *input);
 void tl_bank_session_warn_of_gaps(struct tl_bank_session *b);
 
@@ -109,6 +121,8 @@ void tl_bank_session_warn_of_gaps(struct tl_bank_session *b);
 
 /* Ties the items to the ledger's payments, adds the foreign ones, and indexes all. */
 void tl_bank_session_join(struct tl_bank_session *b);
+/* seen_load.c: after the join, and after the debits have had their lines. */
+void tl_bank_session_load_seen(struct tl_bank_session *b);
 void tl_bank_session_order_ids(struct tl_bank_session *b);
 /* Among the items that were there when the ids were ordered; or NULL. */
 struct tl_item *tl_bank_session_item(const struct tl_bank_session *b, const char *id);
@@ -131,6 +145,13 @@ TL_MUST_USE enum tl_status tl_bank_session_follow_returns(struct tl_bank_session
                                                           struct tl_why *why);
 TL_MUST_USE enum tl_status tl_bank_session_settle_debits(struct tl_bank_session *b,
                                                          struct tl_why *why);
+
+/* ---- went_out.c ---- */
+
+/* After tl_bank_session_join and the debits' answers: the ledger's reversals and refunds. */
+void tl_bank_session_load_returns(struct tl_bank_session *b);
+/* After matching, it adds the earlier spending that equals a receipt now, and keeps the new. */
+void tl_bank_session_recall_spending(struct tl_bank_session *b);
 
 /* ---- rows.c ---- */
 

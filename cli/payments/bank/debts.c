@@ -9,9 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
-/* The most debts of one customer that are searched for a decrease's source, and for its sum. */
+/* The most debts of one customer that are searched for a decrease's source. */
 #define SOURCES_MOST 1000u
-#define SUMMED_MOST  64u
 
 struct tl_bank_debt *tl_bank_debt_add(struct tl_bank_debts *d, const struct tl_id *id)
 {
@@ -45,6 +44,7 @@ uint32_t tl_bank_debt_find(const struct tl_bank_debts *d, const struct tl_id *id
 
 void tl_bank_debts_free(struct tl_bank_debts *d)
 {
+    tl_mem_free(d->credit);
     tl_mem_free(d->debt);
     tl_mem_free(d->index.key);
     tl_pool_free(&d->pool);
@@ -59,9 +59,9 @@ bool tl_bank_debt_is_live(const struct tl_bank_debt *debt)
 
 int64_t tl_bank_debt_fall_at(const struct tl_bank_debt *debt, size_t place, int32_t on)
 {
-    const int64_t days = (int64_t)debt->fall[place].on - on;
+    const int32_t list_on = debt->fall[place].on;
 
-    return days >= 0 && days <= TL_FALL_DAYS ? debt->fall[place].minor : 0;
+    return list_on >= on && tl_list_may_show(list_on, on, false) ? debt->fall[place].minor : 0;
 }
 
 int64_t tl_bank_debt_fall(const struct tl_bank_debt *debt, int32_t on)
@@ -95,6 +95,35 @@ static int64_t take(int64_t *from, int64_t most)
     return part;
 }
 
+/* A returned payment opens a paid debt, and the same file may pay it again. */
+static void revive(struct tl_bank_debts *d, uint32_t place)
+{
+    struct tl_bank_party *party = &d->party[d->debt[place].party];
+    uint32_t *span = &d->by_party[party->first];
+    uint32_t at = party->live;
+
+    while (at < party->count && span[at] != place)
+        at++;
+    if (at == party->count)
+        return;
+    for (; at > party->live || (at > 0 && d->debt[span[at - 1u]].due_on > d->debt[place].due_on);
+         at--)
+        span[at] = span[at - 1u];
+    span[at] = place;
+    party->live++;
+}
+
+static void note_credit(struct tl_bank_debts *d, uint32_t place)
+{
+    struct tl_bank_debt *debt = &d->debt[place];
+
+    if (debt->has_had_credit || (debt->credit_minor <= 0 && debt->taken.minor == 0))
+        return;
+    debt->has_had_credit = true;
+    d->credit = tl_mem_grow(d->credit, &d->credit_cap, d->credits + 1u, sizeof *d->credit);
+    d->credit[d->credits++] = place;
+}
+
 void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, int32_t on)
 {
     struct tl_bank_debt *debt = &d->debt[place];
@@ -111,8 +140,15 @@ void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, in
             minor -= take(&debt->fall[i].minor, minor);
     if (minor > 0 || on <= d->last_list_on)
         (void)take(&debt->back_minor, minor);
-    (void)take(&debt->open_minor, minor);
+    if (minor > debt->open_minor)
+        debt->credit_minor -= take(&debt->lost_minor, minor - debt->open_minor);
+    if (minor < 0) {
+        (void)take(&debt->credit_minor, -minor);
+        revive(d, place);
+    }
+    debt->credit_minor += minor - take(&debt->open_minor, minor);
     (void)take(&debt->past_due_minor, minor);
+    note_credit(d, place);
 }
 
 static int by_amount(const void *left, const void *right)
@@ -145,55 +181,14 @@ static void index_amounts(struct tl_bank_debts *d)
     tl_sort(d->amount, d->amounts, sizeof *d->amount, by_amount);
 }
 
-/* 0 unless the debt is the first of several that fell together. */
-static int64_t sum_from(const struct tl_bank_debts *d, const struct tl_bank_debt *debt)
-{
-    const size_t live = d->party[debt->party].live;
-    int64_t sum = 0;
-
-    for (size_t i = 0; i < live && live <= SUMMED_MOST && sum <= TL_AMOUNT_MAX; i++) {
-        const struct tl_bank_debt *other = tl_bank_party_debt(d, debt->party, i);
-
-        if (!tl_bank_debts_fell_together(debt, other))
-            continue;
-        if (sum == 0 && other != debt)
-            return 0;
-        sum += other->fall[0].minor;
-    }
-    return sum > debt->fall[0].minor ? sum : 0;
-}
-
-static void index_sums(struct tl_bank_debts *d)
-{
-    d->sum = tl_pool_new(&d->pool, d->count / 2u + 1u, sizeof *d->sum);
-    for (uint32_t i = 0; i < d->count; i++) {
-        const int64_t sum = d->debt[i].fall[0].minor > 0 ? sum_from(d, &d->debt[i]) : 0;
-
-        if (sum > 0)
-            d->sum[d->sums++] = (struct tl_bank_amount){sum, d->debt[i].currency, i};
-    }
-    tl_sort(d->sum, d->sums, sizeof *d->sum, by_amount);
-}
-
-static struct tl_places places_of(const struct tl_bank_amount *array, size_t count,
-                                  uint32_t currency, int64_t minor)
-{
-    const struct tl_bank_amount ends[] = {{minor, currency, 0}, {minor, currency, TL_NO_DEBT}};
-
-    return (struct tl_places){tl_first_from(&ends[0], array, count, sizeof ends[0], by_amount),
-                              tl_first_from(&ends[1], array, count, sizeof ends[0], by_amount)};
-}
-
 struct tl_places tl_bank_debts_of_amount(const struct tl_bank_debts *d, uint32_t currency,
                                          int64_t minor)
 {
-    return places_of(d->amount, d->amounts, currency, minor);
-}
+    const struct tl_bank_amount ends[] = {{minor, currency, 0}, {minor, currency, TL_NO_DEBT}};
 
-struct tl_places tl_bank_debts_of_sum(const struct tl_bank_debts *d, uint32_t currency,
-                                      int64_t minor)
-{
-    return places_of(d->sum, d->sums, currency, minor);
+    return (struct tl_places){
+        tl_first_from(&ends[0], d->amount, d->amounts, sizeof ends[0], by_amount),
+        tl_first_from(&ends[1], d->amount, d->amounts, sizeof ends[0], by_amount)};
 }
 
 /* ---- parties ---- */
@@ -359,9 +354,9 @@ void tl_bank_debts_index(struct tl_bank_debts *d)
         number_keys(d, &t, i);
         (void)name_keys(d, &t, TL_KEY_NAME, debt->customer, i);
         debt->called = name_keys(d, &t, TL_KEY_NAME, debt->name, i);
+        note_credit(d, i);
     }
     group(d);
     keys_finish(d);
     index_amounts(d);
-    index_sums(d);
 }

@@ -7,16 +7,15 @@
 
 #include "index.h"
 
+#include "workspace/same_payment.h"
+#include "workspace/taken_credit.h"
+
 #include "tl/entry.h"
 
 #define TL_NO_DEBT UINT32_MAX
 #define TL_FALLS   8u /* as many as a case keeps rows */
 /* A shorter name is in too many texts by chance. */
 #define TL_NAME_MIN 4u
-/* How long after a payment a list's decrease is still taken for it. */
-#define TL_FALL_DAYS 45
-/* How long before the bank's booking day the accounting system may have a payment. */
-#define TL_LEAD_DAYS 14
 
 struct tl_bank_debt {
     struct tl_id id;
@@ -34,8 +33,10 @@ struct tl_bank_debt {
     int64_t vault_leaf;
     int64_t open_minor;     /* what pays it off; 0 if it has ended */
     int64_t past_due_minor; /* or 0 */
+    int64_t lost_minor;     /* written off, so that only money which names it pays it */
     int64_t own_minor;      /* fees and interest that the creditor's lists lack */
     int64_t part_minor;     /* the next installment; or 0 */
+    int64_t credit_minor;   /* what was paid or credited beyond the debt */
     int64_t back_minor; /* returned payments that no list shows: they may have been paid again */
     /* What the last lists took off without explanation: a payment may have come first. */
     struct {
@@ -50,8 +51,10 @@ struct tl_bank_debt {
         int32_t since_on; /* of the decrease that it may be, which no payment explains; or 0 */
         int64_t minor;
     } used;
-    bool is_credit; /* a credit memo or an unapplied payment, and no invoice */
-    bool rose;      /* lists have taken back all of its decreases */
+    struct tl_taken_credit taken;
+    bool has_had_credit; /* and so is among the `credits` */
+    bool is_credit;      /* a credit memo or an unapplied payment, and no invoice */
+    bool rose;           /* lists have taken back all of its decreases */
     bool taken_over;
     bool listed;
     bool in_plan;
@@ -91,9 +94,9 @@ struct tl_bank_debts {
     struct tl_bank_party *party;
     struct tl_bank_amount *amount;
     size_t amounts;
-    /* What one list took off several debts of a customer, by the first of them. */
-    struct tl_bank_amount *sum;
-    size_t sums;
+    uint32_t *credit; /* the debts that money out may refund */
+    size_t credits;
+    size_t credit_cap;
     struct tl_index index;
     struct tl_pool pool;
     /* Of the member's lists of open items; none without lists. */
@@ -121,15 +124,6 @@ void tl_bank_debt_pay(struct tl_bank_debts *d, uint32_t place, int64_t minor, in
 /* The debts that had this amount open, or as a decrease, when they were indexed. */
 struct tl_places tl_bank_debts_of_amount(const struct tl_bank_debts *d, uint32_t currency,
                                          int64_t minor);
-/* The same in `sum`. */
-struct tl_places tl_bank_debts_of_sum(const struct tl_bank_debts *d, uint32_t currency,
-                                      int64_t minor);
-/* The last decreases of both came with one list. */
-static inline bool tl_bank_debts_fell_together(const struct tl_bank_debt *a,
-                                               const struct tl_bank_debt *b)
-{
-    return a->currency == b->currency && a->fall[0].on == b->fall[0].on && b->fall[0].minor > 0;
-}
 /* The customer's debt from which a list moved as much as it took off `debt` at `place`; or NULL. */
 const struct tl_bank_debt *tl_bank_fall_source(const struct tl_bank_debts *d,
                                                const struct tl_bank_debt *debt, size_t place);

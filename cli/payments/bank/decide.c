@@ -1,6 +1,7 @@
 /* Finds the entry that a person means, sets it aside or undoes it, and keeps standing rules. */
 #include "decide.h"
 
+#include "money_out.h"
 #include "tokens.h"
 
 #include "base/tell.h"
@@ -30,6 +31,17 @@ void tl_deciding_fail(struct tl_deciding *d, enum tl_status status, const char *
     va_end(args);
     d->why->field = field;
     d->status = status;
+}
+
+void tl_deciding_ask_about_list(struct tl_deciding *d, int32_t list_on)
+{
+    char day[11];
+
+    tl_date_text(day, list_on);
+    tl_deciding_fail(d, TL_ERR_CONFLICT, "listed",
+                     "the list of %s lowered this customer's balance without explanation; was "
+                     "that this payment?",
+                     day);
 }
 
 struct finding {
@@ -94,6 +106,7 @@ void tl_deciding_begin(struct tl_deciding *d, bool waiting)
     if (d->status != TL_OK)
         return;
     tl_bank_session_join(&d->b);
+    tl_bank_session_load_returns(&d->b);
     d->item = tl_bank_session_item(&d->b, d->key.id);
     d->status = tl_bank_session_status(&d->b, d->why);
     if (d->item == NULL)
@@ -108,8 +121,12 @@ void tl_deciding_begin(struct tl_deciding *d, bool waiting)
 enum tl_status tl_deciding_end(struct tl_deciding *d, struct tl_sink *sink)
 {
     struct tl_bank_session *b = &d->b;
-    enum tl_status status = d->status == TL_OK ? tl_bank_session_finish(b, d->why) : d->status;
+    enum tl_status status = d->status;
 
+    if (status == TL_OK && d->item->line.amount_minor > 0)
+        tl_bank_session_recall_spending(b);
+    if (status == TL_OK)
+        status = tl_bank_session_finish(b, d->why);
     if (status == TL_OK && d->item->line.amount_minor < 0)
         status = tl_bank_session_settle_debits(b, d->why);
     if (status == TL_OK)
@@ -158,6 +175,20 @@ static void reopen(struct tl_item *item)
     tl_item_end(item, TL_ITEM_WAITING, "a person has undone it");
 }
 
+/* Several payments of one deposit may have come back.  Gives an entry that has one, or "". */
+static const char *return_of(const struct tl_items *all, const struct tl_item *credit,
+                             const struct tl_item *except)
+{
+    for (size_t i = 0; i < all->count; i++) {
+        const struct tl_item *item = all->item[i];
+
+        if (item != except && item->line.amount_minor < 0 && item->state == TL_ITEM_POSTED &&
+            tl_choices_overlap(&item->chosen, &credit->chosen))
+            return item->id;
+    }
+    return "";
+}
+
 static void undo_return(struct tl_deciding *d)
 {
     struct tl_item *item = d->item;
@@ -169,7 +200,7 @@ static void undo_return(struct tl_deciding *d)
         tl_deciding_fail(d, TL_ERR_REFUSED, "rules", "to undo a reversal needs rules 15");
     if (credit == NULL || strcmp(credit->chosen.other, item->id) != 0)
         return;
-    credit->chosen.other = "";
+    credit->chosen.other = return_of(&d->b.all, credit, item);
     credit->dirty = true;
     if (credit->state == TL_ITEM_ASIDE)
         reopen(credit);
@@ -180,6 +211,8 @@ static void undo(struct tl_deciding *d)
     struct tl_item *item = d->item;
     const bool posted = item->state == TL_ITEM_POSTED || item->state == TL_ITEM_POSTING;
     const struct tl_cell id = tl_cell_text(item->id);
+    const char *back = item->chosen.other[0] != '\0' || !posted ? item->chosen.other
+                                                                : return_of(&d->b.all, item, item);
 
     if (item->state == TL_ITEM_WAITING)
         tl_deciding_fail(d, TL_ERR_CONFLICT, NULL, "entry %.*s is in the inbox already",
@@ -189,9 +222,9 @@ static void undo(struct tl_deciding *d)
                          TL_ITEM_SHOWN, item->id);
     if (item->line.amount_minor < 0)
         undo_return(d);
-    else if (item->chosen.other[0] != '\0')
+    else if (back[0] != '\0')
         tl_deciding_fail(d, TL_ERR_CONFLICT, NULL, "entry %.*s has returned it; undo that first",
-                         TL_ITEM_SHOWN, item->chosen.other);
+                         TL_ITEM_SHOWN, back);
     if (d->status != TL_OK || item->state == TL_ITEM_UNDOING)
         return;
     tl_db_put(d->b.records->db, "DELETE FROM bank_payer WHERE entry = ?", &id, 1);

@@ -32,4 +32,20 @@ void tl_deciding_fail(struct tl_deciding *d, enum tl_status status, const char *
 /* Records the decision, reports it, tries the inbox again, and frees all. */
 enum tl_status tl_deciding_end(struct tl_deciding *d, struct tl_sink *sink);
 
+/* Fails with the question whether a list has shown the payment. */
+void tl_deciding_ask_about_list(struct tl_deciding *d, int32_t list_on);
+
+/* Whose payment a person names for a return: an entry's, or one on some debts. */
+struct tl_bank_debtor {
+    const char *name;
+    const char *entry; /* or "" */
+    const struct tl_id *id;
+    size_t count;
+    int64_t minor; /* 0: not stated */
+};
+/* assign_out.c: decides money out by a candidate, or else by the request's targets. */
+void tl_deciding_take_back(struct tl_deciding *d, const struct tl_bank_assign_request *request,
+                           const struct tl_choice *candidate, const struct tl_bank_debtor *targets,
+                           int64_t fee_minor);
+
 #endif

@@ -1,6 +1,8 @@
 /* Finds which of a customer's debts an amount pays. */
 #include "items.h"
 
+#include "workspace/payment_sums.h"
+
 /* The most debts in a set that is not simply the oldest ones, and the most sets that are tried.
  * Among more, some set has the amount by chance. */
 #define SET_MAX   4u
@@ -218,7 +220,8 @@ struct tl_choice tl_fit_spread(const struct tl_fit *fit, const struct tl_bank_de
 
     for (size_t i = 0; i < fit->count; i++)
         fallen += tl_bank_debt_fall(fit->debt[i], fit->on);
-    shown = fallen == fit->minor || tl_bank_lists_cover(&fit->all->debts, fit->on);
+    shown = fallen == fit->minor || tl_payment_is_fee(fallen, fit->minor) ||
+            tl_bank_lists_cover(&fit->all->debts, fit->on);
     if (first != NULL && !first->in_plan)
         give(&s, first, tl_fit_whole(first, fit->on));
     for (size_t i = 0; i < fit->count && shown; i++)

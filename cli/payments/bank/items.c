@@ -57,16 +57,9 @@ static int by_amount(const void *left, const void *right)
 
     if (a->currency != b->currency)
         return TL_ORDER(a->currency, b->currency);
-    if (a->amount_minor != b->amount_minor)
-        return TL_ORDER(a->amount_minor, b->amount_minor);
+    if (tl_bank_line_gross(a) != tl_bank_line_gross(b))
+        return TL_ORDER(tl_bank_line_gross(a), tl_bank_line_gross(b));
     return TL_ORDER(a->booked_on, b->booked_on);
-}
-
-/* A foreign payment has its party as its place. */
-static int by_party(const void *left, const void *right)
-{
-    return ITEM(left)->place != ITEM(right)->place ? TL_ORDER(ITEM(left)->place, ITEM(right)->place)
-                                                   : by_amount(left, right);
 }
 
 static void shares_find(const struct tl_items *all, const struct tl_choice *choice)
@@ -81,8 +74,7 @@ void tl_items_index(struct tl_items *all)
 
     tl_sort((void *)all->item, all->count, size, by_day);
     all->credit = (struct tl_item **)tl_pool_new(&all->debts.pool, all->count, size);
-    all->foreign = (struct tl_item **)tl_pool_new(&all->debts.pool, all->count, size);
-    all->credits = all->foreigns = 0;
+    all->credits = 0;
     for (size_t i = 0; i < all->count; i++) {
         struct tl_item *item = all->item[i];
 
@@ -91,41 +83,24 @@ void tl_items_index(struct tl_items *all)
             shares_find(all, &item->candidate[k]);
         if (item->line.amount_minor > 0)
             all->credit[all->credits++] = item;
-        if (item->state == TL_ITEM_FOREIGN)
-            all->foreign[all->foreigns++] = item;
     }
     tl_sort((void *)all->credit, all->credits, size, by_amount);
-    tl_sort((void *)all->foreign, all->foreigns, size, by_party);
-}
-
-static struct tl_places between(struct tl_item **array, size_t count, struct tl_item *key,
-                                int32_t to, int (*order)(const void *, const void *))
-{
-    const size_t size = sizeof(struct tl_item *);
-    struct tl_places span;
-
-    span.from = tl_first_from((const void *)&key, (const void *)array, count, size, order);
-    key->line.booked_on = to + 1;
-    span.to = tl_first_from((const void *)&key, (const void *)array, count, size, order);
-    return span;
 }
 
 struct tl_places tl_items_credits(const struct tl_items *all, const struct tl_bank_line *line,
                                   int64_t minor, int32_t from, int32_t to)
 {
-    struct tl_item key = {
+    struct tl_item edge = {
         .line = {.currency = line->currency, .amount_minor = minor, .booked_on = from}};
+    const struct tl_item *key = &edge;
+    const size_t size = sizeof(struct tl_item *);
+    const void *credits = (const void *)all->credit;
+    struct tl_places span;
 
-    return between(all->credit, all->credits, &key, to, by_amount);
-}
-
-struct tl_places tl_items_foreign(const struct tl_items *all, const struct tl_bank_line *line,
-                                  uint32_t party, int32_t days)
-{
-    struct tl_item key = {.line = *line, .place = party};
-
-    key.line.booked_on -= days;
-    return between(all->foreign, all->foreigns, &key, line->booked_on + days, by_party);
+    span.from = tl_first_from((const void *)&key, credits, all->credits, size, by_amount);
+    edge.line.booked_on = to + 1;
+    span.to = tl_first_from((const void *)&key, credits, all->credits, size, by_amount);
+    return span;
 }
 
 /* ---- choices ---- */
@@ -203,6 +178,14 @@ const char *tl_item_payment(struct tl_items *all, const struct tl_item *item)
     return tl_pool_text(&all->debts.pool, tl_bytes_str(name));
 }
 
+bool tl_item_owns(const struct tl_item *item, const struct tl_share *share)
+{
+    const size_t prefix = strlen(TL_ITEM_PREFIX);
+
+    return strncmp(share->payment, TL_ITEM_PREFIX, prefix) == 0 &&
+           strncmp(share->payment + prefix, item->id, TL_ITEM_ID) == 0;
+}
+
 int32_t tl_item_paid_on(const struct tl_item *item)
 {
     const int32_t listed_on = item->line.amount_minor > 0 ? item->chosen.listed_on : 0;
@@ -227,6 +210,8 @@ void tl_item_post(struct tl_items *all, struct tl_item *item, struct tl_choice c
 {
     const char *name = tl_item_payment(all, item);
 
+    if (choice.fee_minor == 0 && choice.currency == 0)
+        choice.fee_minor = item->line.fee_minor;
     item->chosen = choice;
     item->candidates = 0;
     for (size_t i = 0; i < choice.count; i++) {

@@ -42,6 +42,10 @@ struct tl_choice {
     const char *other;  /* the entry that it is the return or a repeat of; or "" */
     bool named;         /* the bank's text names the customer or the debt */
     int32_t listed_on;  /* it is the money that the list of this day has shown; or 0 */
+    /* Of a credit.  The shares are gross, and this much of them never arrived.  It is in the
+     * shares' currency.  tl_item_post fills in the fee that the line states. */
+    int64_t fee_minor;
+    uint32_t currency; /* of the shares, if a person has converted the credit; else 0 */
 };
 
 struct tl_item {
@@ -54,19 +58,23 @@ struct tl_item {
     struct tl_choice chosen; /* its reason also says why it waits or is set aside */
     struct tl_choice candidate[TL_CANDIDATES];
     size_t candidates;
-    uint32_t attempt;                  /* undos so far */
-    size_t denials;                    /* of its entries, by the contract */
-    bool manual;                       /* only a person may decide it */
-    const char *decided_by;            /* that person's key; or "" */
-    bool reversed;                     /* on the ledger, or about to be */
-    const struct tl_item *returned_by; /* the item that `chosen.other` names, if it is here */
-    bool stored;                       /* the register had it, in this state: */
+    uint32_t attempt;            /* undos so far */
+    size_t denials;              /* of its entries, by the contract */
+    bool manual;                 /* only a person may decide it */
+    const char *decided_by;      /* that person's key; or "" */
+    bool reversed;               /* on the ledger, or about to be */
+    struct tl_item *returned_by; /* the item that `chosen.other` names, if it is here */
+    bool stored;                 /* the register had it, in this state: */
     enum tl_item_state was;
-    bool seen;      /* a file of this run has it */
-    bool in_file;   /* the file at hand has it */
-    bool echoed;    /* it is a report's, and a statement of this run has it too */
-    bool dirty;     /* to be written */
-    bool own_debit; /* a foreign payment that one of the member's debits has made */
+    bool seen;          /* a file of this run has it */
+    bool in_file;       /* the file at hand has it */
+    bool echoed;        /* it is a report's, and a statement of this run has it too */
+    bool names_invoice; /* in this run, its debts were not chosen just by their age */
+    bool released;      /* it has lost the payments that it had to another entry */
+    /* In this run, it has named these for a payment that went to the oldest invoices. */
+    struct tl_id *invoice;
+    size_t invoices;
+    bool dirty; /* to be written */
 };
 
 struct tl_items {
@@ -79,10 +87,12 @@ struct tl_items {
     int32_t today;
     int32_t first_on; /* of the register */
     /* Made by tl_items_index. */
-    struct tl_item **credit; /* by currency, amount and day */
+    struct tl_item **credit; /* by currency, gross amount and day */
     size_t credits;
-    struct tl_item **foreign; /* by party, amount and day */
-    size_t foreigns;
+    struct tl_seen *seen; /* seen.h; NULL at first */
+    /* Of money_out.h; NULL at first. */
+    struct tl_inflows *inflows;
+    struct tl_refund *refunds;
 };
 
 /* ---- items.c ---- */
@@ -94,14 +104,14 @@ struct tl_item *tl_item_add(struct tl_items *all);
 void tl_items_free(struct tl_items *all);
 /* Finds each share's debt, and orders the items by day, money in first. */
 void tl_items_index(struct tl_items *all);
-/* The credits of an amount between two days. */
+/* The credits of a gross amount between two days. */
 struct tl_places tl_items_credits(const struct tl_items *all, const struct tl_bank_line *line,
                                   int64_t minor, int32_t from, int32_t to);
-/* The foreign payments of a party with the line's amount, within some days of it. */
-struct tl_places tl_items_foreign(const struct tl_items *all, const struct tl_bank_line *line,
-                                  uint32_t party, int32_t days);
 /* The name of its payments on the ledger. */
 const char *tl_item_payment(struct tl_items *all, const struct tl_item *item);
+/* The credit has posted this share.  A deposit's other shares are payments that it only confirms.
+ */
+bool tl_item_owns(const struct tl_item *item, const struct tl_share *share);
 /* The date of a credit's payments.  A list shows only what is dated up to its own day. */
 int32_t tl_item_paid_on(const struct tl_item *item);
 /* It is a credit that was posted to the party, and has not been reversed. */
@@ -169,7 +179,7 @@ const struct tl_choice *tl_listed_offered(const struct tl_item *item);
 /* Intends the undo of each credit that would have waited if this list had come before it. */
 size_t tl_listed_recall(struct tl_items *all, int32_t list_on);
 
-/* ---- ladder.c, recorded.c, returns.c ---- */
+/* ---- ladder.c, seen.c, returns.c ---- */
 
 /* Why an item waits although its lists are complete; it still pauses reminders. */
 extern const char tl_item_not_shown[];
@@ -177,20 +187,9 @@ void tl_ladder_climb(struct tl_items *all, struct tl_item *item, const struct tl
 
 /* The reason of a candidate that is a payment on the ledger. */
 extern const char tl_item_is_earlier[];
-/* True: the ledger has a payment that is this credit, or may be, and the item now says so. */
-bool tl_recorded_check(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues);
-/* tl_recorded_claim makes the credit the bank entry of a foreign payment. */
-void tl_recorded_claim(struct tl_item *item, struct tl_item *foreign);
-struct tl_choice tl_recorded_choice(const struct tl_item *foreign, const char *reason, bool named);
 
 /* The reason of a candidate that only pauses reminders, and cannot be chosen. */
 extern const char tl_item_no_payment[];
-/* For money out. */
-void tl_return_match(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues);
-enum tl_reversal_reason tl_bank_return_reason(const struct tl_bank_line *line);
-/* tl_return_take makes `item` the return of `credit`. */
-void tl_return_take(struct tl_items *all, struct tl_item *item, struct tl_item *credit,
-                    const char *reason);
 
 /* ---- match.c ---- */
 

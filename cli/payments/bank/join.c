@@ -3,6 +3,8 @@
  * Either may have been restored from an older backup, and people record payments by hand. */
 #include "bank_session.h"
 
+#include "money_out.h"
+
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/labels.h"
@@ -171,7 +173,7 @@ static void item_check(struct joining *j, struct tl_item *item)
 {
     if (item->line.amount_minor > 0 && item->chosen.other[0] != '\0')
         item->returned_by = tl_bank_session_item(j->b, item->chosen.other);
-    if (!is_recorded(j, item) && item->state == TL_ITEM_POSTED) {
+    if (!tl_item_is_refund(item) && !is_recorded(j, item) && item->state == TL_ITEM_POSTED) {
         tl_item_end(item, TL_ITEM_POSTING, item->chosen.reason);
         j->lost++;
     }
@@ -234,9 +236,7 @@ static void add_foreign(struct joining *j, size_t from, size_t to)
     item = tl_item_add(&j->b->all);
     item->state = item->was = TL_ITEM_FOREIGN;
     item->chosen = choice_of(j, from, to);
-    item->place = paid->party;
     item->reversed = paid->reversed;
-    item->own_debit = tl_bank_session_is_debit(j->b, &paid->share);
     item->line.currency = j->b->all.debts.debt[paid->share.debt].currency;
     item->line.booked_on = paid->on;
     item->line.amount_minor = tl_choice_sum(&item->chosen);

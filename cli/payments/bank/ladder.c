@@ -1,13 +1,13 @@
 /* Decides whose money a credit is: by reference, by invoice number, by name, or by a list. */
 #include "items.h"
 
+#include "fees.h"
+
 #include <string.h>
 
 /* A customer with more live debts is matched only by number. */
 #define POOL_MAX    1000u
 #define PARTIES_MAX 16u
-/* Two receipts of one amount within these days cannot be told apart by a list. */
-#define RIVAL_DAYS  21
 #define RIVALS_MOST 2000u
 
 const char tl_item_not_shown[] = "your lists do not show this payment on that invoice";
@@ -126,15 +126,15 @@ static const char *objection_to(const struct climb *c, const struct tl_share *sh
         return absorber->is_credit ? taken_by_credit : taken_by_payment;
     if (!covered && may_explain_wrongly(debt, share->minor, c->on))
         return "your last list may or may not include this payment";
-    return covered && fall + debt->back_minor == 0 ? tl_item_not_shown : NULL;
+    return covered && fall + debt->back_minor + debt->lost_minor == 0 ? tl_item_not_shown : NULL;
 }
 
 /* The decrease that another receipt has explained by its amount alone may have been this one. */
 static bool is_displaced(const struct climb *c, const struct tl_share *share)
 {
     const struct tl_bank_debt *debt = &c->d->debt[share->debt];
-    const struct tl_places span =
-        tl_items_credits(c->all, &c->item->line, c->minor, c->on - RIVAL_DAYS, c->on + RIVAL_DAYS);
+    const struct tl_places span = tl_items_credits(c->all, &c->item->line, c->minor,
+                                                   c->on - TL_LAG_DAYS, c->on + TL_LAG_DAYS);
 
     if (!debt->listed || tl_bank_debt_fall(debt, c->on) >= share->minor)
         return false;
@@ -178,6 +178,8 @@ static bool settle(struct climb *c, struct tl_choice choice)
     if (objection == NULL && choice.count > 0 && is_displaced(c, &choice.share[0]))
         objection = "a deposit without a name was taken for this payment; if it was not the "
                     "customer's, undo it";
+    if (objection == NULL && choice.listed_on == 0 && tl_fee_is_likely(c->all, c->item, &choice))
+        objection = tl_item_short_wire;
     if (objection == NULL) {
         tl_item_post(c->all, c->item, choice);
         return true;
@@ -309,6 +311,20 @@ static const char *misfit_of(struct climb *c, int64_t whole)
                                                 : "neither amount nor name confirms the number";
 }
 
+/* It names one invoice, and pays some of what was written off of it.  Payers also use an old
+ * number again, so the amount must fit none of the open ones. */
+static bool recovers(struct climb *c, int64_t whole, const struct reading *r, bool named)
+{
+    const bool confirmed = named || r->reference;
+    const struct tl_bank_debt *debt = c->named[0];
+    const struct tl_fit others = pool_beside(c, debt, "");
+    struct tl_choice found[TL_CANDIDATES];
+
+    return (r->strong || named) && c->names == 1 && c->minor > whole &&
+           c->minor - whole <= debt->lost_minor &&
+           (confirmed || c->minor - whole == debt->lost_minor) && tl_fit_sets(&others, found) == 0;
+}
+
 static void weigh(struct climb *c, struct reading *r)
 {
     const bool named = tl_clues_name(c->clues, c->named[0]);
@@ -320,7 +336,9 @@ static void weigh(struct climb *c, struct reading *r)
         whole += tl_fit_whole(c->named[i], c->on);
     if (!named && c->clues->named && !c->clues->crowded)
         r->doubt = "the name and the number point to different customers";
-    if (r->reference && c->names == 1 && (c->minor != whole || c->named[0]->in_plan)) {
+    if (recovers(c, whole, r, named)) {
+        r->choice = all_to(c, c->named[0], "invoice number; it was written off");
+    } else if (r->reference && c->names == 1 && (c->minor != whole || c->named[0]->in_plan)) {
         by_reference(c, whole, r);
     } else if (tl_fit_all(&fit, &r->choice)) {
         if (!r->strong && !named && !is_rare(c))
@@ -445,6 +463,47 @@ static void suggest_payer(struct climb *c, const struct tl_payer *payer)
         tl_item_suggest(c->item, all_to(c, any, "name"));
 }
 
+/* The payer's only written-off debt of just this amount; else the first that is larger; or NULL. */
+static const struct tl_bank_debt *written_off_of(const struct climb *c,
+                                                 const struct tl_payer *payer, bool *exact)
+{
+    const struct tl_bank_party *party = &c->d->party[payer->party];
+    const struct tl_bank_debt *found = NULL;
+    size_t equal = 0;
+
+    for (size_t i = 0; i < party->count && party->count <= POOL_MAX; i++) {
+        const struct tl_bank_debt *debt = tl_bank_party_debt(c->d, payer->party, i);
+        const int64_t most = debt->open_minor + debt->lost_minor;
+
+        if (debt->lost_minor == 0 || debt->currency != c->item->line.currency ||
+            !tl_payer_has(payer, debt) || most < c->minor)
+            continue;
+        if (most == c->minor ? equal++ == 0 : found == NULL)
+            found = debt;
+    }
+    *exact = equal == 1;
+    return found;
+}
+
+/* For money that fits none of the payer's open invoices.  True: it is settled, or waits. */
+static bool by_write_off(struct climb *c, const struct tl_payer *payer)
+{
+    bool exact;
+    const struct tl_bank_debt *debt = written_off_of(c, payer, &exact);
+    const bool owes_else = pool_of(c, payer, "").count > (debt != NULL && debt->open_minor > 0);
+
+    if (debt == NULL || (owes_else && !exact))
+        return false;
+    if (exact && !owes_else && !tl_clues_other_initial(&c->item->line, debt)) {
+        (void)settle(c, all_to(c, debt, "name and amount; it was written off"));
+        return true;
+    }
+    tl_item_suggest(c->item, all_to(c, debt, "name; it was written off"));
+    if (owes_else)
+        suggest_payer(c, payer);
+    return false;
+}
+
 /* Moves the candidates that have the payer's name to the front, and counts them. */
 static size_t payers_first(struct climb *c)
 {
@@ -485,6 +544,8 @@ static void by_name(struct climb *c)
             tl_item_suggest(c->item, found[k]);
         fits += count;
     }
+    if (alone && fits == 0 && by_write_off(c, &clues->payer[0]))
+        return;
     for (size_t i = 0; i < clues->payers && fits == 0 && payers_first(c) < clues->payers; i++)
         suggest_payer(c, &clues->payer[i]);
     (void)payers_first(c);
@@ -499,37 +560,23 @@ static void by_name(struct climb *c)
 
 static bool has_rival(const struct climb *c)
 {
-    const struct tl_places span =
-        tl_items_credits(c->all, &c->item->line, c->minor, c->on - RIVAL_DAYS, c->on + RIVAL_DAYS);
+    const struct tl_places span = tl_items_credits(c->all, &c->item->line, c->minor,
+                                                   c->on - TL_LAG_DAYS, c->on + TL_LAG_DAYS);
 
     return span.to - span.from > 1;
 }
 
-/* One list has taken the amount off several debts of a customer. */
-static void suggest_sums(struct climb *c)
+/* A list before the booking day has the amount, and the later ones have no other payment of it. */
+static bool take_listed(struct climb *c, struct tl_choice listed, bool silent)
 {
-    const struct tl_places span = tl_bank_debts_of_sum(c->d, c->item->line.currency, c->minor);
-
-    for (size_t i = span.from; i < span.to && span.to - span.from <= TL_CANDIDATES; i++) {
-        const struct tl_bank_debt *first = &c->d->debt[c->d->sum[i].debt];
-        const size_t live = c->d->party[first->party].live;
-        struct tl_choice choice =
-            tl_choice_new(c->all, live, "their sum, and your list has taken it off", false);
-        struct tl_choice listed;
-
-        for (size_t k = 0; k < live; k++) {
-            const struct tl_bank_debt *debt = tl_bank_party_debt(c->d, first->party, k);
-
-            if (tl_bank_debts_fell_together(first, debt))
-                tl_choice_give(&choice, c->all, debt, debt->fall[0].minor);
-        }
-        if (tl_choice_sum(&choice) != c->minor)
-            continue;
-        if (tl_bank_debt_fall_at(first, 0, c->on) > 0)
-            tl_item_suggest(c->item, choice);
-        else if (tl_listed_find(c->all, c->item, &choice, &listed) == TL_LISTED_EXACTLY)
-            tl_item_suggest(c->item, listed);
+    if (!silent || !is_rare(c) || has_rival(c) || !tl_bank_lists_cover(c->d, c->on) ||
+        c->d->debt[listed.share[0].debt].rose || objection_to_entry(c, &listed) != NULL) {
+        tl_item_suggest(c->item, listed);
+        return false;
     }
+    listed.reason = tl_item_by_amount;
+    tl_item_post(c->all, c->item, listed);
+    return true;
 }
 
 /* The accounting system has closed just this amount since, and nothing else has it. */
@@ -546,8 +593,9 @@ static void by_amount(struct climb *c)
         struct tl_choice listed;
 
         choice.named = false;
-        if (!fell && tl_listed_find(c->all, c->item, &choice, &listed) == TL_LISTED_EXACTLY)
-            tl_item_suggest(c->item, listed);
+        if (!fell && tl_listed_find(c->all, c->item, &choice, &listed) == TL_LISTED_EXACTLY &&
+            take_listed(c, listed, silent))
+            return;
         if (debt->opened_on > c->on || (!fell && debt->open_minor != c->minor))
             continue;
         if (fell && is_rare(c) && !has_rival(c) && silent) {
@@ -556,7 +604,6 @@ static void by_amount(struct climb *c)
         }
         tl_item_suggest(c->item, choice);
     }
-    suggest_sums(c);
     if (c->clues->strangers)
         wait_for(c, "it names an invoice that you do not have yet");
     if (c->clues->own_money)
@@ -566,17 +613,20 @@ static void by_amount(struct climb *c)
 
 /* ---- what a list has shown first ---- */
 
-/* The decrease is on invoices that the entry names, and they have none since the booking day. */
+/* The decrease is on invoices that the entry names, or else on its only payer's, and they have none
+ * since the booking day. */
 static bool is_only_decrease(const struct climb *c, const struct tl_choice *listed)
 {
+    const struct tl_clues *clues = c->clues;
+    const bool by_name = !clues->strong && !clues->strangers && clues->payers == 1;
+
     if (objection_to_entry(c, listed) != NULL)
         return false;
     for (size_t i = 0; i < listed->count; i++) {
         const struct tl_bank_debt *debt = &c->d->debt[listed->share[i].debt];
 
-        if (!tl_clues_mention(c->clues, listed->share[i].debt) || debt->rose ||
-            tl_bank_debt_fall(debt, c->on) > 0 ||
-            !(c->clues->strong || tl_clues_name(c->clues, debt)))
+        if (!(by_name || tl_clues_mention(clues, listed->share[i].debt)) || debt->rose ||
+            tl_bank_debt_fall(debt, c->on) > 0 || !(clues->strong || tl_clues_name(clues, debt)))
             return false;
     }
     return true;
@@ -601,16 +651,17 @@ static void by_list(struct climb *c)
         const enum tl_listed found = tl_listed_find(c->all, c->item, choice, &listed);
         const bool only = found == TL_LISTED_EXACTLY && is_only_decrease(c, &listed);
         const bool covered = tl_bank_lists_cover(c->d, c->on);
-        const bool settles = c->waits == tl_item_maybe_listed || c->waits == is_closed;
+        const bool paid = c->waits == is_closed || c->waits == nothing_open ||
+                          c->waits == nothing_fits || c->waits == another_fits;
 
         if (found == TL_LISTED_NOWHERE || found == TL_LISTED_EITHER)
             continue;
-        if (only && covered && (c->waits == tl_item_not_shown || c->waits == is_closed)) {
+        if (only && covered && (paid || c->waits == tl_item_not_shown)) {
             tl_item_post(c->all, c->item, listed);
             return;
         }
         ask_about_list(c, choice, listed);
-        if (only && !covered && settles)
+        if (only && !covered && c->waits == tl_item_maybe_listed)
             c->waits = list_will_tell;
         return;
     }
@@ -634,12 +685,13 @@ void tl_ladder_climb(struct tl_items *all, struct tl_item *item, const struct tl
     c.d = &all->debts;
     c.item = item;
     c.clues = clues;
-    c.minor = item->line.amount_minor;
+    c.minor = tl_bank_line_gross(&item->line);
     c.on = item->line.booked_on;
     c.waits = item->line.doubt[0] != '\0' ? item->line.doubt : NULL;
     if (!by_numbers(&c))
         (clues->payers > 0 ? by_name : by_amount)(&c);
     by_list(&c);
+    tl_fee_offer(all, item);
     if (item->candidates > 0 && item->candidate[0].named &&
         objection_to_entry(&c, &item->candidate[0]) == reads_as_refund)
         c.waits = reads_as_refund;

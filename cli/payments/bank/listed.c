@@ -8,9 +8,6 @@
 #include <stdio.h>
 #include <string.h>
 
-/* A larger decrease is in doubt only for so long, unless it is that of so many equal payments. */
-#define NEAR_DAYS  7
-#define EQUAL_MOST 3
 #define DEBTS_MOST 1000u
 #define FALLS_MOST 64u
 /* The most decreases of one list that are tried in all combinations. */
@@ -68,7 +65,7 @@ static bool is_in_doubt(const struct search *s, const struct fall *fall)
     const struct tl_bank_debt *debt = fall->debt;
     const bool first = fall->on == debt->known_on && fall->on <= s->all->debts.first_list_on;
 
-    if (fall->minor == 0 || fall->on < s->from_on || fall->on > s->on + TL_FALL_DAYS)
+    if (fall->minor == 0 || fall->on < s->from_on || !tl_list_may_show(fall->on, s->on, s->told))
         return false;
     if (fall->own)
         return fall->on < s->on;
@@ -90,7 +87,7 @@ static void gather_from(struct search *s, const struct tl_bank_debt *debt, bool 
         const struct fall fall = {debt, debt->fall[i].on, debt->fall[i].minor, own,
                                   debt->fall[i].gone};
 
-        if (debt->currency == s->item->line.currency && is_in_doubt(s, &fall) &&
+        if (debt->currency == debt_of(s, 0)->currency && is_in_doubt(s, &fall) &&
             !is_old_credit(s, debt, i))
             s->fall[s->falls++] = fall;
     }
@@ -181,12 +178,18 @@ static bool fits_list(const struct search *s, int32_t list_on, struct tl_choice 
 static bool holds(const struct search *s, const struct fall *fall, size_t share)
 {
     const int64_t minor = s->choice->share[share].minor;
-    const bool several = minor > 0 && fall->minor % minor == 0 && fall->minor / minor <= EQUAL_MOST;
-    const bool likely =
-        (several || fall->on >= s->on - NEAR_DAYS) && fall->on != fall->debt->known_on;
 
     return fall->debt == debt_of(s, share) &&
-           (fall->gone || (fall->minor >= minor && (likely || s->told)));
+           (fall->gone || (fall->minor >= minor && (fall->on != fall->debt->known_on || s->told)));
+}
+
+static struct tl_choice same_shares_on(const struct search *s, int32_t list_on)
+{
+    struct tl_choice choice = choice_of_list(s, s->choice->count, list_on);
+
+    for (size_t i = 0; i < s->choice->count; i++)
+        tl_choice_give(&choice, s->all, debt_of(s, i), s->choice->share[i].minor);
+    return choice;
 }
 
 static bool fits_within(const struct search *s, struct tl_choice *out)
@@ -202,9 +205,29 @@ static bool fits_within(const struct search *s, struct tl_choice *out)
             return false;
         list_on = s->fall[at].on < list_on ? s->fall[at].on : list_on;
     }
-    *out = choice_of_list(s, s->choice->count, list_on);
-    for (size_t i = 0; i < s->choice->count; i++)
-        tl_choice_give(out, s->all, debt_of(s, i), s->choice->share[i].minor);
+    *out = same_shares_on(s, list_on);
+    return true;
+}
+
+/* A deposit's checks are booked one by one, so an earlier list may have only some of them.  The
+ * others do no harm on its day: a list need not show a payment at once. */
+static bool fits_some_checks(const struct search *s, struct tl_choice *out)
+{
+    int32_t list_on = s->on;
+    bool deposit = false;
+
+    for (size_t share = 0; share < s->choice->count; share++) {
+        const struct tl_bank_debt *debt = debt_of(s, share);
+
+        deposit = deposit || debt->party != debt_of(s, 0)->party;
+        for (size_t at = 0; at < s->falls; at++)
+            if (holds(s, &s->fall[at], share) && s->fall[at].on < list_on &&
+                tl_bank_debt_fall(debt, s->on) < s->choice->share[share].minor)
+                list_on = s->fall[at].on;
+    }
+    if (!deposit || list_on == s->on)
+        return false;
+    *out = same_shares_on(s, list_on);
     return true;
 }
 
@@ -258,13 +281,14 @@ static enum tl_listed find(struct search *s, struct tl_choice *out)
             return TL_LISTED_EXACTLY;
         return has_same_shares(out, s->choice) ? TL_LISTED_EITHER : TL_LISTED_PERHAPS;
     }
-    return !s->shown && fits_within(s, out) ? TL_LISTED_PERHAPS : TL_LISTED_NOWHERE;
+    return !s->shown && (fits_within(s, out) || fits_some_checks(s, out)) ? TL_LISTED_PERHAPS
+                                                                          : TL_LISTED_NOWHERE;
 }
 
 enum tl_listed tl_listed_find(struct tl_items *all, const struct tl_item *item,
                               const struct tl_choice *choice, struct tl_choice *out)
 {
-    struct search s = search_of(all, item, choice, TL_LEAD_DAYS);
+    struct search s = search_of(all, item, choice, TL_LAG_DAYS);
 
     return find(&s, out);
 }
@@ -285,7 +309,7 @@ static bool is_taken_off(const struct search *s)
 bool tl_listed_find_told(struct tl_items *all, const struct tl_item *item,
                          const struct tl_choice *choice, struct tl_choice *out)
 {
-    struct search s = search_of(all, item, choice, TL_FALL_DAYS);
+    struct search s = search_of(all, item, choice, TL_FAR_DAYS);
 
     s.told = true;
     if (tl_listed_find(all, item, choice, out) != TL_LISTED_NOWHERE)
@@ -345,7 +369,7 @@ size_t tl_listed_recall(struct tl_items *all, int32_t list_on)
 
     for (size_t i = all->count; i-- > 0 && all->item[i]->line.booked_on > list_on;) {
         struct tl_item *item = all->item[i];
-        struct search s = search_of(all, item, &item->chosen, TL_LEAD_DAYS);
+        struct search s = search_of(all, item, &item->chosen, TL_LAG_DAYS);
         struct tl_choice listed;
 
         s.from_on = s.from_on < list_on ? list_on : s.from_on;

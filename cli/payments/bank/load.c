@@ -5,6 +5,7 @@
 #include "book/table.h"
 #include "import/runs.h"
 #include "records/labels.h"
+#include "records/paid_before.h"
 
 #include "tl/listing.h"
 
@@ -55,9 +56,12 @@ static void take_falls(struct tl_bank_debt *debt, const struct tl_case *c)
 
 static void take_amounts(struct tl_bank_debt *debt, const struct tl_case *c, int32_t closed_on)
 {
+    debt->credit_minor = tl_case_net(c) < 0 ? -tl_case_net(c) : 0;
     if (!tl_listing_follows(c))
         return;
     take_falls(debt, c);
+    debt->taken = tl_taken_credit_of(c);
+    debt->lost_minor = c->written_off_minor;
     if (tl_case_net(c) <= 0)
         return;
     debt->open_minor = tl_case_owed(c, closed_on);
@@ -120,7 +124,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
     debt->due_on = c.due_on != TL_DATE_NONE ? c.due_on : c.opened_on;
     debt->disputed = c.disputes.count > 0;
     take_amounts(debt, &c, b->book->closed_on);
-    drop_old_falls(debt, b->from_on - (b->told_listed ? TL_FALL_DAYS : TL_LEAD_DAYS));
+    drop_old_falls(debt, b->from_on - (b->told_listed ? TL_FAR_DAYS : TL_LAG_DAYS));
     return true;
 }
 
@@ -140,6 +144,19 @@ static bool take_leaf(void *host, const struct tl_db_row *row)
         debt->taken_over = tl_bytes_eq(row->cell[1].bytes, tl_bytes_str("TAKEN_OVER"));
         debt->listed = debt->listed || !debt->taken_over;
     }
+    return true;
+}
+
+/* Its first balance is that of the day before the import. */
+static bool take_paid_before(void *host, const struct tl_db_row *row)
+{
+    struct tl_bank_debts *d = host;
+    struct tl_id id;
+    const uint32_t place =
+        tl_cell_to_case(&id, &row->cell[0]) ? tl_bank_debt_find(d, &id) : TL_NO_DEBT;
+
+    if (place != TL_NO_DEBT && d->debt[place].known_on == TL_DATE_NONE)
+        d->debt[place].known_on = (int32_t)row->cell[1].number - 1;
     return true;
 }
 
@@ -174,6 +191,7 @@ void tl_bank_session_load_debts(struct tl_bank_session *b)
                " ('VAULT_PUT', 'TAKEN_OVER') OR (type = 'AGREEMENT' AND ref LIKE 'list/%'))"
                " ORDER BY leaf",
                NULL, 0, &(struct tl_db_visitor){take_leaf, d});
+    tl_paid_before_since(b->records->db, b->from_on, &(struct tl_db_visitor){take_paid_before, d});
     d->first_list_on = d->last_list_on = d->complete_on = TL_DATE_NONE;
     if (tl_db_has(b->records->db, "list_source"))
         tl_db_each(b->records->db,

@@ -1,6 +1,9 @@
 /* Tries each waiting item, and works out whose reminders must pause. */
 #include "items.h"
 
+#include "money_out.h"
+#include "seen.h"
+#include "slips.h"
 #include "tokens.h"
 
 #include "base/mem.h"
@@ -43,40 +46,67 @@ static void match_credit(struct tl_items *all, struct tl_item *item, const struc
 {
     const bool ruled = has_rule(all, item);
 
+    item->names_invoice = true;
     if (ruled && !clues->strong && !clues->named) {
         tl_item_end(item, TL_ITEM_ASIDE, "a standing rule");
-    } else if (tl_recorded_check(all, item, clues)) {
+    } else if (tl_seen_check(all, item, clues, false)) {
         if (item->state == TL_ITEM_WAITING)
-            only_suggest(all, item, clues, "it may be a payment that the ledger has already");
+            only_suggest(all, item, clues,
+                         all->seen->verdict.early
+                             ? "your lists may not show all of its payments yet; leave it, and a "
+                               "later list will settle it"
+                             : "it may be a payment that the ledger has already");
     } else if (ruled) {
         only_suggest(all, item, clues, "a standing rule fits, but it names a customer or invoice");
     } else if (item->line.kind == TL_LINE_RETURN) {
         only_suggest(all, item, clues, "money that you paid out has come back");
-    } else {
+    } else if (!tl_redeposit_post(all, item, clues)) {
         tl_ladder_climb(all, item, clues);
+        tl_seen_hint(all, item);
+        tl_slip_hint(all, item, clues);
     }
 }
 
-/* True: a credit has posted after one that waits for a list's decrease, and may have explained it.
- */
+/* A credit that names its payment has it before a deposit can, which knows only amounts. */
+static void link_named(struct tl_items *all, struct tl_clues *clues)
+{
+    for (size_t i = 0; i < all->count && all->seen->recorded; i++) {
+        struct tl_item *item = all->item[i];
+
+        if (item->state != TL_ITEM_WAITING || item->line.amount_minor <= 0)
+            continue;
+        item->names_invoice = true;
+        tl_clues_find(clues, &all->debts, &item->line);
+        (void)tl_seen_check(all, item, clues, true);
+    }
+}
+
+/* True: an entry has ended after one that waits, and may have taken a candidate of it. */
 static bool match_each(struct tl_items *all, struct tl_clues *clues)
 {
     bool doubted = false;
     bool again = false;
 
+    tl_money_out_index(all);
     for (size_t i = 0; i < all->count; i++) {
         struct tl_item *item = all->item[i];
 
-        if (item->state != TL_ITEM_WAITING)
+        if (item->state != TL_ITEM_WAITING && !tl_money_out_rests(item))
             continue;
         item->dirty = true;
         if (item->line.amount_minor == 0)
             continue;
         item->candidates = 0;
         tl_clues_find(clues, &all->debts, &item->line);
-        (item->line.amount_minor > 0 ? match_credit : tl_return_match)(all, item, clues);
-        doubted = doubted || tl_listed_offered(item) != NULL;
-        again = again || (doubted && item->state == TL_ITEM_POSTING);
+        if (item->line.amount_minor > 0) {
+            match_credit(all, item, clues);
+            tl_inflows_note(all, item, clues);
+        } else {
+            tl_money_out_match(all, item, clues, has_rule(all, item));
+        }
+        doubted = doubted || (item->state == TL_ITEM_WAITING && item->candidates > 0);
+        again = again ||
+                (doubted && (item->state == TL_ITEM_POSTING || item->state == TL_ITEM_RECORDED));
     }
     return again;
 }
@@ -85,6 +115,12 @@ void tl_items_match(struct tl_items *all)
 {
     struct tl_clues *clues = tl_mem_new(1, sizeof *clues);
 
+    if (all->seen == NULL) {
+        tl_seen_fill(all, NULL, 0);
+        tl_seen_index(all);
+    }
+    tl_inflows_reopen(all);
+    link_named(all, clues);
     if (match_each(all, clues))
         (void)match_each(all, clues);
     tl_mem_free(clues);
@@ -120,6 +156,7 @@ void tl_items_pauses(const struct tl_items *all, bool *paused)
                              strcmp(item->chosen.reason, tl_item_not_shown) != 0;
 
         for (size_t k = 0; item->state == TL_ITEM_WAITING && k < item->candidates; k++)
-            pause_choice(&all->debts, &item->candidate[k], covered, paused);
+            if (item->candidate[k].named || !tl_item_may_be_spending(item))
+                pause_choice(&all->debts, &item->candidate[k], covered, paused);
     }
 }

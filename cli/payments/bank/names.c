@@ -20,6 +20,7 @@
 struct naming {
     struct tl_bank_session *b;
     bool *fresh; /* of each debt: the register has its name as the vault does */
+    bool *paid;  /* lately, so that money may still go back */
     size_t stale;
 };
 
@@ -125,7 +126,18 @@ static bool is_wanted(const struct naming *n, size_t place)
 {
     const struct tl_bank_debt *debt = &n->b->all.debts.debt[place];
 
-    return !n->fresh[place] && debt->vault_leaf != 0 && tl_bank_debt_is_live(debt);
+    return !n->fresh[place] && debt->vault_leaf != 0 &&
+           (tl_bank_debt_is_live(debt) || n->paid[place]);
+}
+
+static bool take_paid(void *host, const struct tl_db_row *row)
+{
+    struct naming *n = host;
+    const struct tl_bank_debt *debt = debt_of(n->b, &row->cell[0]);
+
+    if (debt != NULL)
+        n->paid[debt - n->b->all.debts.debt] = true;
+    return true;
 }
 
 static enum tl_status names_read(struct naming *n, struct tl_why *why)
@@ -155,8 +167,12 @@ static enum tl_status names_read(struct naming *n, struct tl_why *why)
 enum tl_status tl_bank_session_name_debts(struct tl_bank_session *b, struct tl_why *why)
 {
     struct naming n = {.b = b, .fresh = tl_mem_new(b->all.debts.count + 1u, sizeof *n.fresh)};
+    const struct tl_cell from = tl_cell_int((int64_t)b->from_on - TL_RETURN_DAYS);
     enum tl_status status;
 
+    n.paid = tl_pool_new(&b->all.debts.pool, b->all.debts.count, sizeof *n.paid);
+    tl_db_each(b->book->db, "SELECT case_id FROM payment WHERE paid_day >= ? AND amount_minor > 0",
+               &from, 1, &(struct tl_db_visitor){take_paid, &n});
     tl_db_begin(b->records->db);
     tl_db_each(b->records->db, "SELECT case_id, leaf, sealed FROM bank_name", NULL, 0,
                &(struct tl_db_visitor){take_name, &n});

@@ -1,6 +1,9 @@
 /* Gives one page of the register, and reads only the debts that its entries name. */
 #include "decide.h"
 
+#include "money_out.h"
+#include "seen.h"
+
 #include "base/mem.h"
 #include "records/labels.h"
 #include "records/register.h"
@@ -94,10 +97,11 @@ static const char *effect_of(const struct tl_item *item, const struct tl_choice 
 {
     if (strcmp(choice->reason, tl_item_no_payment) == 0)
         return "none";
+    if (tl_choice_is_refund(choice))
+        return tl_choice_is_known_refund(choice) ? "known" : "post";
     if (item->line.amount_minor < 0)
         return "reverse";
-    return strcmp(choice->reason, tl_item_is_earlier) == 0 || choice->listed_on != 0 ? "known"
-                                                                                     : "post";
+    return tl_seen_is_known(choice) || choice->listed_on != 0 ? "known" : "post";
 }
 
 static struct tl_json *row_of(const struct tl_bank_session *b, const struct tl_item *item)

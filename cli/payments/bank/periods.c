@@ -15,6 +15,21 @@
 
 /* ---- accounts ---- */
 
+const char *tl_bank_account_words(char out[TL_ACCOUNT_WORDS], struct tl_bytes account)
+{
+    const char *text = account.len > 0 ? (const char *)account.ptr : "";
+    size_t digits = 0;
+
+    for (size_t i = 0; i < account.len; i++)
+        digits += text[i] >= '0' && text[i] <= '9';
+    if (digits >= 4)
+        (void)snprintf(out, TL_ACCOUNT_WORDS, "ending in %.4s", text + account.len - 4);
+    else
+        (void)snprintf(out, TL_ACCOUNT_WORDS, "'%.*s'",
+                       (int)(account.len < ACCOUNT_MAX ? account.len : ACCOUNT_MAX), text);
+    return out;
+}
+
 /* The digits behind its last separator, without leading zeros. */
 static void digits_of(char out[ACCOUNT_MAX], const char *account)
 {
@@ -144,16 +159,16 @@ static bool warn_of_gap(void *host, const struct tl_db_row *row)
 {
     const struct tl_bank_session *b = host;
     const struct tl_bytes account = row->cell[0].bytes;
-    const size_t shown = account.len < 4 ? account.len : 4u;
+    char words[TL_ACCOUNT_WORDS];
     char from[11];
     char before[11];
 
     tl_date_text(from, (int32_t)row->cell[1].number);
     tl_date_text(before, (int32_t)row->cell[2].number);
     tl_warn(tl_workspace_listener(b->ws), "gap",
-            "entries are missing between %s and %s%s%.*s: the balances do not join", before, from,
-            shown > 0 ? " for the account ending in " : "", (int)shown,
-            shown > 0 ? (const char *)account.ptr + account.len - shown : "");
+            "entries are missing between %s and %s%s%s: the balances do not join", before, from,
+            account.len > 0 ? " for the account " : "",
+            account.len > 0 ? tl_bank_account_words(words, account) : "");
     return true;
 }
 

@@ -3,6 +3,8 @@
  * Each entry's reference follows from its item, so sending one again has no effect. */
 #include "bank_session.h"
 
+#include "money_out.h"
+
 #include "base/tell.h"
 #include "base/today.h"
 #include "client/names.h"
@@ -63,6 +65,14 @@ static void add_undo(struct sending *s, const struct tl_item *item, const struct
         return;
     }
     entry.type = TL_ENTRY_UNDO;
+    if (tl_item_is_refund(item)) {
+        add(s, share, entry,
+            &(struct tl_body_undo){.about = TL_ENTRY_REFUND_PAID,
+                                   .entry_ref = name,
+                                   .entry_on = tl_refund_day(item),
+                                   .amount_minor = share->minor});
+        return;
+    }
     entry.ext_ref = tl_bytes_str(tl_item_payment(&s->b->all, item));
     add(s, share, entry,
         &(struct tl_body_undo){.about = TL_ENTRY_PAYMENT_REVERSAL,
@@ -73,8 +83,16 @@ static void add_undo(struct sending *s, const struct tl_item *item, const struct
 
 static void add_share(struct sending *s, const struct tl_item *item, const struct tl_share *share)
 {
+    if (item->line.amount_minor > 0 && !tl_item_owns(item, share))
+        return;
     if (item->state == TL_ITEM_UNDOING)
         add_undo(s, item, share);
+    else if (tl_item_is_refund(item))
+        add(s, share,
+            (struct tl_entry){.type = TL_ENTRY_REFUND_PAID,
+                              .value_date = tl_refund_day(item),
+                              .ext_ref = tl_bytes_str(share->payment)},
+            &(struct tl_body_refund){share->minor});
     else if (item->line.amount_minor < 0)
         add_return(s, item, share);
     else

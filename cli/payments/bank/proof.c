@@ -1,6 +1,8 @@
 /* Accounts for every credit of a run, and describes the run. */
 #include "run.h"
 
+#include "money_out.h"
+
 #include "base/currency.h"
 #include "base/mem.h"
 #include "result/emit.h"
@@ -103,7 +105,7 @@ static void add_item(struct sums *s, const struct tl_item *item)
 
     if (!item->stored && item->seen && tl_bank_line_is_credit(line))
         sum_of(s, line->currency)->part[part] += line->amount_minor;
-    if (part != POSTED || !tl_item_is_news(item))
+    if (part != POSTED || !tl_item_is_news(item) || tl_item_is_refund(item))
         return;
     if (line->amount_minor < 0)
         sum_of(s, line->currency)->part[RETURNED] += tl_choice_sum(&item->chosen);
@@ -126,7 +128,7 @@ static bool shares_add_up(const struct tl_item *item)
 {
     return item->state != TL_ITEM_POSTING || item->was == TL_ITEM_POSTING ||
            item->was == TL_ITEM_POSTED || item->line.amount_minor < 0 ||
-           tl_choice_sum(&item->chosen) == item->line.amount_minor;
+           tl_choice_sum(&item->chosen) == tl_bank_line_gross(&item->line);
 }
 
 enum tl_status tl_bank_run_prove(const struct tl_bank_run *run, struct tl_why *why)

@@ -78,7 +78,7 @@ static enum tl_item_state state_of(const struct reading *r, const struct tl_cell
 
 #define ENTRY_COLUMNS                                                                              \
     "id, account, format, booked_on, currency, amount_minor, entry_minor, detail, original_minor," \
-    " kind, method, place, state, reason, attempt, manual, other, decided_by, sealed"
+    " kind, method, place, state, reason, attempt, manual, other, decided_by, sealed, fee_minor"
 
 static bool take_item(void *host, const struct tl_db_row *row)
 {
@@ -105,6 +105,7 @@ static bool take_item(void *host, const struct tl_db_row *row)
     item->manual = cell[15].number != 0;
     item->chosen.other = text_of(r, &cell[16]);
     item->decided_by = text_of(r, &cell[17]);
+    item->line.fee_minor = cell[19].number;
     item->stored = true;
     tl_bank_session_unseal(r->b, item->id, &cell[18], texts, TL_SEALED_TEXTS);
     return true;
@@ -144,6 +145,8 @@ static bool take_share(void *host, const struct tl_db_row *row)
     share_take(r, choice, cell);
     choice->named = cell[7].number != 0;
     choice->listed_on = (int32_t)cell[9].number;
+    choice->fee_minor = cell[10].number;
+    choice->currency = (uint32_t)cell[11].number;
     if (number > 0) {
         choice->reason = text_of(r, &cell[6]);
         choice->other = text_of(r, &cell[8]);
@@ -164,7 +167,8 @@ void tl_bank_session_load_where(struct tl_bank_session *b, const char *where,
     (void)snprintf(
         sql, sizeof sql,
         "SELECT s.entry, s.choice, s.place, s.case_id, s.amount_minor, s.payment, s.reason,"
-        " s.named, s.other, s.listed_on FROM bank_entry e JOIN bank_share s ON s.entry = e.id%s"
+        " s.named, s.other, s.listed_on, s.fee_minor, s.share_currency FROM bank_entry e JOIN "
+        "bank_share s ON s.entry = e.id%s"
         " ORDER BY s.entry, s.choice, s.place DESC",
         where);
     tl_db_each(b->records->db, sql, cells, count, &(struct tl_db_visitor){take_share, &r});
@@ -203,9 +207,12 @@ static void write_choice(struct tl_db *db, const struct tl_item *item, size_t nu
                                         tl_cell_text(number > 0 ? choice->reason : ""),
                                         tl_cell_int(choice->named),
                                         tl_cell_text(number > 0 ? choice->other : ""),
-                                        tl_cell_int(choice->listed_on)};
+                                        tl_cell_int(choice->listed_on),
+                                        tl_cell_int(choice->fee_minor),
+                                        tl_cell_int(choice->currency)};
 
-        tl_db_put(db, "INSERT INTO bank_share VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", cells, 10);
+        tl_db_put(db, "INSERT INTO bank_share VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", cells,
+                  12);
     }
 }
 
@@ -235,18 +242,21 @@ void tl_bank_session_write_item(struct tl_bank_session *b, const struct tl_item 
                                     tl_cell_int(item->manual),
                                     tl_cell_text(item->chosen.other),
                                     tl_cell_text(item->decided_by),
-                                    sealed.len > 0 ? tl_cell_blob(sealed) : tl_cell_text(NULL)};
+                                    sealed.len > 0 ? tl_cell_blob(sealed) : tl_cell_text(NULL),
+                                    tl_cell_int(line->fee_minor)};
 
-    tl_db_put(db,
-              "INSERT INTO bank_entry (" ENTRY_COLUMNS ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
-              " ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET state = excluded.state,"
-              " reason = excluded.reason, attempt = excluded.attempt, manual = excluded.manual,"
-              " other = excluded.other, decided_by = excluded.decided_by",
-              cells, sizeof cells / sizeof cells[0]);
+    tl_db_put(
+        db,
+        "INSERT INTO bank_entry (" ENTRY_COLUMNS ") VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?,"
+        " ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET state = excluded.state,"
+        " reason = excluded.reason, attempt = excluded.attempt, manual = excluded.manual,"
+        " other = excluded.other, decided_by = excluded.decided_by, fee_minor = excluded.fee_minor",
+        cells, sizeof cells / sizeof cells[0]);
     tl_mem_free((void *)sealed.ptr);
     tl_db_put(db, "DELETE FROM bank_share WHERE entry = ?", cells, 1);
     for (size_t number = 0; number <= item->candidates; number++)
         write_choice(db, item, number);
+    tl_bank_session_write_sightings(b, item);
 }
 
 void tl_bank_session_write_pauses(struct tl_bank_session *b)

@@ -1,397 +1,303 @@
-/* Finds the payment that money going out takes back. */
-#include "items.h"
+/* Decides whether money out is a return, a question, or the member's own spending. */
+#include "money_out.h"
 
-#include "tokens.h"
+#include "base/money_text.h"
 
-#include "base/mem.h"
 #include "tl/return_codes.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* The newest credits of an amount that are looked at, and of those, whose words are compared. */
-#define LOOK_MOST  20000u
-#define WORDS_MOST 200u
-/* A check or an ACH debit that fails comes back within these days. */
-#define SOON_DAYS 14
+const char tl_item_no_payment[] = "named, but has no such payment";
+static const char is_old[] = "it returns a payment from before your first list";
+static const char is_spending[] = "no receipt has its amount any more";
 
-/* How well a credit fits, low to high. */
-enum sign { NONE, AMOUNT, NAME, NUMBER, SAME_ID };
-
-struct search {
+struct judging {
     struct tl_items *all;
     struct tl_item *item;
     const struct tl_clues *clues;
-    struct tl_tokens words;
-    uint64_t check; /* the return's check number, or 0 */
-    size_t checks_read;
-    size_t compared;
-    size_t read;    /* credits whose clues were found */
-    enum sign sign; /* of those in `best` */
-    struct tl_item *best[TL_CANDIDATES];
-    size_t count;
+    struct tl_return_fits fits;
+    const struct tl_item *holder; /* a waiting credit that may have its payment; or NULL */
 };
 
-enum tl_reversal_reason tl_bank_return_reason(const struct tl_bank_line *line)
+/* ---- objections ---- */
+
+static bool names_debt(const struct judging *j, const struct tl_share *share)
 {
-    if (line->code[0] == '\0' && line->method == TL_PAY_CARD)
-        return TL_REVERSAL_CHARGEBACK;
-    return tl_return_reason(tl_return_class(tl_bytes_str(line->code)));
-}
-
-static bool is_same(const char *a, const char *b)
-{
-    return a[0] != '\0' && strcmp(a, b) == 0;
-}
-
-static bool has_words_of(struct search *s, const struct tl_item *credit)
-{
-    struct tl_tokens its;
-
-    if (s->compared++ >= WORDS_MOST)
-        return false;
-    tl_tokens_read(&its, credit->line.payer[0] != '\0' ? credit->line.payer : credit->line.text);
-    return tl_tokens_have(&s->words, &its);
-}
-
-/* A debt that has left the agency has no name, so the payment's own words stand in. */
-static bool names_payer(struct search *s, const struct tl_item *credit,
-                        const struct tl_bank_debt *debt)
-{
-    return debt->former ? has_words_of(s, credit) : tl_clues_name(s->clues, debt);
-}
-
-static enum sign sign_between(const struct tl_clues *back, const struct tl_clues *paid)
-{
-    for (size_t i = 0; i < paid->mentions; i++)
-        for (size_t k = 0; k < paid->mention[i].options; k++)
-            if (tl_clues_mention(back, paid->mention[i].option[k]))
-                return NUMBER;
-    for (size_t i = 0; i < paid->payers && !back->strong && !back->strangers; i++)
-        for (size_t k = 0; k < back->payers; k++)
-            if (paid->payer[i].party == back->payer[k].party)
-                return NAME;
-    return NONE;
-}
-
-/* A credit that was not posted, such as a duplicate, has no debts, and one that followed a list may
- * be on others than it names.  So its text stands in. */
-static enum sign sign_of_text(struct search *s, const struct tl_item *credit)
-{
-    struct tl_clues *paid;
-    enum sign sign;
-
-    if ((credit->chosen.count > 0 && credit->chosen.listed_on == 0) ||
-        s->clues->mentions + s->clues->payers == 0 || s->read++ >= WORDS_MOST)
-        return NONE;
-    paid = tl_mem_new(1, sizeof *paid);
-    tl_clues_find(paid, &s->all->debts, &credit->line);
-    sign = sign_between(s->clues, paid);
-    tl_mem_free(paid);
-    return sign;
-}
-
-static enum sign sign_of(struct search *s, const struct tl_item *credit)
-{
-    const struct tl_bank_line *line = &s->item->line;
-    const struct tl_clues *clues = s->clues;
-    enum sign sign;
-
-    if (is_same(line->our_ref, credit->line.our_ref) || is_same(line->check, credit->line.check))
-        return SAME_ID;
-    sign = sign_of_text(s, credit);
-    if (sign != NONE)
-        return sign;
-    for (size_t i = 0; i < credit->chosen.count; i++) {
-        const uint32_t debt = credit->chosen.share[i].debt;
-
-        if (debt != TL_NO_DEBT && tl_clues_mention(clues, debt))
-            return NUMBER;
-        if (debt != TL_NO_DEBT && names_payer(s, credit, &s->all->debts.debt[debt]))
-            sign = NAME;
-    }
-    if (credit->chosen.count > 0 && (clues->strong || clues->strangers))
-        return NONE;
-    if (sign == NAME || (credit->chosen.count > 0 && clues->payers > 0))
-        return sign;
-    if (is_same(line->payer_account, credit->line.payer_account) || has_words_of(s, credit))
-        return NAME;
-    return clues->payers > 0 || clues->strong ? NONE : AMOUNT;
-}
-
-/* The bank reports a return in a file of its own, and again on the statement. */
-static bool came_back_elsewhere(const struct search *s, const struct tl_item *credit)
-{
-    const struct tl_item *back = credit->returned_by;
-
-    if (back == NULL) /* a person has reversed it */
-        return credit->chosen.other[0] == '\0';
-    return strcmp(back->format, s->item->format) != 0 &&
-           s->item->line.booked_on - back->line.booked_on <= SOON_DAYS;
-}
-
-static void consider(struct search *s, struct tl_item *credit)
-{
-    const bool gone = credit->reversed || credit->chosen.other[0] != '\0';
-    enum sign sign;
-
-    if (credit->state == TL_ITEM_OUT || credit->state == TL_ITEM_UNDOING ||
-        (credit->state == TL_ITEM_RECORDED && credit->chosen.count == 0) ||
-        (gone && !came_back_elsewhere(s, credit)))
-        return;
-    sign = sign_of(s, credit);
-    if (sign != NONE && s->check != 0 && s->checks_read++ < WORDS_MOST &&
-        tl_clues_check_number(&credit->line) == s->check)
-        sign = SAME_ID;
-    if (sign == NONE || sign < s->sign)
-        return;
-    if (sign > s->sign)
-        s->count = 0;
-    s->sign = sign;
-    if (s->count < TL_CANDIDATES)
-        s->best[s->count++] = credit;
-}
-
-static void search_amount(struct search *s, int64_t minor)
-{
-    const struct tl_bank_line *line = &s->item->line;
-    const struct tl_places span =
-        tl_items_credits(s->all, line, minor, line->booked_on - TL_RETURN_DAYS, line->booked_on);
-
-    for (size_t i = span.to; i > span.from && span.to - i < LOOK_MOST; i--)
-        consider(s, s->all->credit[i - 1u]);
-}
-
-/* A customer who pays one amount every month has several; only a disputed debit comes back late. */
-static void prefer_recent(struct search *s)
-{
-    const int32_t from = s->item->line.booked_on - SOON_DAYS;
-
-    if (s->count > 1 && s->sign > AMOUNT && s->best[0]->line.booked_on >= from &&
-        s->best[1]->line.booked_on < from && s->item->line.original_minor == 0 &&
-        tl_bank_return_reason(&s->item->line) == TL_REVERSAL_BOUNCED)
-        s->count = 1;
-}
-
-void tl_return_take(struct tl_items *all, struct tl_item *item, struct tl_item *credit,
-                    const char *reason)
-{
-    item->chosen = credit->chosen;
-    item->chosen.other = credit->id;
-    item->candidates = 0;
-    if (credit->reversed || credit->chosen.other[0] != '\0') {
-        tl_item_end(item, TL_ITEM_RECORDED, "its payment is reversed already");
-        if (credit->chosen.other[0] != '\0')
-            return;
-    } else if (credit->chosen.count == 0) {
-        tl_item_end(item, TL_ITEM_ASIDE, "it takes back money that was never posted");
-        tl_item_end(credit, TL_ITEM_ASIDE, "it was returned");
-    } else {
-        tl_item_end(item, TL_ITEM_POSTING, reason);
-        for (size_t i = 0; i < item->chosen.count; i++)
-            if (item->chosen.share[i].debt != TL_NO_DEBT)
-                tl_bank_debt_pay(&all->debts, item->chosen.share[i].debt,
-                                 -item->chosen.share[i].minor, item->line.booked_on);
-        credit->reversed = true;
-    }
-    credit->chosen.other = item->id;
-    credit->returned_by = item;
-    credit->dirty = true;
-}
-
-static bool names_debt(const struct search *s, const struct tl_item *credit)
-{
-    const uint32_t debt = credit->chosen.count > 0 ? credit->chosen.share[0].debt : TL_NO_DEBT;
-
-    return debt != TL_NO_DEBT &&
-           (tl_clues_mention(s->clues, debt) || tl_clues_name(s->clues, &s->all->debts.debt[debt]));
+    return share->debt != TL_NO_DEBT && (tl_clues_mention(j->clues, share->debt) ||
+                                         tl_clues_name(j->clues, &j->all->debts.debt[share->debt]));
 }
 
 /* It only waits, because some banks list a deposit under the number of its slip. */
-static bool is_other_check(const struct search *s, const struct tl_item *credit)
+static bool is_other_check(const struct judging *j, const struct tl_inflow *r)
 {
-    return s->check != 0 && s->sign != SAME_ID && tl_clues_check_number(&credit->line) != 0 &&
-           tl_clues_check_number(&credit->line) != s->check;
+    const uint64_t its = r->extent == TL_EXTENT_WHOLE ? tl_clues_check_number(&r->credit->line) : 0;
+
+    return j->fits.check != 0 && j->fits.sign != TL_SIGN_ID && its != 0 && its != j->fits.check;
 }
 
 /* Two customers can use the same check number. */
-static bool names_another(const struct search *s, const struct tl_item *credit)
+static bool names_another(const struct judging *j, const struct tl_inflow *r)
 {
-    for (size_t i = 0; i < credit->chosen.count; i++) {
-        const uint32_t debt = credit->chosen.share[i].debt;
-
-        if (debt == TL_NO_DEBT || tl_clues_mention(s->clues, debt) ||
-            tl_clues_name(s->clues, &s->all->debts.debt[debt]))
+    for (size_t i = 0; i < r->paid.count; i++)
+        if (r->paid.share[i].debt == TL_NO_DEBT || names_debt(j, &r->paid.share[i]))
             return false;
-    }
-    return credit->chosen.count > 0 && (s->clues->named || s->clues->strong);
+    return r->paid.count > 0 && (j->clues->named || j->clues->strong);
 }
 
-/* A credit of its amount waits, and may turn out to be its payment. */
-static bool may_be_waiting(const struct search *s)
+static int32_t age_of(const struct judging *j, const struct tl_inflow *r)
 {
-    const struct tl_bank_line *line = &s->item->line;
-    const struct tl_places span = tl_items_credits(s->all, line, -line->amount_minor,
-                                                   line->booked_on - SOON_DAYS, line->booked_on);
-
-    for (size_t i = span.from; i < span.to && i - span.from < LOOK_MOST; i++)
-        if (s->all->credit[i]->state == TL_ITEM_WAITING)
-            return true;
-    return false;
+    return j->item->line.booked_on - r->on;
 }
 
 /* Why the return may be of another payment; or NULL. */
-static const char *rival_of(const struct search *s, const struct tl_item *credit)
+static const char *rival_of(const struct judging *j, const struct tl_inflow *r)
 {
-    if (s->count > 1)
+    const enum tl_sign sign = j->fits.sign;
+
+    if (sign == TL_SIGN_ODD)
+        return "a payment has its amount, but not its customer or invoice";
+    if (j->fits.count > 1)
         return "several payments fit this return";
-    if (is_other_check(s, credit))
+    if (is_other_check(j, r))
         return "its check number differs from the payment's";
-    if (s->sign == SAME_ID && names_another(s, credit))
+    if (sign == TL_SIGN_ID && names_another(j, r))
         return "its number and its text point to different payments";
-    if (s->sign == NAME && s->item->line.booked_on - credit->line.booked_on > SOON_DAYS &&
-        may_be_waiting(s))
-        return "a newer receipt of this amount waits, and may be its payment";
     return NULL;
 }
 
-static const char *objection_to(const struct search *s)
+static bool may_be_waiting(const struct judging *j, const struct tl_inflow *r)
 {
-    const struct tl_bank_debts *d = &s->all->debts;
-    const struct tl_bank_line *line = &s->item->line;
-    const struct tl_item *credit = s->best[0];
-    const char *rival;
+    const enum tl_sign sign = j->fits.sign;
+
+    return j->holder != NULL && j->holder != r->credit && sign != TL_SIGN_ID &&
+           (sign == TL_SIGN_AMOUNT || j->fits.with_fee ||
+            (sign == TL_SIGN_NAME && age_of(j, r) > TL_SOON_DAYS));
+}
+
+/* Why the one receipt that fits is not certain; or NULL. */
+static const char *doubt_of(const struct judging *j, const struct tl_inflow *r)
+{
+    const enum tl_sign sign = j->fits.sign;
+
+    if (may_be_waiting(j, r))
+        return "a newer receipt waits, and may have its payment";
+    if (j->fits.with_fee && (sign < TL_SIGN_NUMBER || age_of(j, r) > TL_SOON_DAYS))
+        return "it is more than the payment, perhaps by the bank's fee";
+    if (r->extent == TL_EXTENT_SHARE)
+        return "it is only one invoice's share of a payment";
+    if (sign == TL_SIGN_AMOUNT && (r->extent == TL_EXTENT_SEVERAL || age_of(j, r) > TL_SOON_DAYS ||
+                                   j->item->line.booked_on - j->all->first_on < TL_SOON_DAYS))
+        return "only the amount ties this return to a payment";
+    if (r->credit != NULL && tl_item_is_by_amount(r->credit) && r->paid.count > 0 &&
+        !names_debt(j, r->paid.share))
+        return "only the amount ties its payment to that invoice";
+    if (r->paid.count > 0 && r->paid.share[0].payment[0] == '\0')
+        return "its payment has no reference by which to reverse it";
+    return NULL;
+}
+
+/* The ledger may have that money from a list, and then follows only a later one. */
+static bool may_be_listed(const struct judging *j, const struct tl_inflow *r)
+{
+    const struct tl_bank_debts *d = &j->all->debts;
+
+    return r->paid.count == 0 && d->last_list_on != TL_DATE_NONE &&
+           ((j->fits.sign > TL_SIGN_AMOUNT && r->on <= d->last_list_on) ||
+            tl_listed_offered(r->credit) != NULL) &&
+           !tl_bank_lists_cover(d, j->item->line.booked_on);
+}
+
+/* Money out that a person has explained by a reversal needs no words. */
+static bool is_reported(const struct judging *j)
+{
+    const struct tl_inflow *r = j->fits.best;
+
+    return j->fits.count == 1 && !j->fits.with_fee && r->extent != TL_EXTENT_SEVERAL &&
+           rival_of(j, r) == NULL &&
+           tl_inflow_state(j->all, r, j->item, NULL) == TL_INFLOW_REPORTED;
+}
+
+static const char *plain_objection(const struct judging *j)
+{
+    if (j->item->candidates > 0 && !j->item->candidate[0].named)
+        return "money went out that may be a customer's refund; set it aside if you spent it";
+    return j->fits.sign > TL_SIGN_AMOUNT || j->fits.count == 0
+               ? "money went out to a customer: it may be a return or a refund"
+               : "money went out that equals a recent receipt; set it aside if you spent it";
+}
+
+static const char *objection_to(const struct judging *j)
+{
+    const struct tl_bank_line *line = &j->item->line;
+    const struct tl_inflow *r = j->fits.best;
+    const char *objection;
 
     if (line->doubt[0] != '\0')
         return line->doubt;
     if (tl_return_class(tl_bytes_str(line->code)) == TL_RETURN_BETWEEN_BANKS)
         return "the banks dispute a return";
-    if (s->count == 0)
-        return "no payment fits this return";
-    if (line->kind != TL_LINE_RETURN)
-        return "money went out to a customer: it may be a return or a refund";
-    rival = rival_of(s, credit);
-    if (rival != NULL)
-        return rival;
-    if (line->booked_on > s->all->today)
+    if (line->booked_on > j->all->today)
         return "it is dated in the future";
-    if (s->sign == AMOUNT && (line->booked_on - credit->line.booked_on > SOON_DAYS ||
-                              line->booked_on - s->all->first_on < SOON_DAYS))
-        return "only the amount ties this return to a payment";
-    if (tl_item_is_by_amount(credit) && !names_debt(s, credit))
-        return "only the amount ties its payment to that invoice";
-    if (credit->chosen.count > 0 && credit->chosen.share[0].payment[0] == '\0')
-        return "its payment has no reference by which to reverse it";
-    /* The ledger may have that money from a list, and then follows only a later one. */
-    if (credit->chosen.count == 0 && credit->chosen.other[0] == '\0' &&
-        d->last_list_on != TL_DATE_NONE &&
-        ((s->sign > AMOUNT && credit->line.booked_on <= d->last_list_on) ||
-         tl_listed_offered(credit) != NULL) &&
-        !tl_bank_lists_cover(d, line->booked_on))
+    if (is_reported(j) && j->item->candidates == 0)
+        return NULL;
+    if (line->kind != TL_LINE_RETURN || j->item->candidates > 0)
+        return plain_objection(j);
+    if (j->fits.count == 0)
+        return j->holder != NULL ? "no payment fits this return; a deposit that waits may have it"
+                                 : "no payment fits this return";
+    objection = rival_of(j, r);
+    if (objection == NULL)
+        objection = doubt_of(j, r);
+    if (objection == NULL && tl_inflow_state(j->all, r, j->item, NULL) == TL_INFLOW_CHIPPED)
+        return "another entry has returned a part of its payment";
+    if (objection == NULL && may_be_listed(j, r))
         return "its payment was not posted, but a list may have it; a later list will settle it";
-    return NULL;
+    return objection;
 }
 
+/* ---- candidates ---- */
+
 /* The customer's balance is in doubt, though there is nothing to reverse. */
-static void suggest_customers(const struct search *s)
+static void suggest_customers(const struct judging *j)
 {
-    const struct tl_clues *clues = s->clues;
-    const struct tl_bank_debts *d = &s->all->debts;
+    const struct tl_clues *clues = j->clues;
+    const struct tl_bank_debts *d = &j->all->debts;
 
     for (size_t i = 0; i < clues->payers + clues->mentions; i++) {
         const struct tl_mention *mention =
             i >= clues->payers ? &clues->mention[i - clues->payers] : NULL;
-        struct tl_choice choice = tl_choice_new(s->all, 1, tl_item_no_payment, true);
+        struct tl_choice choice = tl_choice_new(j->all, 1, tl_item_no_payment, true);
 
         if (mention != NULL && (!mention->strong || clues->payers > 0))
             continue;
-        tl_choice_give(&choice, s->all,
+        tl_choice_give(&choice, j->all,
                        mention != NULL ? &d->debt[mention->option[0]]
                                        : tl_bank_party_debt(d, clues->payer[i].party, 0),
-                       -s->item->line.amount_minor);
-        tl_item_suggest(s->item, choice);
+                       -j->item->line.amount_minor);
+        tl_item_suggest(j->item, choice);
     }
 }
 
 /* Only its day tells one installment from the next. */
-static struct tl_choice choice_for(const struct search *s, const struct tl_item *credit,
+static struct tl_choice choice_for(const struct judging *j, const struct tl_inflow *r,
                                    const char *more)
 {
-    struct tl_choice choice;
-    char text[128];
+    static const char *const what[] = {[TL_EXTENT_WHOLE] = "the payment",
+                                       [TL_EXTENT_PAYMENT] = "this payment in the deposit",
+                                       [TL_EXTENT_SHARE] = "this share of the payment",
+                                       [TL_EXTENT_SEVERAL] = "these debits, the last"};
+    const bool reversed = tl_inflow_state(j->all, r, j->item, NULL) == TL_INFLOW_REPORTED;
+    struct tl_choice choice = r->paid;
+    char money[TL_MONEY_TEXT] = "";
+    char text[160u + TL_MONEY_TEXT];
     char day[11];
 
-    tl_date_text(day, credit->line.booked_on);
-    (void)snprintf(text, sizeof text, "%sthe payment of %s%s",
-                   credit->reversed ? "" : "takes back ", day,
-                   credit->reversed ? ", which is reversed already" : more);
-    choice = tl_recorded_choice(credit, tl_pool_text(&s->all->debts.pool, tl_bytes_str(text)),
-                                s->sign > AMOUNT);
-    choice.other = credit->id;
+    tl_date_text(day, r->on);
+    if (j->fits.with_fee)
+        (void)tl_money_text(money, -j->item->line.amount_minor - r->minor, r->currency,
+                            TL_MONEY_GROUPED);
+    (void)snprintf(text, sizeof text, "%s%s of %s%s%s%s", reversed ? "" : "takes back ",
+                   what[r->extent], day, money[0] != '\0' ? ", with a fee of " : "", money,
+                   reversed ? ", which is reversed already" : more);
+    choice.reason = tl_pool_text(&j->all->debts.pool, tl_bytes_str(text));
+    choice.named = j->fits.sign > TL_SIGN_AMOUNT;
+    choice.other = r->credit != NULL ? r->credit->id : "";
+    choice.listed_on = 0;
+    choice.fee_minor = 0;
     return choice;
 }
 
 /* A payment that waits for a list's decrease has a candidate for each answer. */
-static void suggest_payment(const struct search *s, const struct tl_item *credit)
+static void suggest_payment(const struct judging *j, const struct tl_inflow *r)
 {
-    const struct tl_choice *listed =
-        credit->state == TL_ITEM_WAITING ? tl_listed_offered(credit) : NULL;
+    const struct tl_choice *listed = r->credit != NULL && r->credit->state == TL_ITEM_WAITING
+                                         ? tl_listed_offered(r->credit)
+                                         : NULL;
     struct tl_choice choice;
 
     if (listed == NULL) {
-        tl_item_suggest(s->item, choice_for(s, credit, ""));
+        tl_item_suggest(j->item, choice_for(j, r, ""));
         return;
     }
-    choice = choice_for(s, credit, ", which a list shows; it is owed again");
+    choice = choice_for(j, r, ", which a list shows; it is owed again");
     choice.share = listed->share;
     choice.count = listed->count;
     choice.listed_on = listed->listed_on;
-    tl_item_suggest(s->item, choice);
-    tl_item_suggest(s->item, choice_for(s, credit, ", which no list shows; the balance stays"));
+    tl_item_suggest(j->item, choice);
+    tl_item_suggest(j->item, choice_for(j, r, ", which no list shows; the balance stays"));
 }
 
-static void leave(const struct search *s, const char *objection)
+static bool is_before_lists(const struct judging *j)
 {
-    const struct tl_bank_debts *d = &s->all->debts;
-    const bool named = s->clues->payers > 0 || s->clues->strong || s->clues->strangers;
-    struct tl_item *item = s->item;
+    const struct tl_bank_debts *d = &j->all->debts;
+    const bool named = j->clues->payers > 0 || j->clues->strong || j->clues->strangers;
+    const int32_t on = j->item->line.booked_on;
 
-    for (size_t i = 0; i < s->count; i++)
-        suggest_payment(s, s->best[i]);
-    if (s->count == 0 || s->best[0]->chosen.count == 0)
-        suggest_customers(s);
+    return tl_bank_lists_cover(d, on) && on <= d->first_list_on + (named ? TL_SOON_DAYS : 0) &&
+           j->holder == NULL;
+}
+
+static void leave(const struct judging *j, const char *objection)
+{
+    struct tl_item *item = j->item;
+    const bool fits = j->fits.count + item->candidates > 0;
+
+    for (size_t i = 0; i < j->fits.count; i++)
+        suggest_payment(j, &j->fits.best[i]);
+    if (item->candidates == 0 || (j->fits.count > 0 && j->fits.best[0].paid.count == 0))
+        suggest_customers(j);
     if (item->manual)
         return;
-    if (s->count == 0 && tl_bank_lists_cover(d, item->line.booked_on) &&
-        item->line.booked_on <= d->first_list_on + (named ? SOON_DAYS : 0) && !may_be_waiting(s))
-        tl_item_end(item, TL_ITEM_ASIDE, "it returns a payment from before your first list");
+    if (!fits && is_before_lists(j))
+        tl_item_end(item, TL_ITEM_ASIDE, is_old);
     else
-        item->chosen.reason = objection;
+        tl_item_end(item, TL_ITEM_WAITING, objection);
 }
 
-const char tl_item_no_payment[] = "named, but has no such payment";
+/* ---- deciding ---- */
 
-void tl_return_match(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues)
+bool tl_money_out_rests(const struct tl_item *item)
 {
-    const struct tl_bank_line *line = &item->line;
-    struct search s = {
-        .all = all, .item = item, .clues = clues, .check = tl_clues_check_number(line)};
+    return item->state == TL_ITEM_ASIDE && (strcmp(item->chosen.reason, is_old) == 0 ||
+                                            strcmp(item->chosen.reason, is_spending) == 0);
+}
+
+/* True: nothing says that the money went back to a customer. */
+static bool spend(const struct judging *j, bool ruled)
+{
+    struct tl_item *item = j->item;
+
+    if (!tl_item_may_be_spending(item) || item->manual || item->candidates > 0 ||
+        j->fits.sign > TL_SIGN_AMOUNT)
+        return false;
+    if (j->fits.count > 0 && ruled)
+        tl_item_end(item, TL_ITEM_ASIDE, "a standing rule");
+    else if (j->fits.count == 0 && item->stored)
+        tl_item_end(item, TL_ITEM_ASIDE, is_spending);
+    else if (j->fits.count == 0)
+        item->state = TL_ITEM_OUT;
+    return j->fits.count == 0 || ruled;
+}
+
+void tl_money_out_match(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues,
+                        bool ruled)
+{
+    struct judging j = {.all = all, .item = item, .clues = clues};
     const char *objection;
 
-    tl_tokens_read(&s.words, line->payer);
-    tl_tokens_add(&s.words, line->text);
-    search_amount(&s, -line->amount_minor);
-    if (line->original_minor > 0 && line->original_minor != -line->amount_minor)
-        search_amount(&s, line->original_minor);
-    prefer_recent(&s);
-    if (line->kind != TL_LINE_RETURN && line->doubt[0] == '\0' && s.sign <= AMOUNT &&
-        !item->stored) {
-        item->state = TL_ITEM_OUT;
+    tl_return_search(all, item, clues, &j.fits);
+    if (tl_refund_match(all, item, clues, &j.fits))
         return;
-    }
-    objection = objection_to(&s);
+    if (!ruled && item->candidates == 0 && tl_item_may_be_spending(item) && !clues->named &&
+        !clues->strong)
+        tl_refund_suggest_any(all, item);
+    if (spend(&j, ruled))
+        return;
+    j.holder = tl_inflows_holder(all, &item->line, TL_SOON_DAYS);
+    objection = objection_to(&j);
     if (objection == NULL && !item->manual)
-        tl_return_take(all, item, s.best[0], "returned");
+        tl_inflow_take(all, item, j.fits.best, "returned");
     else
-        leave(&s, objection);
+        leave(&j, objection);
 }

@@ -1,6 +1,9 @@
 /* Describes items for people and programs, and lists the register and its inbox. */
 #include "bank_session.h"
 
+#include "fees.h"
+#include "money_out.h"
+
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/today.h"
@@ -29,7 +32,8 @@
         DATA("account", "account", TEXT), DATA("format", "format", WORD),                          \
         DATA("other_entry", "its return or payment", TEXT),                                        \
         DATA("decided_by", "decided by", TEXT), DATA("new", "new to the register", FLAG),          \
-        TL_COLUMN("shares", "shares", TREE, .in = TL_IN_JSON, .personal = true)
+        TL_COLUMN("shares", "shares", TREE, .in = TL_IN_JSON, .personal = true),                   \
+        DATA("fee_minor", "fee", MONEY)
 
 const struct tl_column tl_bank_entry_columns[] = {ENTRY_COLUMNS(0), TL_COLUMN_END};
 const struct tl_shape tl_bank_list_shape = {
@@ -122,6 +126,7 @@ static void put_invoices(struct text *t, const struct tl_bank_session *b,
 
 static struct tl_json *shares_of(const struct tl_bank_session *b, const struct tl_choice *choice)
 {
+    const struct tl_currency *converted = tl_currency_numbered(choice->currency);
     struct tl_json *shares = tl_json_array();
 
     for (size_t i = 0; i < choice->count; i++) {
@@ -134,6 +139,8 @@ static struct tl_json *shares_of(const struct tl_bank_session *b, const struct t
         tl_json_set_str(one, "number", number_of(hex, b, share));
         tl_json_set_str(one, "customer", debt != NULL ? debt->customer : "");
         tl_json_set_int(one, "amount_minor", share->minor);
+        if (converted != NULL)
+            tl_json_set_str(one, "currency", converted->code);
         tl_json_set_str(one, "payment", share->payment);
         tl_json_add(shares, one);
     }
@@ -153,12 +160,29 @@ static void set_result(struct tl_json *row, const struct tl_bank_session *b,
     put_invoices(&t, b, &item->chosen, SIZE_MAX, 0);
     text_set(row, "invoices", &t);
     if (item->state == TL_ITEM_POSTED || item->state == TL_ITEM_POSTING) {
-        put(&t, "%s", item->line.amount_minor < 0 ? "returned: " : "");
+        if (item->line.amount_minor < 0)
+            put(&t, "%s: ", tl_item_is_refund(item) ? "refunded" : "returned");
         put_invoices(&t, b, &item->chosen, SHOWN_MOST, 0);
     } else {
         put(&t, "%s", item->chosen.reason);
     }
     text_set(row, "result", &t);
+}
+
+/* In the entry's currency. */
+static int64_t fee_of(const struct tl_item *item)
+{
+    const struct tl_choice *chosen = &item->chosen;
+    const struct tl_bank_line *line = &item->line;
+    const int64_t arrived = tl_choice_sum(chosen) - chosen->fee_minor;
+
+    if (chosen->count == 0 || (line->amount_minor < 0 && chosen->currency != 0))
+        return line->fee_minor;
+    if (chosen->currency == 0 || chosen->currency == line->currency || chosen->fee_minor == 0)
+        return chosen->fee_minor;
+    return line->fee_minor != 0 || arrived <= 0
+               ? line->fee_minor
+               : tl_fee_part(line->amount_minor, chosen->fee_minor, arrived);
 }
 
 struct tl_json *tl_bank_session_row(const struct tl_bank_session *b, const struct tl_item *item)
@@ -187,6 +211,7 @@ struct tl_json *tl_bank_session_row(const struct tl_bank_session *b, const struc
     tl_json_set_str(row, "decided_by", item->decided_by);
     tl_json_set(row, "new", tl_json_bool(!item->stored));
     tl_json_set(row, "shares", shares_of(b, &item->chosen));
+    tl_json_set_int(row, "fee_minor", fee_of(item));
     return row;
 }
 
@@ -257,6 +282,9 @@ struct tl_json *tl_bank_session_inbox_row(const struct tl_bank_session *b,
     put_line(&t, "", line->text);
     put_line(&t, "", strstr(line->text, line->reference) == NULL ? line->reference : "");
     put_line(&t, "Code ", line->code);
+    if (line->fee_minor > 0)
+        put_line(&t, "After a fee of ",
+                 tl_money_text(money, line->fee_minor, line->currency, TL_MONEY_FULL));
     put_line(&t, "Waiting: ", item->chosen.reason);
     for (size_t i = 0; i < item->candidates; i++) {
         struct tl_json *one = tl_json_object();
@@ -265,6 +293,7 @@ struct tl_json *tl_bank_session_inbox_row(const struct tl_bank_session *b,
         tl_json_set_str(one, "reason", item->candidate[i].reason);
         set_id(one, "other_entry", item->candidate[i].other);
         tl_json_set(one, "shares", shares_of(b, &item->candidate[i]));
+        tl_json_set_int(one, "fee_minor", item->candidate[i].fee_minor);
         tl_json_add(candidates, one);
     }
     text_set(row, "about", &t);

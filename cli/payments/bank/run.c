@@ -1,9 +1,12 @@
 /* Reads a bank's files, matches their entries and those in the inbox, and posts what is certain. */
 #include "run.h"
 
+#include "money_out.h"
+
 #include "base/currency.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "base/today.h"
 #include "records/register.h"
 #include "result/result_hash.h"
 
@@ -62,7 +65,7 @@ static enum tl_status file_check(const struct tl_bank_run *run, const struct tl_
         if (line->kind == TL_LINE_ORDER && (!run->request->dry_run || run->request->to_confirm))
             return tl_why_set(why, TL_ERR_USAGE,
                               "it orders payments, and is meant for the bank; it is no statement");
-        if (line->amount_minor > TL_AMOUNT_MAX || line->amount_minor < -TL_AMOUNT_MAX)
+        if (tl_bank_line_gross(line) > TL_AMOUNT_MAX || line->amount_minor < -TL_AMOUNT_MAX)
             return tl_why_set(why, TL_ERR_LIMIT, "the amount on line %zu is too large", line->line);
     }
     return TL_OK;
@@ -106,10 +109,14 @@ static int32_t first_day(const struct tl_bank_run *run)
 {
     int32_t first = run->b.all.today;
 
-    for (size_t f = 0; f < run->inputs; f++)
-        for (size_t i = 0; i < run->input[f].file.lines; i++)
-            if (run->input[f].file.line[i].booked_on < first)
-                first = run->input[f].file.line[i].booked_on;
+    for (size_t f = 0; f < run->inputs; f++) {
+        const struct tl_bank_file *file = &run->input[f].file;
+
+        for (size_t i = 0; i < file->lines; i++)
+            first = file->line[i].booked_on < first ? file->line[i].booked_on : first;
+        for (size_t i = 0; i < file->failures; i++)
+            first = file->failed[i].booked_on < first ? file->failed[i].booked_on : first;
+    }
     return first;
 }
 
@@ -139,11 +146,15 @@ static enum tl_status match(struct tl_bank_run *run, struct tl_why *why)
     for (size_t i = 0; i < run->inputs; i++)
         tl_bank_session_admit(b, &run->input[i], run->request->accept);
     tl_bank_session_join(b);
+    tl_bank_run_standings(run);
+    tl_bank_run_transfers(run);
     status = tl_bank_run_own_debits(run, why);
     if (status != TL_OK)
         return status;
-    tl_bank_run_payouts(run);
+    tl_bank_session_load_seen(b);
+    tl_bank_session_load_returns(b);
     tl_items_match(&b->all);
+    tl_bank_session_recall_spending(b);
     tl_bank_session_warn_of_gaps(b);
     status = tl_bank_run_prove(run, why);
     if (status == TL_OK)
@@ -247,7 +258,8 @@ enum tl_status tl_bank(struct tl_workspace *ws, const struct tl_bank_request *re
     return status;
 }
 
-void tl_bank_retry(struct tl_workspace *ws)
+/* With `anyway`, also if nothing waits. */
+static void retry(struct tl_workspace *ws, bool anyway)
 {
     struct tl_bank_run run = {.request = &(struct tl_bank_request){.file_count = 0}};
     struct tl_records *records;
@@ -255,7 +267,8 @@ void tl_bank_retry(struct tl_workspace *ws)
     size_t settled = 0;
     enum tl_status status = tl_workspace_records(ws, &records, &why);
 
-    if (status == TL_OK && (records->apart || tl_register_waiting(records).entries == 0))
+    if (status == TL_OK &&
+        (records->apart || (!anyway && tl_register_waiting(records).entries == 0)))
         return;
     if (status == TL_OK)
         status = connect_if_needed(&run, ws, &why);
@@ -270,6 +283,31 @@ void tl_bank_retry(struct tl_workspace *ws)
                   "entries of the bank inbox that are settled now: %zu", settled);
     (void)tl_settled_tell(ws, &run.b.debits, status);
     run_free(&run);
+}
+
+void tl_bank_retry(struct tl_workspace *ws)
+{
+    retry(ws, false);
+}
+
+void tl_bank_follow_return(struct tl_workspace *ws)
+{
+    struct tl_records *records;
+
+    if (tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK &&
+        tl_register_has_waiting_out(records))
+        retry(ws, false);
+}
+
+void tl_bank_follow_payment(struct tl_workspace *ws, const struct tl_pay_request *request)
+{
+    const int32_t on = request->target.on.given ? request->target.on.days : tl_today();
+    struct tl_records *records;
+
+    if (tl_workspace_records(ws, &records, &(struct tl_why){0}) == TL_OK &&
+        (tl_register_awaits(records, on, TL_FAR_DAYS) ||
+         tl_register_went_out(records, on, TL_RECENT_DAYS, TL_RETURN_FEE_MINOR)))
+        retry(ws, true);
 }
 
 static enum tl_status recall(struct tl_bank_session *b, int32_t list_on, struct tl_why *why)

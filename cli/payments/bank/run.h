@@ -16,8 +16,11 @@ struct tl_bank_run {
  * debits.  It runs in the register's transaction, before matching, and also in a dry run. */
 TL_MUST_USE enum tl_status tl_bank_run_own_debits(struct tl_bank_run *run, struct tl_why *why);
 
-/* payouts.c: the same for the payouts of a card processor.  Failures stay in the records. */
-void tl_bank_run_payouts(struct tl_bank_run *run);
+/* standings.c and transfers.c, in this order and before matching: what the files say of their rows'
+ * statuses, and a processor's transfers to the bank. */
+void tl_bank_run_standings(struct tl_bank_run *run);
+void tl_bank_run_transfers(struct tl_bank_run *run);
+extern const char tl_item_transfer[]; /* the reason of one that the bank has not shown yet */
 
 /* proof.c: adds up each currency's credits, and sends the result.  TL_ERR_CORRUPT: what the files
  * state is not what became of their entries. */

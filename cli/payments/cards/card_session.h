@@ -93,6 +93,11 @@ enum tl_course_outcome tl_card_entry_find(struct tl_action_session *a, const str
 enum tl_course_outcome tl_card_entry_post(struct tl_action_session *a, struct tl_act_step step,
                                           const void *body, uint64_t *leaf);
 
+/* The date of a payment: the day it arrived, unless only the day it was started keeps a deadline.
+ */
+int32_t tl_card_payment_day(struct tl_action_session *a, const struct tl_act_step *step,
+                            int32_t started_on, int32_t arrived_on);
+
 /* Fills in what the ledger made of a share's entries. */
 void tl_card_effects(struct tl_action_session *a, const struct tl_act_debt *debt,
                      struct tl_course *c, size_t share);
@@ -103,6 +108,9 @@ void tl_card_effects(struct tl_action_session *a, const struct tl_act_debt *debt
 void tl_checkout_ref(char out[TL_ACT_REF], const struct tl_checkout *checkout, size_t entry);
 /* Fills in what the shares say of their debts. */
 void tl_checkout_look(struct tl_action_session *a, struct tl_checkout *checkout);
+/* typed_refunds.c; after tl_checkout_look.  A refund that staff recorded may become an entry. */
+void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_session *a,
+                              struct tl_checkout *checkout);
 /* How much of a share is credit on its debt; after tl_checkout_look. */
 int64_t tl_checkout_credit(const struct tl_course *c, size_t share);
 /* The credit of a share that a list moved to the case `*holder`; after tl_checkout_look. */
@@ -122,10 +130,14 @@ void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkou
  * portal's key, which may reverse no payment that another key recorded. */
 void tl_checkout_settle(struct tl_card_session *k, const char *id);
 
-/* ---- checkout.c ---- */
+/* ---- open_pages.c ---- */
 
-/* What the debtor has paid, or is paying, by card or bank debit, and the ledger lacks. */
-int64_t tl_card_unposted(struct tl_card_session *k, const struct tl_id *case_id);
+/* What the debts of a page still need.  A page is expired once that has fallen. */
+int64_t tl_page_left(struct tl_card_session *k, const struct tl_course *c);
+/* Expires a debt's open pages.  False: one may have been paid, or the session has failed. */
+bool tl_pages_expire(struct tl_card_session *k, const struct tl_id *case_id);
+/* Expires the page if it is outdated or a debit waits for that, and forgets it once it is over. */
+void tl_page_review(struct tl_card_session *k, const char *id);
 
 /* ---- hosted.c ---- */
 

@@ -2,19 +2,24 @@
  *
  * The checkout's id follows from the debt, the due date and the number of the try, and is the
  * idempotency key.  It is stored before the request, so each try is made at most once, by whichever
- * card.  Only a new authorization or a changed plan gets a new try, once the last has its result.
+ * card.  Only a new authorization or a changed plan gets a new try, once the last has its result;
+ * and a try that failed through no fault of the debtor's.
  */
+#include "failure.h"
 #include "mandate.h"
 
 #include "base/mem.h"
 #include "base/moment.h"
 #include "base/today.h"
 #include "records/labels.h"
+#include "records/on_way.h"
 #include "records/restores.h"
 
 #include <string.h>
 
-#define LOOK_S 3600
+#define LOOK_S        3600
+#define DOUBLINGS_MAX 5u
+#define SOON_S        60 /* after a page that may have been paid */
 /* A day has begun for every debtor once it has begun in American Samoa. */
 #define LAST_ZONE_MIN (-11 * 60)
 
@@ -25,12 +30,16 @@
 #define USD                  840
 #define CAD                  124
 
-/* `charges` and `unposted` are read before the debt.  So a payment that is posted meanwhile counts
- * twice rather than not at all, and a charge that another program makes meanwhile is noticed. */
+/* `charges` and what is on its way are read before the debt.  So a payment that is posted meanwhile
+ * counts twice rather than not at all, and a charge that another program makes meanwhile is
+ * noticed. */
 struct charging {
     const struct tl_mandate *m;
     int64_t charges;
     int64_t unposted;
+    int64_t in_inbox;
+    bool had_page;
+    bool waits; /* for a page */
     struct tl_autopay_debt *debt;
 };
 
@@ -86,6 +95,21 @@ static bool is_past(struct tl_card_session *k, const struct charging *ch, const 
                0) > 0;
 }
 
+/* Card networks limit retries, so after their faults the wait doubles with each try. */
+static bool was_not_tried(struct tl_card_session *k, const char *id, unsigned nth)
+{
+    const int64_t wait_s = (int64_t)LOOK_S << (nth < DOUBLINGS_MAX ? nth - 1u : DOUBLINGS_MAX - 1u);
+
+    return tl_db_number(k->db,
+                        "SELECT count(*) FROM card_checkout c JOIN card_failure f ON f.checkout ="
+                        " c.id WHERE c.id = ? AND c.due = c.done AND ((f.reason = ? AND c.made_s"
+                        " <= ?) OR (f.reason = ? AND c.made_s <= ?))",
+                        TL_CELLS(tl_cell_text(id), tl_cell_int(TL_FAILURE_ACCOUNT),
+                                 tl_cell_int(k->now_s - LOOK_S), tl_cell_int(TL_FAILURE_NETWORK),
+                                 tl_cell_int(k->now_s - wait_s)),
+                        0) > 0;
+}
+
 static void find_try(struct tl_card_session *k, const struct charging *ch, int32_t due_on,
                      char id[TL_CARD_ID])
 {
@@ -94,15 +118,14 @@ static void find_try(struct tl_card_session *k, const struct charging *ch, int32
 
     (void)snprintf(key, sizeof key, "charge %d", (int)due_on);
     tl_card_session_id(k, id, key, debt);
-    for (unsigned nth = 2; is_past(k, ch, id); nth++) {
+    for (unsigned nth = 2; is_past(k, ch, id) || was_not_tried(k, id, nth - 1u); nth++) {
         (void)snprintf(key, sizeof key, "charge %d %u", (int)due_on, nth);
         tl_card_session_id(k, id, key, debt);
     }
 }
 
-/* A stop that was stored before this transaction wins. */
-static void intend(struct tl_card_session *k, const struct charging *ch, const char *id,
-                   int64_t amount)
+/* A stop or a page that was stored before this transaction wins. */
+static void intend(struct tl_card_session *k, struct charging *ch, const char *id, int64_t amount)
 {
     const struct tl_mandate *m = ch->m;
     struct tl_checkout checkout = {.debtor = m->debtor, .automatic = true, .live = m->live};
@@ -113,7 +136,9 @@ static void intend(struct tl_card_session *k, const struct charging *ch, const c
     checkout.course.share[checkout.course.shares++] =
         (struct tl_course_share){.case_id = m->case_id, .amount_minor = amount};
     tl_db_begin(k->db);
-    if (charges_of(k, m) == ch->charges &&
+    ch->waits = ch->had_page || tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY(PAGE)) > 0;
+    if (!ch->waits && charges_of(k, m) == ch->charges &&
+        tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY_SURE) <= ch->unposted &&
         tl_db_number(k->db, "SELECT state FROM card_mandate WHERE id = ?",
                      TL_CELLS(tl_cell_text(m->id)), -1) == TL_MANDATE_ACTIVE) {
         tl_checkout_insert(k, &checkout);
@@ -122,22 +147,30 @@ static void intend(struct tl_card_session *k, const struct charging *ch, const c
     tl_card_session_commit(k);
 }
 
-static void send_charge(struct tl_card_session *k, const struct tl_mandate *m,
-                        const struct tl_checkout *checkout)
+/* Gives why it failed, if it did.  `first`: no request with this id has left before. */
+static enum tl_failure send_charge(struct tl_card_session *k, const struct tl_mandate *m,
+                                   const struct tl_checkout *checkout, bool first)
 {
     struct tl_card_fact failed = {.kind = TL_FACT_FAILED, .live = m->live, .at_s = k->now_s};
-    const enum tl_status status = k->processor->kind->charge(
+    enum tl_status status = k->processor->kind->charge(
         k->processor,
         &(struct tl_card_order){.id = checkout->id,
                                 .amount_minor = checkout->course.share[0].amount_minor,
                                 .currency = m->currency,
                                 .customer = m->customer,
                                 .card = m->card},
-        k->why);
+        &failed.failure, k->why);
 
+    if (first && failed.failure != TL_FAILURE_NONE)
+        status = TL_ERR_REFUSED;
+    tl_card_fault_tell(k, TL_FAULT_CHARGES,
+                       status == TL_OK ||
+                               (status == TL_ERR_REFUSED && !tl_failure_is_ours(failed.failure))
+                           ? NULL
+                           : k->why->text);
     if (status != TL_OK && status != TL_ERR_REFUSED) {
         k->status = status;
-        return;
+        return TL_FAILURE_NONE;
     }
     (void)memcpy(failed.ours, checkout->id, TL_CARD_ID);
     (void)memcpy(failed.object, checkout->id, TL_CARD_ID);
@@ -149,6 +182,7 @@ static void send_charge(struct tl_card_session *k, const struct tl_mandate *m,
     tl_card_session_commit(k);
     if (status == TL_ERR_REFUSED)
         tl_checkout_settle(k, checkout->id);
+    return failed.failure;
 }
 
 static bool is_to_send(struct tl_card_session *k, const struct tl_mandate *m,
@@ -194,6 +228,9 @@ static const char listed[] = "is not charged, because a list shows a decrease th
 /* A pause, a hold or an outage outlasted the days that the authorization allows. */
 static const char too_late[] = "was not charged to the card, and it is too late to charge it. Ask "
                                "the debtor to pay it, or move it";
+static const char not_tried[] = "could not be charged, through no fault of the debtor's. The "
+                                "portal tries again for up to three "
+                                "days. If the agreement would end first, move the installment";
 static const char in_doubt[] =
     "is not charged, because a restore may have lost its payment. If the "
     "processor has one, record it. If not, move the installment";
@@ -212,7 +249,25 @@ static void tell_uncharged(struct tl_card_session *k, const struct tl_mandate *m
                     TL_URGENCY_TODAY);
 }
 
-static void charge(struct tl_card_session *k, const struct charging *ch)
+/* Once for an installment, however many tries fail. */
+static void tell_not_tried(struct tl_card_session *k, const struct tl_mandate *m, int32_t due_on)
+{
+    char key[40];
+    char id[TL_CARD_ID];
+
+    (void)snprintf(key, sizeof key, "fault %d", (int)due_on);
+    tl_card_session_id(k, id, key, tl_bytes(m->case_id.b, TL_ID_BYTES));
+    tell_uncharged(k, m, id, due_on, not_tried);
+}
+
+/* A receipt may be another debt's, so it never makes a charge smaller. */
+static bool may_be_received(const struct charging *ch, int64_t amount)
+{
+    return ch->in_inbox > 0 && (ch->in_inbox >= amount ||
+                                amount > ch->debt->plan.owed_minor - ch->unposted - ch->in_inbox);
+}
+
+static void charge(struct tl_card_session *k, struct charging *ch)
 {
     const struct tl_mandate *m = ch->m;
     const int64_t today = day_begun(k->now_s, m->currency);
@@ -222,6 +277,7 @@ static void charge(struct tl_card_session *k, const struct charging *ch)
     int64_t open;
     int64_t amount;
     bool in_time;
+    bool first;
 
     if (part == NULL)
         return;
@@ -229,8 +285,9 @@ static void charge(struct tl_card_session *k, const struct charging *ch)
     amount = lesser(open - ch->unposted, m->most_minor);
     in_time = part->due_on + TL_MANDATE_LATE_DAYS >= today;
     find_try(k, ch, part->due_on, id);
-    if (!tl_checkout_load(k, id, &checkout) && tl_card_session_ok(k) &&
-        amount >= TL_CARD_LEAST_MINOR) {
+    first = !tl_checkout_load(k, id, &checkout);
+    if (first && tl_card_session_ok(k) && amount >= TL_CARD_LEAST_MINOR &&
+        !may_be_received(ch, amount)) {
         if (may_be_lost(k, m, id, part->due_on))
             tell_uncharged(k, m, id, part->due_on, in_doubt);
         else if (may_be_listed(&ch->debt->plan, part))
@@ -242,17 +299,40 @@ static void charge(struct tl_card_session *k, const struct charging *ch)
         (void)tl_checkout_load(k, id, &checkout);
     }
     if (in_time && checkout.id[0] != '\0' && tl_card_session_ok(k) &&
-        is_to_send(k, m, &checkout, open))
-        send_charge(k, m, &checkout);
+        is_to_send(k, m, &checkout, open) &&
+        tl_failure_is_ours(send_charge(k, m, &checkout, first)))
+        tell_not_tried(k, m, part->due_on);
     tl_checkout_free(&checkout);
 }
 
+/* The debtor did all that was agreed, so a person must know that the agreement broke anyway. */
+static void tell_broken(struct tl_card_session *k, const struct tl_mandate *m,
+                        const struct tl_autopay_debt *debt)
+{
+    struct tl_failed_payment failed = {.reason = TL_FAILURE_NONE};
+    struct tl_action_session a;
+
+    if (!debt->ours || debt->broken == m->broken)
+        return;
+    tl_card_debts_open(k, &a);
+    if (a.status == TL_OK)
+        failed = tl_failed_payment_of(k->db, a.book, &m->case_id);
+    tl_card_debts_close(k, &a);
+    if (tl_card_session_ok(k) && tl_failure_is_ours(failed.reason))
+        tl_card_ask(k, (struct tl_card_payer){m->case_id, m->debtor, m->message}, m->id,
+                    "The plan or settlement ended after an automatic charge failed through no "
+                    "fault of the debtor's. Agree on it again if it should stand.",
+                    TL_URGENCY_TODAY);
+}
+
 /* Only this one: the debtor may be entering a card for the next arrangement. */
-static void end(struct tl_card_session *k, const struct tl_mandate *m)
+static void end(struct tl_card_session *k, const struct tl_mandate *m,
+                const struct tl_autopay_debt *debt)
 {
     char hex[TL_ACT_HEX];
     char stop[TL_CARD_ID];
 
+    tell_broken(k, m, debt);
     if (!tl_card_session_ok(k))
         return;
     tl_card_session_id(k, stop, "ended", tl_bytes_str(m->id));
@@ -264,26 +344,43 @@ static void end(struct tl_card_session *k, const struct tl_mandate *m)
     tl_card_session_commit(k);
 }
 
+/* True: a charge is due, and waits for an open page. */
+static bool look(struct tl_card_session *k, const struct tl_mandate *m)
+{
+    struct charging ch = {.m = m};
+    bool live = false;
+
+    k->status = k->processor->kind->is_live(k->processor, &live, k->why);
+    ch.charges = charges_of(k, m);
+    ch.had_page = tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY(PAGE)) > 0;
+    ch.unposted = tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY_SURE);
+    ch.in_inbox = tl_on_way_minor(&k->ws->records, &m->case_id, TL_ON_WAY(RECEIPT));
+    ch.debt = tl_autopay_debt_new(k, &m->case_id);
+    if (!ch.debt->authorized || strcmp(ch.debt->mandate, m->id) != 0) { /* revoked or replaced */
+        (void)tl_card_session_write(k, "UPDATE card_mandate SET state = 2 WHERE id = ?",
+                                    TL_CELLS(tl_cell_text(m->id)));
+    } else if (!ch.debt->ours || tl_mandate_is_outlived(m, ch.debt)) {
+        /* Under older rules, a payment that was started in time brings a broken plan back. */
+        if (!ch.debt->ours || ch.debt->plan.count > 0 || ch.unposted == 0)
+            end(k, m, ch.debt);
+    } else if (!ch.debt->held && live == m->live && tl_card_session_ok(k)) {
+        charge(k, &ch);
+    }
+    tl_mem_free(ch.debt);
+    return ch.waits;
+}
+
 void tl_mandate_charge(struct tl_card_session *k, const char *id)
 {
     struct tl_mandate m;
-    struct charging ch = {.m = &m};
-    bool live = false;
+    bool waits;
 
     if (!tl_mandate_load(k, id, &m) || m.state != TL_MANDATE_ACTIVE)
         return;
-    k->status = k->processor->kind->is_live(k->processor, &live, k->why);
-    ch.charges = charges_of(k, &m);
-    ch.unposted = tl_card_unposted(k, &m.case_id);
-    ch.debt = tl_autopay_debt_new(k, &m.case_id);
-    if (!ch.debt->authorized || strcmp(ch.debt->mandate, id) != 0) /* revoked or replaced */
-        (void)tl_card_session_write(k, "UPDATE card_mandate SET state = 2 WHERE id = ?",
-                                    TL_CELLS(tl_cell_text(id)));
-    else if (!ch.debt->ours || tl_mandate_is_outlived(&m, ch.debt))
-        end(k, &m);
-    else if (!ch.debt->held && live == m.live && tl_card_session_ok(k))
-        charge(k, &ch);
-    tl_mem_free(ch.debt);
-    (void)tl_card_session_write(k, "UPDATE card_mandate SET again_s = ? WHERE id = ?",
-                                TL_CELLS(tl_cell_int(k->now_s + LOOK_S), tl_cell_text(id)));
+    waits = look(k, &m);
+    if (waits && tl_pages_expire(k, &m.case_id))
+        waits = look(k, &m);
+    (void)tl_card_session_write(
+        k, "UPDATE card_mandate SET again_s = ? WHERE id = ?",
+        TL_CELLS(tl_cell_int(k->now_s + (waits ? SOON_S : LOOK_S)), tl_cell_text(id)));
 }

@@ -1,8 +1,7 @@
 /* Opens the hosted page for a payment, and tells the debtor what became of it. */
 #include "mandate.h"
 
-#include "autopay/store.h"
-#include "records/labels.h"
+#include "records/on_way.h"
 #include "work/due.h"
 
 #include <string.h>
@@ -46,6 +45,7 @@ static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visi
 {
     struct tl_checkout checkout = {.debtor = visit->debtor};
     struct tl_action_session a;
+    int64_t left;
 
     (void)memcpy(checkout.id, id, TL_CARD_ID);
     (void)snprintf(checkout.message, sizeof checkout.message, "%s",
@@ -59,11 +59,35 @@ static void keep_new(struct tl_card_session *k, const struct tl_card_visit *visi
         tl_card_session_fail(k, TL_ERR_RANGE, "amount", "a card cannot pay that amount");
     if (tl_card_session_ok(k))
         k->status = k->processor->kind->is_live(k->processor, &checkout.live, k->why);
+    for (size_t i = 0; i < checkout.course.shares; i++)
+        if (!tl_pages_expire(k, &checkout.course.share[i].case_id))
+            tl_card_session_fail(k, TL_ERR_CONFLICT, "debt", "an earlier page may have been paid");
+    left = tl_page_left(k, &checkout.course);
     if (k->status != TL_OK)
         return;
     tl_db_begin(k->db);
     tl_checkout_insert(k, &checkout);
+    tl_db_put(k->db, "INSERT INTO card_page VALUES (?, '', ?, 0) ON CONFLICT DO NOTHING",
+              TL_CELLS(tl_cell_text(id), tl_cell_int(left)));
     tl_card_session_commit(k);
+}
+
+static void id_of(const struct tl_card_session *k, char id[TL_CARD_ID], const char *key,
+                  const struct tl_card_shares *shares)
+{
+    tl_card_session_id(k, id, key, tl_bytes(shares->item, shares->count * sizeof shares->item[0]));
+}
+
+enum tl_status tl_card_checkout_id(struct tl_workspace *ws, const char *key,
+                                   const struct tl_card_shares *shares, char id[TL_CARD_ID],
+                                   struct tl_why *why)
+{
+    struct tl_card_session k;
+
+    tl_card_session_open(&k, ws, NULL, why);
+    if (k.status == TL_OK)
+        id_of(&k, id, key, shares);
+    return k.status;
 }
 
 enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_processor *processor,
@@ -80,8 +104,7 @@ enum tl_status tl_card_checkout(struct tl_workspace *ws, const struct tl_process
         tl_card_session_fail(&k, TL_ERR_RANGE, "debt", "a card payment is for 1 to 32 debts");
     if (k.status != TL_OK)
         return k.status;
-    tl_card_session_id(&k, page->id, visit->key,
-                       tl_bytes(shares->item, shares->count * sizeof shares->item[0]));
+    id_of(&k, page->id, visit->key, shares);
     if (!tl_checkout_load(&k, page->id, &checkout)) {
         keep_new(&k, visit, shares, page->id);
         (void)tl_checkout_load(&k, page->id, &checkout);
@@ -128,11 +151,18 @@ enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id, struct t
                           checkout.deed);
         tl_json_set_int(*out, "amount_minor", c->paid_minor > 0 ? c->paid_minor : sum_of(c));
         tl_json_set_int(*out, "currency", c->currency);
+        tl_json_set_int(*out, "made_s", checkout.made_s);
+        tl_json_set_int(*out, "paid_s", c->at_s[TL_CAUSE_PAYMENT]);
+        tl_json_set(*out, "automatic", tl_json_bool(checkout.automatic));
+        tl_json_set(
+            *out, "usable",
+            tl_json_bool(c->state == TL_COURSE_OPEN && k.now_s < checkout.made_s + TL_CARD_PAGE_S));
     } else if (tl_mandate_load(&k, id, &m)) {
         *out = outcome_of(m.state == TL_MANDATE_ASKED    ? "open"
                           : m.state == TL_MANDATE_ACTIVE ? "saved"
                                                          : "stopped",
                           &m.case_id, m.debtor, m.deed);
+        tl_json_set_int(*out, "made_s", m.made_s);
     } else {
         tl_card_session_fail(&k, TL_ERR_NOT_FOUND, "id", "there is no such card payment");
     }
@@ -140,90 +170,17 @@ enum tl_status tl_card_outcome(struct tl_workspace *ws, const char *id, struct t
     return k.status;
 }
 
-/* Facts that are not posted yet, bank payments that are pending, and charges without an answer. */
-static int64_t coming_of(struct tl_card_session *k, const struct tl_id *case_id)
-{
-    char hex[TL_ACT_HEX];
-
-    if (!tl_card_session_ok(k))
-        return 0;
-    return tl_db_number(
-        k->db,
-        "SELECT CAST(coalesce(sum(s.amount_minor), 0) AS INTEGER) FROM card_share s JOIN"
-        " card_checkout c ON c.id = s.checkout WHERE s.case_id = ? AND c.state IN (0, 1) AND"
-        " (c.due <> c.done OR c.state = 1 OR (c.automatic = 1 AND c.made_s > ?))",
-        TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(k->now_s - TL_CARD_REPEAT_S)), 0);
-}
-
-int64_t tl_autopay_debits_coming(struct tl_card_session *k, const struct tl_id *case_id)
-{
-    char hex[TL_ACT_HEX];
-
-    if (!tl_card_session_ok(k) || !tl_debits_in_use(k->db))
-        return 0;
-    return tl_db_number(k->db,
-                        "SELECT CAST(coalesce(sum(amount_minor), 0) AS INTEGER) FROM debit WHERE"
-                        " case_id = ? AND state = ? AND (posted = 0 OR synced <> version)",
-                        TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(TL_DEBIT_SENT)), 0);
-}
-
-enum tl_status tl_card_or_debit_coming(struct tl_workspace *ws, const struct tl_id *case_id,
-                                       int64_t *minor, struct tl_why *why)
+enum tl_status tl_money_on_way(struct tl_workspace *ws, const struct tl_id *case_id,
+                               struct tl_money_on_way *out, struct tl_why *why)
 {
     struct tl_card_session k;
 
+    *out = (struct tl_money_on_way){.in_inbox = false};
     tl_card_session_open(&k, ws, NULL, why);
-    *minor = coming_of(&k, case_id) + tl_autopay_debits_coming(&k, case_id);
+    if (k.status != TL_OK)
+        return k.status;
+    out->coming_minor = tl_on_way_minor(&ws->records, case_id, TL_ON_WAY_SURE & ~TL_ON_WAY(HELD));
+    out->held_minor = tl_on_way_minor(&ws->records, case_id, TL_ON_WAY(HELD));
+    out->in_inbox = tl_on_way_minor(&ws->records, case_id, TL_ON_WAY(RECEIPT)) > 0;
     return tl_card_session_end(&k);
-}
-
-/* What no share has room for counts for the last. */
-static int64_t held_in(const struct tl_course *c, const struct tl_id *case_id)
-{
-    int64_t parts[TL_CARD_DEBTS_MAX];
-    const int64_t rest = tl_course_waiting(c, parts);
-
-    for (size_t i = 0; i < c->shares; i++)
-        if (memcmp(c->share[i].case_id.b, case_id->b, TL_ID_BYTES) == 0)
-            return parts[i] + (i + 1u == c->shares ? rest : 0);
-    return 0;
-}
-
-static int64_t held_of(struct tl_card_session *k, const struct tl_id *case_id)
-{
-    char hex[TL_ACT_HEX];
-    struct tl_json *ids = tl_card_session_texts(
-        k,
-        "SELECT c.id FROM card_share s JOIN card_checkout c ON c.id = s.checkout WHERE s.case_id ="
-        " ? AND (c.again_s > 0 OR (c.state = ? AND c.due <> c.done))",
-        TL_CELLS(tl_cell_case(hex, case_id), tl_cell_int(TL_COURSE_PAID)));
-    int64_t minor = 0;
-
-    for (size_t i = 0; i < tl_json_count(ids); i++) {
-        struct tl_checkout checkout;
-
-        if (tl_checkout_load(k, tl_json_chars(tl_json_at(ids, i)), &checkout))
-            minor += held_in(&checkout.course, case_id);
-        tl_checkout_free(&checkout);
-    }
-    tl_json_free(ids);
-    return minor;
-}
-
-enum tl_status tl_card_held(struct tl_workspace *ws, const struct tl_id *case_id, int64_t *minor,
-                            struct tl_why *why)
-{
-    struct tl_card_session k;
-
-    tl_card_session_open(&k, ws, NULL, why);
-    *minor = held_of(&k, case_id);
-    return tl_card_session_end(&k);
-}
-
-/* Money is on its way before it is held, so it is read in that order. */
-int64_t tl_card_unposted(struct tl_card_session *k, const struct tl_id *case_id)
-{
-    const int64_t coming = coming_of(k, case_id) + tl_autopay_debits_coming(k, case_id);
-
-    return coming + held_of(k, case_id);
 }

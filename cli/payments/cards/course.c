@@ -77,6 +77,22 @@ static enum tl_course_state state_of(enum tl_fact_kind kind)
     return kind == TL_FACT_PENDING ? TL_COURSE_PENDING : TL_COURSE_OPEN;
 }
 
+/* Several facts can tell of one failure.  One without a reason gives only the time. */
+static void add_failure(struct tl_course *c, const struct tl_card_fact *facts, size_t count)
+{
+    const enum tl_fact_kind kind =
+        c->state == TL_COURSE_PAID ? TL_FACT_CHARGED_BACK : TL_FACT_FAILED;
+
+    c->failure = TL_FAILURE_NONE;
+    c->failed_s = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (facts[i].kind != kind)
+            continue;
+        c->failure = facts[i].failure > c->failure ? facts[i].failure : c->failure;
+        c->failed_s = greater(c->failed_s, facts[i].at_s);
+    }
+}
+
 static void add_fact(struct tl_course *c, const struct facts *all, const struct tl_card_fact *fact)
 {
     if (state_of(fact->kind) > c->state)
@@ -106,6 +122,7 @@ void tl_course_add_up(struct tl_course *c, const struct tl_card_fact *facts, siz
     for (size_t i = 0; i < count; i++)
         if (find(&all, facts[i].kind, facts[i].object) == &facts[i])
             add_fact(c, &all, &facts[i]);
+    add_failure(c, facts, count);
     c->unexpected = c->unexpected && c->state == TL_COURSE_PAID;
     /* A bank can charge back more than is left, but the debt does not grow by that. */
     c->back_minor[TL_CAUSE_REFUND] = lesser(c->back_minor[TL_CAUSE_REFUND], c->paid_minor);

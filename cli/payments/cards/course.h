@@ -68,6 +68,8 @@ struct tl_course {
     /* From tl_course_add_up: */
     enum tl_course_state state;
     bool by_bank;
+    enum tl_failure failure; /* the reason that its facts give for a failure or a chargeback */
+    int64_t failed_s;
     bool unexpected; /* no payment has the amount and currency that were asked for */
     bool foreign;    /* a fact is in another currency, and does not count */
     int64_t paid_minor;

@@ -1,6 +1,8 @@
 /* Takes the processor's events, as they are sent to us and by asking for them. */
+#include "failure.h"
 #include "mandate.h"
 
+#include "autopay/started_payments.h"
 #include "base/moment.h"
 #include "base/tell.h"
 #include "base/today.h"
@@ -10,6 +12,8 @@
 #define POLL_S    600
 #define OVERLAP_S 3600 /* for clocks that differ, and events that are listed late */
 #define KEPT_S    (INT64_C(30) * 86400) /* by the processor */
+
+static const char unread[] = "the card processor's event cannot be read";
 
 static void keep(struct tl_card_session *k, const struct tl_card_fact *fact)
 {
@@ -57,7 +61,7 @@ static enum tl_status check(const struct tl_processor *p, const char *signature,
 
     for (size_t i = 0; i < 2 && p->secret_file[i] != NULL && signature != NULL; i++) {
         struct tl_file_bytes secret;
-        const enum tl_status status = tl_secret_read(p->secret_file[i], &secret, why);
+        const enum tl_status status = tl_processor_secret(p, p->secret_file[i], &secret, why);
         bool is_signed;
 
         if (status != TL_OK) /* not the sender's fault, so it is to try again */
@@ -87,6 +91,8 @@ static void take_up_now(const struct tl_card_session *stored, const struct tl_ca
     for (size_t i = 0; i < tl_json_count(ids); i++)
         take_up(&k, tl_json_chars(tl_json_at(ids, i)));
     tl_json_free(ids);
+    if (tl_card_session_ok(&k) && (fact->kind == TL_FACT_PENDING || fact->kind == TL_FACT_FAILED))
+        k.status = tl_started_payments_tell(k.ws, TL_ON_WAY_PENDING, &why);
     if (!tl_card_session_ok(&k))
         tl_warn(tl_workspace_listener(k.ws), NULL, "a card event is stored, but not posted yet: %s",
                 why.text);
@@ -107,11 +113,13 @@ enum tl_status tl_card_event(struct tl_workspace *ws, const struct tl_processor 
     event = tl_json_parse(body, fault, sizeof fault);
     read = processor->kind->read(event, &fact);
     tl_json_free(event);
-    if (!read)
-        return tl_why_set(why, TL_ERR_ENCODING, "the card processor's event cannot be read");
-    if (fact.kind == TL_FACT_NONE)
+    if (read && fact.kind == TL_FACT_NONE)
         return TL_OK;
     tl_card_session_open(&k, ws, processor, why);
+    if (!read && k.status == TL_OK)
+        tl_card_fault_tell(&k, TL_FAULT_EVENTS, unread);
+    if (!read)
+        return tl_why_set(why, TL_ERR_ENCODING, "%s", unread);
     keep(&k, &fact);
     if (tl_card_session_ok(&k))
         take_up_now(&k, &fact);
@@ -148,6 +156,11 @@ void tl_cards_poll(struct tl_card_session *k)
     status =
         k->processor->kind->poll(k->processor, (last_s < k->now_s ? last_s : k->now_s) - OVERLAP_S,
                                  &(struct tl_fact_taker){take, k}, k->why);
+    if (status == TL_ERR_PARTIAL)
+        tl_card_fault_tell(k, TL_FAULT_EVENTS, unread);
+    if (k->status == TL_OK)
+        tl_card_fault_tell(k, TL_FAULT_POLL,
+                           status == TL_OK || status == TL_ERR_PARTIAL ? NULL : k->why->text);
     if (status == TL_OK || status == TL_ERR_PARTIAL)
         (void)tl_card_session_write(k,
                                     "INSERT INTO card_poll VALUES (?, ?) ON CONFLICT (processor) DO"

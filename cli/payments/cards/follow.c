@@ -1,6 +1,8 @@
 /* The chore that does what is due, whatever failed before. */
+#include "failure.h"
 #include "mandate.h"
 
+#include "autopay/started_payments.h"
 #include "base/today.h"
 #include "workspace/outgoing_guard.h"
 
@@ -62,6 +64,7 @@ enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processo
     if (processor != NULL)
         tl_cards_poll(&c.k);
     go_on(&c);
+    tl_card_faults_age(&c.k);
     each(&c, "SELECT id FROM card_stop WHERE done = 0 AND ? > 0 ORDER BY made_s", tl_stop_record);
     each(&c,
          "SELECT id FROM card_checkout WHERE automatic = 1 AND answered < 2 AND state = 0 AND due ="
@@ -75,8 +78,11 @@ enum tl_status tl_cards_follow(struct tl_workspace *ws, const struct tl_processo
          "SELECT m.id FROM card_mandate m JOIN card_fact f ON f.ours = m.id WHERE m.state = 0 AND"
          " ? > 0 ORDER BY m.made_s",
          tl_mandate_activate);
+    c.k.status = tl_started_payments_tell(ws, TL_ON_WAY_PENDING, &c.why);
+    go_on(&c);
     if (processor == NULL)
         return c.first;
+    each(&c, "SELECT checkout FROM card_page WHERE ? > 0", tl_page_review);
     each(&c, "SELECT id FROM card_refund WHERE done = 0 AND ? > 0 ORDER BY asked_s",
          tl_refund_send);
     each(&c, "SELECT id FROM card_mandate WHERE state = 1 AND again_s <= ? ORDER BY again_s",

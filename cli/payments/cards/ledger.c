@@ -3,6 +3,8 @@
 
 #include "records/labels.h"
 
+#include "tl/started.h"
+
 #include <string.h>
 
 void tl_card_debts_open(struct tl_card_session *k, struct tl_action_session *a)
@@ -110,6 +112,42 @@ enum tl_course_outcome tl_card_entry_post(struct tl_action_session *a, struct tl
     if (outcome == TL_OUTCOME_INTENDED)
         tl_act_fail(a, TL_ERR_TIMEOUT, NULL, "the ledger does not show '%s' yet", step.ref);
     return outcome;
+}
+
+/* ---- a payment's day ---- */
+
+static bool is_between(int32_t day, int32_t from_on, int32_t before_on)
+{
+    return day >= from_on && day < before_on;
+}
+
+/* The ledger may not have been told of the start: its rules are older than 16, the node was down,
+ * or a page stayed open past midnight.  Then the earlier date makes it work the case out again. */
+int32_t tl_card_payment_day(struct tl_action_session *a, const struct tl_act_step *step,
+                            int32_t started_on, int32_t arrived_on)
+{
+    const struct tl_case *c = &a->debt[step->debt].c;
+    struct tl_started told;
+    char hex[TL_ACT_HEX];
+    char day[11];
+
+    if (started_on >= arrived_on || a->debt[step->debt].hidden)
+        return arrived_on;
+    if (tl_started_find(c, tl_bytes_str(step->ref), &told) && c->broken_deal == TL_DEAL_NONE)
+        return arrived_on;
+    if (is_between(c->deal_next_on, started_on, arrived_on) ||
+        is_between(c->promise_on, started_on, arrived_on) ||
+        (c->deal == TL_DEAL_SETTLEMENT_OFFERED &&
+         is_between(c->deal_due_on, started_on, arrived_on)))
+        return started_on;
+    tl_date_text(day, started_on);
+    return tl_db_number(a->book->db,
+                        "SELECT count(*) FROM leaf WHERE case_id = ? AND date >= ? AND type IN"
+                        " ('INSTALMENT_MISSED', 'SETTLEMENT_VOID', 'PROMISE_BROKEN',"
+                        " 'FEE_ASSESSED')",
+                        TL_CELLS(tl_cell_case(hex, &c->id), tl_cell_text(day)), 0) > 0
+               ? started_on
+               : arrived_on;
 }
 
 /* ---- effects ---- */

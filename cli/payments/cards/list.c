@@ -1,5 +1,5 @@
 /* Lists card payments for staff, and ties them out against the ledger. */
-#include "card_session.h"
+#include "overpaid.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -251,7 +251,31 @@ static void add_row(struct tl_json *take[2], struct tl_json *row)
     tl_json_add(take[0], row);
 }
 
-/* Pages that nobody used are left out. */
+/* It is no stored note, so that it ends with the credit. */
+static struct tl_json *with_overpayment(struct tl_json *row, int64_t minor)
+{
+    char money[TL_MONEY_TEXT];
+    char note[TL_CARD_NOTE];
+
+    if (minor == 0 || tl_json_get(row, "note") != NULL)
+        return row;
+    (void)snprintf(
+        note, sizeof note, "%s was more than was owed; refund it, or apply the credit",
+        tl_money_text(money, minor, (uint16_t)tl_json_get_int(row, "currency"), TL_MONEY_FULL));
+    tl_json_set_str(row, "note", note);
+    return row;
+}
+
+static void add_id(void *ids, const char *id, const struct tl_json *value)
+{
+    (void)value;
+    for (size_t i = 0; i < tl_json_count(ids); i++)
+        if (strcmp(tl_json_chars(tl_json_at(ids, i)), id) == 0)
+            return;
+    tl_json_add(ids, tl_json_str(id));
+}
+
+/* Pages that nobody used are left out, and so are tries that never reached the card's bank. */
 static struct tl_json *chosen(struct tl_card_session *k, const struct tl_card_list_request *request)
 {
     const int64_t since_on = request->since.given ? request->since.days : tl_today() - SINCE_DAYS;
@@ -263,8 +287,10 @@ static struct tl_json *chosen(struct tl_card_session *k, const struct tl_card_li
         k,
         "SELECT id FROM card_checkout WHERE due <> done OR note NOT IN ('',"
         " closed) OR (? = 0 AND (made_s >= ? OR paid_s >= ?) AND (automatic = 1"
-        " OR state NOT IN (0, 2))) ORDER BY made_s, id",
-        TL_CELLS(tl_cell_int(request->waiting), tl_cell_int(since_s), tl_cell_int(since_s)));
+        " OR state NOT IN (0, 2)) AND id NOT IN (SELECT checkout FROM card_failure WHERE reason >="
+        " ?)) ORDER BY made_s, id",
+        TL_CELLS(tl_cell_int(request->waiting), tl_cell_int(since_s), tl_cell_int(since_s),
+                 tl_cell_int(TL_FAILURE_ACCOUNT)));
 }
 
 enum tl_status tl_card_list(struct tl_workspace *ws, const struct tl_card_list_request *request,
@@ -273,18 +299,25 @@ enum tl_status tl_card_list(struct tl_workspace *ws, const struct tl_card_list_r
     struct tl_json *take[] = {tl_json_array(), tl_json_array(), tl_json_array()};
     struct tl_action_session a;
     struct tying t = {.a = &a, .rows = take[2]};
+    struct tl_json *overpaid;
     struct tl_json *ids;
     struct tl_card_session k;
 
     tl_card_session_open(&k, ws, NULL, why);
     ids = chosen(&k, request);
+    overpaid = tl_card_overpayments(&k);
+    tl_json_each(overpaid, add_id, ids);
     warn_of_strays(&k);
     tl_card_debts_open(&k, &a);
     if (a.status == TL_OK)
         tie_out(&k, &t);
-    for (size_t i = 0; i < tl_json_count(ids) && a.status == TL_OK && tl_card_session_ok(&k); i++)
-        add_row(take, row_of(&k, &a, tl_json_chars(tl_json_at(ids, i))));
+    for (size_t i = 0; i < tl_json_count(ids) && a.status == TL_OK && tl_card_session_ok(&k); i++) {
+        const char *id = tl_json_chars(tl_json_at(ids, i));
+
+        add_row(take, with_overpayment(row_of(&k, &a, id), tl_json_get_int(overpaid, id)));
+    }
     tl_card_debts_close(&k, &a);
+    tl_json_free(overpaid);
     tl_json_free(ids);
     if (!tl_card_session_ok(&k)) {
         for (size_t i = 0; i < sizeof take / sizeof take[0]; i++)

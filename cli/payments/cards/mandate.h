@@ -72,11 +72,6 @@ void tl_stop_keep(struct tl_card_session *k, const struct tl_id *case_id, const 
 void tl_mandate_activate(struct tl_card_session *k, const char *id);
 void tl_mandate_forget(struct tl_card_session *k, const char *id);
 
-/* ---- checkout.c ---- */
-
-/* The debt's bank debits that are in a file and not posted. */
-int64_t tl_autopay_debits_coming(struct tl_card_session *k, const struct tl_id *case_id);
-
 /* ---- terms.c ---- */
 
 void tl_autopay_words(struct tl_autopay *terms, const struct tl_autopay_request *request);

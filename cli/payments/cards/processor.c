@@ -3,6 +3,7 @@
 
 #include "base/currency.h"
 #include "base/mem.h"
+#include "base/today.h"
 #include "cards_keys.def"
 #include "fields/fields.h"
 
@@ -53,7 +54,27 @@ static char *path_read(struct tl_fields *fields, const struct tl_yaml_node *map,
     return copy(path);
 }
 
-static enum tl_status secrets_check(const struct tl_processor *p, struct tl_why *why)
+enum tl_status tl_processor_is_live(const struct tl_processor *processor, bool *live,
+                                    struct tl_why *why)
+{
+    return processor->kind->is_live(processor, live, why);
+}
+
+static enum tl_status fact_ignore(void *host, const struct tl_card_fact *fact, struct tl_why *why)
+{
+    (void)host;
+    (void)fact;
+    (void)why;
+    return TL_OK;
+}
+
+enum tl_status tl_processor_try(const struct tl_processor *processor, struct tl_why *why)
+{
+    return processor->kind->poll(processor, tl_now_s(), &(struct tl_fact_taker){fact_ignore, NULL},
+                                 why);
+}
+
+enum tl_status tl_processor_check(const struct tl_processor *p, struct tl_why *why)
 {
     bool live;
     enum tl_status status = p->kind->is_live(p, &live, why);
@@ -61,20 +82,19 @@ static enum tl_status secrets_check(const struct tl_processor *p, struct tl_why 
     for (size_t i = 0; i < 2 && p->secret_file[i] != NULL && status == TL_OK; i++) {
         struct tl_file_bytes secret;
 
-        status = tl_secret_read(p->secret_file[i], &secret, why);
+        status = tl_processor_secret(p, p->secret_file[i], &secret, why);
         if (status == TL_OK)
             tl_file_bytes_free(&secret);
     }
     return status;
 }
 
-struct tl_processor *tl_processor_read(struct tl_fields *fields, const struct tl_yaml_node *root)
+struct tl_processor *tl_processor_parse(struct tl_fields *fields, const struct tl_yaml_node *root)
 {
     static const char *const keys[] = TL_FIELD_KEYS(TL_CARDS_KEYS);
     static const struct tl_processor_kind *const kinds[] = {&tl_stripe};
     const char *const names[] = {tl_stripe.name, NULL};
     const struct tl_yaml_node *map = tl_fields_map(fields, root, "cards", keys);
-    struct tl_why why = {0};
     struct tl_processor *p;
     uint32_t kind = 0;
 
@@ -95,8 +115,8 @@ struct tl_processor *tl_processor_read(struct tl_fields *fields, const struct tl
     p->secret_file[0] = path_read(fields, map, "secret_file");
     p->secret_file[1] = path_read(fields, map, "old_secret_file");
     p->ca_file = path_read(fields, map, "ca_file");
-    if (fields->status == TL_OK && secrets_check(p, &why) != TL_OK)
-        tl_fields_fail(fields, map, "%s", why.text);
+    p->folder = copy(fields->folder);
+    p->held = tl_json_object();
     if (fields->status == TL_OK)
         return p;
     tl_processor_free(p);
@@ -118,5 +138,7 @@ void tl_processor_free(struct tl_processor *processor)
     tl_mem_free(processor->secret_file[0]);
     tl_mem_free(processor->secret_file[1]);
     tl_mem_free(processor->ca_file);
+    tl_mem_free(processor->folder);
+    tl_json_free(processor->held);
     tl_mem_free(processor);
 }

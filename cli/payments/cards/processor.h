@@ -6,6 +6,8 @@
 #ifndef TL_CARDS_PROCESSOR_H
 #define TL_CARDS_PROCESSOR_H
 
+#include "autopay/failures.h"
+
 #include "tl/cards.h"
 
 #define TL_CARD_NAME 256u /* one of the processor's ids */
@@ -29,6 +31,7 @@ enum tl_fact_kind {
 /* Texts are "" where the event has none. */
 struct tl_card_fact {
     enum tl_fact_kind kind;
+    enum tl_failure failure; /* why it failed or was charged back, if that is known */
     bool live;
     uint16_t currency; /* 0: not known */
     int64_t amount_minor;
@@ -56,15 +59,19 @@ struct tl_fact_taker {
 };
 
 struct tl_processor_kind {
-    const char *name;  /* in the settings, and on bank statements */
-    const char *pages; /* the usual origin of its hosted pages */
+    const char *name;    /* in the settings, and on bank statements */
+    const char *pages;   /* the usual origin of its hosted pages */
+    const char *version; /* of its API, which requests name and events should have */
     enum tl_status (*is_live)(const struct tl_processor *p, bool *live, struct tl_why *why);
     /* A hosted page that takes a payment; or, without an amount, saves a card. */
     enum tl_status (*page)(const struct tl_processor *p, const struct tl_card_order *order,
-                           char url[TL_CARD_URL], struct tl_why *why);
-    /* Only an event says that it is paid. */
+                           char url[TL_CARD_URL], char session[TL_CARD_NAME], struct tl_why *why);
+    /* TL_OK: nobody has paid on that page, and nobody can.  TL_ERR_REFUSED: it is not open. */
+    enum tl_status (*expire)(const struct tl_processor *p, const char *session, struct tl_why *why);
+    /* Only an event says that it is paid.  It sets *failure if this request charged nothing. Unless
+     * it also returns TL_ERR_REFUSED, an earlier request with that id may have. */
     enum tl_status (*charge)(const struct tl_processor *p, const struct tl_card_order *order,
-                             struct tl_why *why);
+                             enum tl_failure *failure, struct tl_why *why);
     enum tl_status (*refund)(const struct tl_processor *p, const struct tl_card_order *order,
                              struct tl_card_fact *fact, struct tl_why *why);
     enum tl_status (*forget)(const struct tl_processor *p, const char *card, struct tl_why *why);
@@ -83,6 +90,13 @@ struct tl_processor {
     char *key_file;
     char *secret_file[2]; /* of events; the second, if any, is being replaced */
     char *ca_file;        /* optional */
+    char *folder;         /* of the settings */
+    struct tl_json *held; /* secrets by the path that they stand for */
 };
+
+/* As tl_secret_read, for one of the processor's files. */
+struct tl_file_bytes;
+TL_MUST_USE enum tl_status tl_processor_secret(const struct tl_processor *p, const char *path,
+                                               struct tl_file_bytes *out, struct tl_why *why);
 
 #endif

@@ -2,7 +2,7 @@
  *
  * Each entry is in the records before it is sent, and its reference follows from its number there.
  * So after a crash the same entry is sent again, and has no second effect. */
-#include "card_session.h"
+#include "failure.h"
 
 #include "debtor/left.h"
 #include "work/due.h"
@@ -115,9 +115,10 @@ static void intend(struct tl_card_session *k, const struct tl_checkout *checkout
     tl_card_session_commit(k);
 }
 
-static void add_step(struct tl_action_session *a, const struct tl_course *c,
+static void add_step(struct tl_action_session *a, const struct tl_checkout *checkout,
                      const struct tl_course_entry *entry, struct tl_act_step step)
 {
+    const struct tl_course *c = &checkout->course;
     union tl_body body = {.refund = {entry->amount_minor}};
 
     if (entry->type == TL_ENTRY_PAYMENT)
@@ -129,6 +130,8 @@ static void add_step(struct tl_action_session *a, const struct tl_course *c,
             .payment = tl_bytes_str(step.ref),
             .reason = entry->cause == TL_CAUSE_REFUND ? TL_REVERSAL_ERROR : TL_REVERSAL_CHARGEBACK};
     a->on = tl_card_day(entry->at_s);
+    if (entry->type == TL_ENTRY_PAYMENT && entry->at_s == c->at_s[TL_CAUSE_PAYMENT])
+        a->on = tl_card_payment_day(a, &step, tl_card_day(checkout->made_s), a->on);
     tl_act_add(a, step, &body);
 }
 
@@ -151,7 +154,7 @@ static size_t look_up(struct tl_action_session *a, struct tl_checkout *checkout,
             e->outcome = TL_OUTCOME_DENIED;
         lacking += e->outcome == TL_OUTCOME_INTENDED;
         if (e->outcome == TL_OUTCOME_INTENDED && add)
-            add_step(a, c, e, step);
+            add_step(a, checkout, e, step);
     }
     return lacking;
 }
@@ -182,12 +185,14 @@ static bool has_outcome(const struct tl_course *c, enum tl_course_outcome outcom
 static bool turn(struct tl_card_session *k, struct tl_checkout *checkout)
 {
     struct tl_course *c = &checkout->course;
-    const size_t before = c->entries;
     struct tl_action_session a;
+    size_t before;
     bool sends;
 
     tl_card_debts_open(k, &a);
     tl_checkout_look(&a, checkout);
+    tl_checkout_adopt_refund(k, &a, checkout);
+    before = c->entries;
     sends = a.status == TL_OK && (has_outcome(c, TL_OUTCOME_INTENDED) || tl_course_plan(c));
     if (c->entries > before)
         intend(k, checkout, before);
@@ -277,7 +282,10 @@ void tl_checkout_note(char note[TL_CARD_NOTE], const struct tl_checkout *checkou
         const char *cause;
     } parts[] = {{waits, " is not posted: ", why_held(c)},
                  {-waits, " went back, but the contract denied the entry", ""},
-                 {c->back_minor[TL_CAUSE_CHARGEBACK], " was charged back", ""},
+                 {c->back_minor[TL_CAUSE_CHARGEBACK], " was charged back",
+                  c->failure == TL_FAILURE_REVOKED
+                      ? " as not authorized, which ends automatic payments"
+                      : ""},
                  {owed_again(c), " was refunded, and is owed again", ""},
                  {-owed_again(c), " is credit again, because its refund failed", ""},
                  {credit_left_behind(c), " was overpaid on a debt that has left you", ""}};
@@ -400,6 +408,7 @@ static void settle_once(struct tl_card_session *k, const char *id)
     struct tl_checkout checkout;
 
     if (tl_checkout_load(k, id, &checkout)) {
+        tl_checkout_keep_failure(k, &checkout);
         for (uint32_t i = 0; checkout.course.state == TL_COURSE_PAID && turn(k, &checkout); i++)
             if (i == TURNS_MAX)
                 tl_card_session_fail(k, TL_ERR_LIMIT, NULL, "a card payment's entries do not end");

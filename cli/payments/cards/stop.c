@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/labels.h"
+#include "records/on_way.h"
 
 #include <string.h>
 
@@ -95,7 +96,7 @@ enum tl_status tl_autopay_stop(struct tl_workspace *ws, const struct tl_id *case
     tl_stop_keep(&k, case_id, id);
     s = stop_load(&k, id);
     out->in_flight =
-        tl_autopay_debits_coming(&k, case_id) > 0 ||
+        tl_on_way_minor(&ws->records, case_id, TL_ON_WAY(DEBIT)) > 0 ||
         tl_db_number(k.db,
                      "SELECT count(*) FROM card_share s JOIN card_checkout c ON c.id = s.checkout"
                      " WHERE s.case_id = ? AND c.automatic = 1 AND c.state = 0 AND c.answered < 2",

@@ -9,7 +9,9 @@
 #include <string.h>
 
 /* In card_checkout, the columns from `state` to `closed_minor` repeat what facts and entries add up
- * to, for lists.  card_mandate, card_stop, card_basis: mandate.h. */
+ * to, for lists.  card_mandate, card_stop, card_basis: mandate.h.  card_failure repeats why a
+ * payment failed, for autopay/failures.h; `back_minor` is 0 unless it was paid first.
+ * card_page: open_pages.c. */
 static const char *const steps[] = {
     "CREATE TABLE card_checkout (id TEXT PRIMARY KEY, message TEXT NOT NULL, debtor INTEGER NOT"
     " NULL, automatic INTEGER NOT NULL, live INTEGER NOT NULL, currency INTEGER NOT NULL, made_s"
@@ -47,7 +49,18 @@ static const char *const steps[] = {
     "CREATE TABLE card_stop (id TEXT PRIMARY KEY, case_id TEXT NOT NULL, made_s INTEGER NOT NULL,"
     " was_on INTEGER NOT NULL, done INTEGER NOT NULL);",
     "CREATE TABLE card_basis (id TEXT PRIMARY KEY, mandate TEXT NOT NULL, terms_leaf INTEGER NOT"
-    " NULL);"};
+    " NULL);",
+    "ALTER TABLE card_fact ADD COLUMN failure INTEGER NOT NULL DEFAULT 0;"
+    "CREATE TABLE card_failure (checkout TEXT PRIMARY KEY, reason INTEGER NOT NULL, at_s INTEGER"
+    " NOT NULL, back_minor INTEGER NOT NULL);"
+    "CREATE INDEX card_failure_time ON card_failure (at_s);"
+    "INSERT INTO card_failure SELECT c.id, CASE WHEN c.automatic = 1 THEN 1 ELSE 4 END, "
+    "max(f.at_s),"
+    " 0 FROM card_checkout c JOIN card_fact f ON f.ours = c.id AND f.kind = 4 WHERE c.state = 3"
+    " GROUP BY c.id, c.automatic;",
+    ("CREATE TABLE card_page (checkout TEXT PRIMARY KEY, session TEXT NOT NULL, left_minor INTEGER"
+     " NOT NULL, ending INTEGER NOT NULL);"
+     "CREATE INDEX card_checkout_unpaid ON card_checkout (state, made_s) WHERE state < 2;")};
 static const struct tl_records_part part = {"cards", steps, sizeof steps / sizeof steps[0]};
 
 /* ---- an operation ---- */
@@ -171,10 +184,11 @@ void tl_fact_insert(struct tl_card_session *k, const struct tl_card_fact *fact)
     const struct tl_cell amount = tl_cell_int(fact->amount_minor);
     const struct tl_cell ours = tl_cell_text(fact->ours);
     const struct tl_cell payment = tl_cell_text(fact->payment);
+    const struct tl_cell failure = tl_cell_int(fact->failure);
     int64_t changed = tl_db_run(
-        k->db, "INSERT INTO card_fact VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
+        k->db, "INSERT INTO card_fact VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
         TL_CELLS(kind, object, ours, payment, amount, tl_cell_int(fact->currency), at,
-                 tl_cell_int(fact->live)));
+                 tl_cell_int(fact->live), failure));
 
     /* Several events tell of one thing.  Which of them came first must not matter. */
     tl_db_put(k->db, "UPDATE card_fact SET at_s = ? WHERE kind = ? AND object = ? AND at_s > ?",
@@ -183,6 +197,9 @@ void tl_fact_insert(struct tl_card_session *k, const struct tl_card_fact *fact)
         k->db,
         "UPDATE card_fact SET amount_minor = ? WHERE kind = ? AND object = ? AND amount_minor < ?",
         TL_CELLS(amount, kind, object, amount));
+    changed += tl_db_run(
+        k->db, "UPDATE card_fact SET failure = ? WHERE kind = ? AND object = ? AND failure < ?",
+        TL_CELLS(failure, kind, object, failure));
     if (changed > 0)
         tl_db_put(k->db,
                   "UPDATE card_checkout SET due = due + 1 WHERE id = ? OR id IN (SELECT ours FROM"
@@ -256,7 +273,8 @@ static bool take_fact(void *host, const struct tl_db_row *row)
     struct tl_card_fact fact = {.kind = (enum tl_fact_kind)row->cell[0].number,
                                 .amount_minor = row->cell[3].number,
                                 .currency = (uint16_t)row->cell[4].number,
-                                .at_s = row->cell[5].number};
+                                .at_s = row->cell[5].number,
+                                .failure = (enum tl_failure)row->cell[6].number};
 
     tl_cell_copy(fact.object, sizeof fact.object, &row->cell[1]);
     tl_cell_copy(fact.payment, sizeof fact.payment, &row->cell[2]);
@@ -287,7 +305,8 @@ bool tl_checkout_load(struct tl_card_session *k, const char *id, struct tl_check
               " WHERE checkout = ? ORDER BY number",
               &cell, 1, &(struct tl_db_visitor){take_entry, &out->course});
     tl_db_few(k->db,
-              "SELECT kind, object, payment, amount_minor, currency, at_s FROM card_fact WHERE live"
+              "SELECT kind, object, payment, amount_minor, currency, at_s, failure FROM card_fact"
+              " WHERE live"
               " = ? AND (ours = ? OR payment IN (SELECT payment FROM card_fact WHERE ours = ? AND"
               " payment <> ''))",
               TL_CELLS(tl_cell_int(out->live), cell, cell),

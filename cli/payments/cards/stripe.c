@@ -9,7 +9,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define VERSION      "Stripe-Version: 2026-08-26.dahlia"
+#define VERSION      ("Stripe-Version: " TL_STRIPE_VERSION)
 #define TIMEOUT_MS   20000u
 #define FORM_BYTES   8192u
 #define ANSWER_BYTES ((size_t)8 << 20)
@@ -21,6 +21,7 @@ struct call {
     const char *once; /* the idempotency key; NULL: a GET */
     char form[FORM_BYTES];
     size_t len;
+    uint16_t code; /* of the answer; 0: none came */
     struct tl_json *answer;
 };
 
@@ -78,13 +79,15 @@ static void currency(struct call *c, const char *name, uint16_t iso)
 static enum tl_status judge(const struct call *c, uint16_t code, struct tl_why *why)
 {
     const struct tl_json *error = tl_json_get(c->answer, "error");
-    const char *word = tl_json_chars(tl_json_get(error, "code"));
+    const char *word = tl_json_chars(tl_json_get(error, "decline_code"));
     const char *type = tl_json_chars(tl_json_get(error, "type"));
     const bool refused = (code == 400 || code == 402 || code == 404) && type != NULL &&
                          strcmp(type, "idempotency_error") != 0;
 
     if (code == 200 && tl_json_is_object(c->answer))
         return TL_OK;
+    if (word == NULL)
+        word = tl_json_chars(tl_json_get(error, "code"));
     if (word == NULL)
         word = type != NULL ? type : "";
     return tl_why_set(why, refused ? TL_ERR_REFUSED : TL_ERR_UNREACHABLE,
@@ -117,6 +120,7 @@ static enum tl_status exchange(const struct tl_processor *p, struct call *c, con
     status = tl_http_send(&request, &response, why);
     if (status == TL_OK) {
         c->answer = tl_json_parse(tl_buf_bytes(&response.body), fault, sizeof fault);
+        c->code = response.code;
         status = judge(c, response.code, why);
     }
     tl_mem_release(response.body.ptr, ANSWER_BYTES);
@@ -132,7 +136,7 @@ static enum tl_status send_call(const struct tl_processor *p, struct call *c, st
 
     if (c->len == sizeof c->form)
         return tl_why_set(why, TL_ERR_LIMIT, "the request to the card processor is too long");
-    status = tl_secret_read(p->key_file, &key, why);
+    status = tl_processor_secret(p, p->key_file, &key, why);
     if (status != TL_OK)
         return status;
     (void)snprintf(login, sizeof login, "Authorization: Bearer %s", key.text);
@@ -162,7 +166,7 @@ static enum tl_status ask(const struct tl_processor *p, struct call *c, const ch
 static enum tl_status is_live(const struct tl_processor *p, bool *live, struct tl_why *why)
 {
     struct tl_file_bytes key;
-    enum tl_status status = tl_secret_read(p->key_file, &key, why);
+    enum tl_status status = tl_processor_secret(p, p->key_file, &key, why);
 
     if (status != TL_OK)
         return status;
@@ -209,7 +213,7 @@ static void ask_to_pay(const struct tl_card_order *order, struct call *c)
 }
 
 static enum tl_status page(const struct tl_processor *p, const struct tl_card_order *order,
-                           char url[TL_CARD_URL], struct tl_why *why)
+                           char url[TL_CARD_URL], char session[TL_CARD_NAME], struct tl_why *why)
 {
     struct call c = {.path = "/v1/checkout/sessions", .once = order->id};
     enum tl_status status = TL_OK;
@@ -224,14 +228,32 @@ static enum tl_status page(const struct tl_processor *p, const struct tl_card_or
     field(&c, "cancel_url", order->visit->quit_url);
     field(&c, "success_url", order->visit->back_url);
     escape(&c, order->id);
-    return status == TL_OK ? ask(p, &c, "url", url, why) : status;
+    if (status == TL_OK)
+        status = send_call(p, &c, why);
+    if (status == TL_OK && !tl_stripe_read_page(c.answer, url, session))
+        status = tl_why_set(why, TL_ERR_ENCODING, "the card processor's answer is not a page");
+    tl_json_free(c.answer);
+    return status;
+}
+
+/* After an answer was lost, the key brings the same one again, and not a refusal. */
+static enum tl_status expire(const struct tl_processor *p, const char *session, struct tl_why *why)
+{
+    char path[TL_CARD_NAME + 32u];
+    char once[80];
+    char id[TL_CARD_URL];
+    struct call c = {.path = path, .once = once};
+
+    (void)snprintf(path, sizeof path, "/v1/checkout/sessions/%s/expire", session);
+    (void)snprintf(once, sizeof once, "%.64s-expire", session);
+    return ask(p, &c, "id", id, why);
 }
 
 static enum tl_status charge(const struct tl_processor *p, const struct tl_card_order *order,
-                             struct tl_why *why)
+                             enum tl_failure *failure, struct tl_why *why)
 {
     struct call c = {.path = "/v1/payment_intents", .once = order->id};
-    char id[TL_CARD_URL];
+    enum tl_status status;
 
     number(&c, "amount", order->amount_minor);
     currency(&c, "currency", order->currency);
@@ -241,7 +263,15 @@ static enum tl_status charge(const struct tl_processor *p, const struct tl_card_
     field(&c, "confirm", "true");
     field(&c, "off_session", "true");
     field(&c, "metadata[" TL_STRIPE_MARK "]", order->id);
-    return ask(p, &c, "id", id, why);
+    status = send_call(p, &c, why);
+    if (status == TL_ERR_REFUSED)
+        *failure = tl_stripe_error_failure(tl_json_get(c.answer, "error"));
+    else if (c.code == 401 || c.code == 403)
+        *failure = TL_FAILURE_ACCOUNT;
+    else if (status == TL_OK && tl_json_get_chars(c.answer, "id") == NULL)
+        status = tl_why_set(why, TL_ERR_ENCODING, "the card processor's answer has no 'id'");
+    tl_json_free(c.answer);
+    return status;
 }
 
 static enum tl_status refund(const struct tl_processor *p, const struct tl_card_order *order,
@@ -330,8 +360,10 @@ static enum tl_status poll_events(const struct tl_processor *p, int64_t since_s,
 
 const struct tl_processor_kind tl_stripe = {.name = "stripe",
                                             .pages = "https://checkout.stripe.com",
+                                            .version = TL_STRIPE_VERSION,
                                             .is_live = is_live,
                                             .page = page,
+                                            .expire = expire,
                                             .charge = charge,
                                             .refund = refund,
                                             .forget = forget,

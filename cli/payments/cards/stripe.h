@@ -7,6 +7,9 @@
 /* The key of the metadata that has our id. */
 #define TL_STRIPE_MARK "tallystick"
 
+/* Later versions lack `payment_method_types`.  docs/guides/cards.md names it too. */
+#define TL_STRIPE_VERSION "2026-08-26.dahlia"
+
 extern const struct tl_processor_kind tl_stripe;
 
 /* One signature of the header Stripe-Signature is right, and at most five minutes from now. */
@@ -18,5 +21,10 @@ bool tl_stripe_read(const struct tl_json *event, struct tl_card_fact *fact);
 bool tl_stripe_read_refund(const struct tl_json *refund, struct tl_card_fact *fact);
 /* The types of events that we read; NULL after the last. */
 const char *tl_stripe_event_type(size_t index);
+bool tl_stripe_read_page(const struct tl_json *page, char url[TL_CARD_URL],
+                         char session[TL_CARD_NAME]);
+/* stripe_failures.c: what the error object of a charge means, and the reason of a dispute. */
+enum tl_failure tl_stripe_error_failure(const struct tl_json *error);
+enum tl_failure tl_stripe_dispute_failure(const struct tl_json *dispute);
 
 #endif

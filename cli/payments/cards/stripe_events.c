@@ -138,9 +138,22 @@ static bool read_session(const struct tl_json *session, struct tl_card_fact *fac
            money_read(fact, session, "amount_total");
 }
 
+bool tl_stripe_read_page(const struct tl_json *page, char url[TL_CARD_URL],
+                         char session[TL_CARD_NAME])
+{
+    const char *text = tl_json_get_str(page, "url");
+
+    if (text[0] == '\0' || strlen(text) >= TL_CARD_URL)
+        return false;
+    (void)memcpy(url, text, strlen(text) + 1u);
+    return name_read(session, page, "id");
+}
+
 /* Only automatic charges have the mark: on the hosted page a declined card is not the end. */
 static bool read_intent(const struct tl_json *intent, struct tl_card_fact *fact)
 {
+    if (fact->kind == TL_FACT_FAILED)
+        fact->failure = tl_stripe_error_failure(tl_json_get(intent, "last_payment_error"));
     return !is_ours(fact, mark_of(intent)) ||
            (name_read(fact->payment, intent, "id") && name_read(fact->object, intent, "id") &&
             (fact->kind != TL_FACT_PAID || money_read(fact, intent, "amount_received")));
@@ -174,6 +187,12 @@ bool tl_stripe_read_refund(const struct tl_json *refund, struct tl_card_fact *fa
     else
         fact->kind = TL_FACT_NONE;
     return read_part(refund, fact);
+}
+
+static bool read_dispute(const struct tl_json *dispute, struct tl_card_fact *fact)
+{
+    fact->failure = tl_stripe_dispute_failure(dispute);
+    return read_part(dispute, fact);
 }
 
 /* `amount` stays what was disputed.  Only the balance shows that a part came back. */
@@ -221,7 +240,7 @@ static const struct {
              {"refund.created", TL_FACT_REFUNDED, tl_stripe_read_refund},
              {"refund.updated", TL_FACT_REFUNDED, tl_stripe_read_refund},
              {"refund.failed", TL_FACT_REFUNDED, tl_stripe_read_refund},
-             {"charge.dispute.funds_withdrawn", TL_FACT_CHARGED_BACK, read_part},
+             {"charge.dispute.funds_withdrawn", TL_FACT_CHARGED_BACK, read_dispute},
              {"charge.dispute.funds_reinstated", TL_FACT_REINSTATED, read_reinstated},
              {"payout.created", TL_FACT_PAYOUT, read_payout},
              {"payout.paid", TL_FACT_PAYOUT, read_payout}};
@@ -229,6 +248,32 @@ static const struct {
 const char *tl_stripe_event_type(size_t index)
 {
     return index < sizeof types / sizeof types[0] ? types[index].type : NULL;
+}
+
+/* In our version, an object without one of these is another seller's.  In another version the field
+ * may have moved, and a payment would then be passed over in silence. */
+static bool has_our_fields(const struct tl_json *event, const struct tl_json *object)
+{
+    static const char *const needed[][2] = {{"checkout.", "client_reference_id"},
+                                            {"checkout.", "mode"},
+                                            {"checkout.", "payment_status"},
+                                            {"payment_intent.", "metadata"},
+                                            {"setup_intent.", "metadata"},
+                                            {"refund.", "payment_intent"},
+                                            {"refund.", "status"},
+                                            {"charge.", "payment_intent"},
+                                            {"charge.", "reason"},
+                                            {"payout.", "amount"},
+                                            {"payout.", "currency"}};
+    const char *version = tl_json_get_chars(event, "api_version");
+
+    if (version == NULL || strcmp(version, TL_STRIPE_VERSION) == 0)
+        return true;
+    for (size_t i = 0; i < sizeof needed / sizeof needed[0]; i++)
+        if (strncmp(tl_json_get_str(event, "type"), needed[i][0], strlen(needed[i][0])) == 0 &&
+            tl_json_get(object, needed[i][1]) == NULL)
+            return false;
+    return true;
 }
 
 bool tl_stripe_read(const struct tl_json *event, struct tl_card_fact *fact)
@@ -246,7 +291,7 @@ bool tl_stripe_read(const struct tl_json *event, struct tl_card_fact *fact)
         if (!tl_json_has_str(event, "type", types[i].type))
             continue;
         fact->kind = types[i].kind;
-        if (!types[i].read(object, fact))
+        if (!has_our_fields(event, object) || !types[i].read(object, fact))
             return false;
     }
     return fact->at_s > 0 && fact->at_s <= TIME_MAX_S;

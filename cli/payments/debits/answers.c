@@ -1,13 +1,15 @@
-/* Recognizes the credits that the member's own debits bring.  They only confirm what is posted. */
+/* Recognizes the credits that the member's own debits bring.  They only confirm what is posted.
+ *
+ * This reads a line's clues, and tl_same_payment weighs them (ADR 97). */
 #include "answers.h"
 
 #include "base/mem.h"
+#include "workspace/same_payment.h"
 
+#include <stdlib.h>
 #include <string.h>
 
-#define EARLY_DAYS 3 /* a bank may credit before the settlement day, */
-#define LATE_DAYS  7 /* or hold the money for some days */
-#define SUMS       3u
+#define SUMS 3u
 #define OWN_WORDS                                                                                  \
     "ACH SETTLEMENT|ACH ORIGINATION|ACH BATCH|ACH OFFSET|ACH COLLECTION|DIRECT DEBIT|RETRY PYMT|"  \
     "LASTSCHRIFT|INCASSO|PRELEVEMENT|DOMICILIATION|ADEUDO"
@@ -47,7 +49,7 @@ void tl_answering_begin(struct tl_answering *a, int32_t from_on)
 {
     static const char *const kinds[] = {LUMPS("batch", "1, 2, 3"), LUMPS("file", "1, 2, 3"),
                                         LUMPS("''", "2, 3")};
-    const struct tl_cell from = tl_cell_int(from_on - LATE_DAYS);
+    const struct tl_cell from = tl_cell_int(from_on - TL_LAG_DAYS);
 
     a->holders = tl_json_object();
     for (uint32_t i = 0; i < TL_SCHEMES; i++)
@@ -62,33 +64,25 @@ void tl_answering_end(struct tl_answering *a)
     tl_json_free(a->holders);
 }
 
-static void confirm(struct tl_answering *a, const struct tl_debit *debit, const char *entry)
+static void confirm(struct tl_answering *a, const struct tl_debit *debit, const char *entry,
+                    bool deposit)
 {
     tl_answer_proves(a, debit);
     tl_db_put(a->d.db, "UPDATE debit SET credit = ? WHERE id = ? AND credit = ''",
               (const struct tl_cell[]){tl_cell_text(entry), tl_cell_text(debit->id)}, 2);
+    tl_sighting_put(a->d.db, &(struct tl_sighting){
+                                 .route = TL_ROUTE_BANK,
+                                 .id = entry,
+                                 .case_id = debit->case_id,
+                                 .payment = debit->id,
+                                 .day = (int32_t)debit->settle_on,
+                                 .currency = tl_scheme_currency((enum tl_scheme)debit->scheme),
+                                 .gross_minor = debit->amount_minor,
+                                 .deposit = deposit ? entry : NULL,
+                                 .linked = true});
 }
 
-static const char replaces[] = "it fits a returned debit, but may be the debtor's own payment";
-
-/* A debtor who makes up for a debit often quotes it. */
-static bool follows_return(const struct tl_bank_line *line, const struct tl_debit *debit)
-{
-    return debit->state == TL_DEBIT_RETURNED && line->booked_on > debit->returned_on &&
-           line->booked_on > debit->settle_on;
-}
-
-/* ---- lump sums ---- */
-
-static bool fits(const struct tl_lump *lump, const struct tl_bank_line *line)
-{
-    bool equal = false;
-
-    for (size_t i = 0; i < SUMS; i++)
-        equal = equal || lump->sum_minor[i] == line->amount_minor ||
-                (line->original_minor != 0 && lump->sum_minor[i] == line->original_minor);
-    return equal && line->currency == tl_scheme_currency((enum tl_scheme)lump->scheme);
-}
+/* ---- what the line says ---- */
 
 static struct tl_debits debits_of(struct tl_answering *a, const struct tl_lump *lump)
 {
@@ -122,153 +116,205 @@ static bool is_another(const struct tl_answering *a, const struct tl_bank_line *
            (line->payer[0] != '\0' && !tl_answer_says(&payer, a->originator[scheme].name));
 }
 
-static bool follows_returns(const struct tl_bank_line *line, const struct tl_debits *list)
+/* ---- what it may be ---- */
+
+/* A known payment's `host` is the list of its debits. */
+struct asking {
+    struct tl_answering *a;
+    const struct tl_bank_line *line;
+    struct tl_payment_report report;
+    struct tl_known_payment known[TL_KNOWN_MAX];
+    struct tl_debits debits[TL_KNOWN_MAX];
+    size_t count;
+};
+
+static bool has_amount(const struct tl_bank_line *line, int64_t scheme, int64_t minor)
 {
-    for (size_t i = 0; i < list->count; i++)
-        if (list->item[i].state != TL_DEBIT_CANCELED && !follows_return(line, &list->item[i]))
-            return false;
-    return true;
+    return line->currency == tl_scheme_currency((enum tl_scheme)scheme) && minor != 0 &&
+           (minor == line->amount_minor || minor == line->original_minor);
 }
 
-static void confirm_all(struct tl_answering *a, const struct tl_debits *list, const char *entry)
+/* It takes over the list.  The debits have come back, or were canceled, only if all have. */
+static void add_known(struct asking *q, struct tl_known_payment known, struct tl_debits list)
 {
+    bool stands = false;
+
+    if (q->count == TL_KNOWN_MAX || list.count == 0) {
+        tl_mem_free(list.item);
+        return;
+    }
+    known.on = (int32_t)list.item->settle_on;
+    known.routes = 1u << TL_ROUTE_DEBIT;
+    known.canceled = true;
+    for (const struct tl_debit *debit = list.item; debit < list.item + list.count; debit++) {
+        if (debit->credit[0] != '\0' ||
+            (known.kind == TL_KNOWN_DEBIT && debit->charged[0] != '\0' &&
+             known.tie == TL_TIED_BY_REFERENCE))
+            known.routes |= 1u << TL_ROUTE_BANK;
+        if (debit->state == TL_DEBIT_RETURNED && debit->returned_on > known.returned_on)
+            known.returned_on = (int32_t)debit->returned_on;
+        known.canceled = known.canceled && debit->state == TL_DEBIT_CANCELED;
+        stands = stands || debit->state == TL_DEBIT_SENT;
+    }
+    known.returned_on = stands ? 0 : known.returned_on;
+    known.host = &q->debits[q->count];
+    q->debits[q->count] = list;
+    q->known[q->count++] = known;
+}
+
+static void add_debit(struct asking *q, const struct tl_debit *debit, enum tl_known_tie tie)
+{
+    const struct tl_debits list = {.item = tl_mem_new(1, sizeof *debit), .count = 1};
+    const bool equal = has_amount(q->line, debit->scheme, debit->amount_minor);
+
+    *list.item = *debit;
+    add_known(q,
+              (struct tl_known_payment){
+                  .kind = TL_KNOWN_DEBIT, .tie = tie, .minor = equal ? q->report.minor : 0},
+              list);
+}
+
+static void add_payers_debits(struct asking *q, enum tl_scheme scheme)
+{
+    const struct tl_bank_line *line = q->line;
+    const struct tl_cell cells[] = {
+        tl_cell_int(line->amount_minor), tl_cell_int(line->booked_on - TL_LAG_DAYS),
+        tl_cell_int(line->booked_on + TL_LAG_DAYS), tl_cell_int(scheme)};
+    struct tl_debits list = tl_debits_where(
+        &q->a->d, "amount_minor = ? AND settle_on BETWEEN ? AND ? AND scheme = ? AND credit = ''",
+        cells, 4);
+
+    for (size_t i = 0; i < list.count; i++) {
+        const enum tl_answer_tie tie = tl_answer_tie(q->a, &list.item[i]);
+
+        if (tie == TL_TIE_ITS || tl_answer_names(q->a, line, &list.item[i]))
+            add_debit(q, &list.item[i],
+                      tie == TL_TIE_OTHER_INVOICE ? TL_TIED_ELSEWHERE : TL_TIED_BY_INVOICE);
+    }
+    tl_mem_free(list.item);
+}
+
+static enum tl_known_tie tie_of_sum(const struct tl_answering *a, const struct tl_debits *list)
+{
+    for (size_t i = 0; i < list->count; i++)
+        if (tl_answer_tie(a, &list->item[i]) <= TL_TIE_ITS)
+            return TL_TIED_NOT;
+    return TL_TIED_ELSEWHERE;
+}
+
+/* The sums of the line's amount; with a `name`, only those of that file or batch. */
+static void add_sums(struct asking *q, const char *name)
+{
+    for (size_t at = 0; at < q->a->lumps; at++) {
+        const struct tl_lump *lump = &q->a->lump[at];
+        struct tl_debits list;
+        bool equal = false;
+
+        for (size_t i = 0; i < SUMS; i++)
+            equal = equal || has_amount(q->line, lump->scheme, lump->sum_minor[i]);
+        if (!equal || (name != NULL ? strncmp(lump->name, name, strlen(name)) != 0
+                                    : llabs(lump->settle_on - q->report.on) > TL_LAG_DAYS))
+            continue;
+        list = debits_of(q->a, lump);
+        add_known(q,
+                  (struct tl_known_payment){.kind = TL_KNOWN_BATCH,
+                                            .tie = name != NULL ? TL_TIED_BY_REFERENCE
+                                                                : tie_of_sum(q->a, &list),
+                                            .minor = q->report.minor},
+                  list);
+    }
+}
+
+/* Gives a doubt that no debit can lift; or NULL. */
+static const char *gather(struct asking *q)
+{
+    const struct tl_bank_line *line = q->line;
+    char name[TL_DEBIT_ID];
+    struct tl_debit debit;
+    enum tl_scheme scheme;
+
+    if (tl_answer_debit(&debit, q->a, line)) {
+        add_debit(q, &debit, TL_TIED_BY_REFERENCE);
+        return line->kind == TL_LINE_RETURN ? "the bank has reversed the return of a debit" : NULL;
+    }
+    if (tl_answer_id(name, line, "TF")) {
+        add_sums(q, name);
+        if (q->count > 0)
+            return NULL;
+        if (tl_db_number(q->a->d.db,
+                         "SELECT count(*) FROM debit_file WHERE name = substr(?, 1, 13)",
+                         (const struct tl_cell[]){tl_cell_text(name)}, 1, 0) > 0)
+            return "it names a debit file, but is not the sum of its debits";
+    }
+    if (line->kind != TL_LINE_MONEY || !tl_scheme_of(&scheme, line->currency) ||
+        line->check[0] != '\0')
+        return NULL;
+    add_payers_debits(q, scheme);
+    add_sums(q, NULL);
+    q->report.collected = q->count > 0 && is_collection(q->a, line, scheme);
+    q->report.plain = q->count > 0 && !is_another(q->a, line, scheme);
+    return NULL;
+}
+
+/* ---- the answer ---- */
+
+static const char *doubt_of(const struct asking *q, const struct tl_known_payment *k)
+{
+    const bool sum = k->kind == TL_KNOWN_BATCH;
+
+    if (k->tie != TL_TIED_BY_REFERENCE && !q->report.collected && sum)
+        return "it may be the sum of that day's debits, which are posted already";
+    if (k->tie == TL_TIED_ELSEWHERE || (k->tie != TL_TIED_BY_REFERENCE && !q->report.collected))
+        return sum ? "it is the sum of that day's debits, but names another debt"
+                   : "it may be this payer's debit, which is posted already";
+    if (k->canceled)
+        return sum ? "it fits debits that were canceled here, and may be debited again"
+                   : "it is a debit that was canceled here, and may be debited again";
+    if (k->minor != q->report.minor)
+        return "it names a debit of another amount";
+    if ((k->routes >> TL_ROUTE_BANK & 1u) != 0)
+        return sum ? "it fits debits that another entry has confirmed"
+                   : "it names a debit that another entry has confirmed or reversed";
+    return "it fits a returned debit, but may be the debtor's own payment";
+}
+
+static struct tl_debit_answer take(const struct asking *q, const struct tl_known_payment *k,
+                                   const char *entry)
+{
+    const struct tl_debits *list = k->host;
+
     for (size_t i = 0; i < list->count; i++)
         if (list->item[i].state != TL_DEBIT_CANCELED)
-            confirm(a, &list->item[i], entry);
-}
-
-static struct tl_debit_answer take_lump_sum(struct tl_answering *a, const struct tl_lump *lump,
-                                            const struct tl_bank_line *line, const char *entry,
-                                            bool named)
-{
-    struct tl_debits list = debits_of(a, lump);
-    struct tl_debit_answer answer =
-        TL_TAKEN("it is the sum of debits, which are posted one by one");
-    bool live = false;
-    bool open = true;
-    bool foreign = true; /* the line names a customer or an invoice, and none of these */
-
-    for (size_t i = 0; i < list.count; i++) {
-        live = live || list.item[i].state != TL_DEBIT_CANCELED;
-        open = open && list.item[i].credit[0] == '\0';
-        foreign = foreign && tl_answer_tie(a, &list.item[i]) > TL_TIE_ITS;
-    }
-    if (!named && !is_collection(a, line, lump->scheme))
-        answer = !live || !open || is_another(a, line, lump->scheme)
-                     ? TL_NO_ANSWER
-                     : TL_DOUBT("it may be the sum of that day's debits, which are posted already");
-    else if (!named && foreign)
-        answer = TL_DOUBT("it is the sum of that day's debits, but names another debt");
-    else if (!live)
-        answer = TL_DOUBT("it fits debits that were canceled here, and may be debited again");
-    else if (!open)
-        answer = TL_DOUBT("it fits debits that another entry has confirmed");
-    else if (!named && follows_returns(line, &list))
-        answer = TL_DOUBT(replaces);
-    if (answer.kind == TL_ANSWER_TAKEN)
-        confirm_all(a, &list, entry);
-    tl_mem_free(list.item);
-    return answer;
-}
-
-static struct tl_debit_answer by_lump(struct tl_answering *a, const struct tl_bank_line *line,
-                                      const char *entry, const char *name)
-{
-    struct tl_debit_answer found = TL_NO_ANSWER;
-
-    for (size_t i = 0; i < a->lumps; i++) {
-        const struct tl_lump *lump = &a->lump[i];
-        const bool near = line->booked_on >= lump->settle_on - EARLY_DAYS &&
-                          line->booked_on <= lump->settle_on + LATE_DAYS;
-        struct tl_debit_answer answer;
-
-        if (!fits(lump, line) ||
-            (name != NULL ? strncmp(lump->name, name, strlen(name)) != 0 : !near))
-            continue;
-        answer = take_lump_sum(a, lump, line, entry, name != NULL);
-        if (answer.kind == TL_ANSWER_TAKEN)
-            return answer;
-        found = answer.kind == TL_ANSWER_DOUBT ? answer : found;
-    }
-    return found;
-}
-
-/* ---- single debits ---- */
-
-static struct tl_debit_answer by_id(struct tl_answering *a, const struct tl_debit *debit,
-                                    const struct tl_bank_line *line, const char *entry)
-{
-    if (debit->state == TL_DEBIT_CANCELED)
-        return TL_DOUBT("it is a debit that was canceled here, and may be debited again");
-    if (line->kind == TL_LINE_RETURN)
-        return TL_DOUBT("the bank has reversed the return of a debit");
-    if (line->currency != tl_scheme_currency((enum tl_scheme)debit->scheme) ||
-        (line->amount_minor != debit->amount_minor && line->original_minor != debit->amount_minor))
-        return TL_DOUBT("it names a debit of another amount");
-    if (debit->credit[0] != '\0' || debit->charged[0] != '\0')
-        return TL_DOUBT("it names a debit that another entry has confirmed or reversed");
-    if (follows_return(line, debit))
-        return TL_DOUBT(replaces);
-    confirm(a, debit, entry);
-    return TL_TAKEN("it confirms a debit");
-}
-
-/* Without a sign that the bank collected it, the debtor may have sent the same amount as well. */
-static struct tl_debit_answer by_name(struct tl_answering *a, const struct tl_bank_line *line,
-                                      const char *entry, enum tl_scheme scheme)
-{
-    const struct tl_cell cells[] = {tl_cell_int(line->amount_minor),
-                                    tl_cell_int(line->booked_on - LATE_DAYS),
-                                    tl_cell_int(line->booked_on + EARLY_DAYS), tl_cell_int(scheme)};
-    struct tl_debits list = tl_debits_where(&a->d,
-                                            "amount_minor = ? AND settle_on BETWEEN ? AND ? AND "
-                                            "scheme = ? AND state <> 2 AND credit = ''",
-                                            cells, 4);
-    struct tl_debit_answer answer = TL_NO_ANSWER;
-
-    for (size_t i = 0; i < list.count; i++) {
-        const struct tl_debit *debit = &list.item[i];
-        const enum tl_answer_tie tie = tl_answer_tie(a, debit);
-
-        if (tie != TL_TIE_ITS && !tl_answer_names(a, line, debit))
-            continue;
-        if (tie != TL_TIE_OTHER_INVOICE && is_collection(a, line, scheme)) {
-            answer = by_id(a, debit, line, entry);
-            break;
-        }
-        answer = TL_DOUBT("it may be this payer's debit, which is posted already");
-    }
-    tl_mem_free(list.item);
-    return answer;
+            confirm(q->a, &list->item[i], entry, list->count > 1);
+    return TL_TAKEN(k->kind == TL_KNOWN_BATCH
+                        ? "it is the sum of debits, which are posted one by one"
+                        : "it confirms a debit");
 }
 
 static struct tl_debit_answer credit(struct tl_answering *a, const struct tl_bank_line *line,
                                      const char *entry)
 {
-    char name[TL_DEBIT_ID];
+    struct tl_payment_verdict verdict = {.fits = 0};
     struct tl_debit_answer answer;
-    struct tl_debit_answer lump;
-    struct tl_debit debit;
-    enum tl_scheme scheme;
+    struct asking q;
+    const char *doubt;
 
-    if (tl_answer_debit(&debit, a, line))
-        return by_id(a, &debit, line, entry);
-    if (tl_answer_id(name, line, "TF")) {
-        answer = by_lump(a, line, entry, name);
-        if (answer.kind != TL_ANSWER_NONE)
-            return answer;
-        if (tl_db_number(a->d.db, "SELECT count(*) FROM debit_file WHERE name = substr(?, 1, 13)",
-                         (const struct tl_cell[]){tl_cell_text(name)}, 1, 0) > 0)
-            return TL_DOUBT("it names a debit file, but is not the sum of its debits");
+    q.a = a;
+    q.line = line;
+    q.count = 0;
+    q.report = (struct tl_payment_report){
+        .route = TL_ROUTE_BANK, .minor = line->amount_minor, .on = line->booked_on, .has_id = true};
+    doubt = gather(&q);
+    answer = doubt != NULL ? TL_DOUBT(doubt) : TL_NO_ANSWER;
+    if (doubt == NULL && q.count > 0)
+        tl_same_payment(&verdict, &q.report, q.known, q.count);
+    for (size_t i = 0; i < q.count; i++) {
+        if (verdict.fits > 0 && tl_payment_fit_has(&verdict.fit[0], i))
+            answer = verdict.kind == TL_PAYMENT_SAME ? take(&q, &q.known[i], entry)
+                                                     : TL_DOUBT(doubt_of(&q, &q.known[i]));
+        tl_mem_free(q.debits[i].item);
     }
-    if (line->kind != TL_LINE_MONEY || !tl_scheme_of(&scheme, line->currency) ||
-        line->check[0] != '\0')
-        return TL_NO_ANSWER;
-    answer = by_name(a, line, entry, scheme);
-    if (answer.kind == TL_ANSWER_TAKEN)
-        return answer;
-    lump = by_lump(a, line, entry, NULL);
-    return lump.kind != TL_ANSWER_NONE ? lump : answer;
+    return answer;
 }
 
 struct tl_debit_answer tl_debits_answer(struct tl_answering *a, const struct tl_bank_line *line,

@@ -1,6 +1,7 @@
 /* Puts the debits that are due into files for the bank. */
 #define _DEFAULT_SOURCE /* realpath */
 #include "autopay/forecast.h"
+#include "autopay/started_payments.h"
 #include "files.h"
 #include "rows.h"
 #include "settle.h"
@@ -25,6 +26,8 @@
 #define MANDATE_DAYS                                                                               \
     1095 /* the SEPA rulebook: a mandate lapses after 36 months without a debit                    \
           */
+
+#define PATIENCE_MS 15000 /* of one run, for the portal to expire open pages */
 
 static const struct tl_column file_columns[] = {
     TL_COLUMN("file", "file", TEXT, .in = TL_IN_DATA),
@@ -69,6 +72,7 @@ struct collecting {
     struct tl_settled settled;
     size_t notices;
     size_t doubts;
+    int32_t patience_ms;
 };
 
 static const struct tl_listener *listener(const struct collecting *c)
@@ -111,6 +115,15 @@ static bool is_permitted(struct collecting *c, const struct tl_debit *debit)
                        (const char *)rule.rule.ptr, (int)rule.says.len,
                        (const char *)rule.says.ptr);
     wait(c, debit, reason);
+    return false;
+}
+
+static bool has_no_page(struct collecting *c, const struct tl_debit *debit)
+{
+    if (c->request->dry_run ||
+        tl_on_way_close_pages(c->d.records, &debit->case_id, &c->patience_ms))
+        return true;
+    wait(c, debit, "the debtor may be paying on the portal; run this again in an hour");
     return false;
 }
 
@@ -169,7 +182,7 @@ static void visit(void *host, const struct tl_debit_case *debt, const struct tl_
     } else if (coming->debit.due_on <= c->doubt_until_on) {
         c->doubts++;
         wait(c, &coming->debit, "a file that the restored records lack may have it");
-    } else if (is_permitted(c, &coming->debit)) {
+    } else if (is_permitted(c, &coming->debit) && has_no_page(c, &coming->debit)) {
         gather(c, &debt->c, coming);
     }
 }
@@ -384,6 +397,8 @@ static void run(struct collecting *c)
         finish_files(c);
     }
     make_files(c);
+    if (!c->request->dry_run && tl_debiting_ok(&c->d))
+        tl_started_payments_try(c->d.ws, TL_ON_WAY_DEBIT);
     if (!c->request->dry_run)
         show_today(c);
 }
@@ -392,7 +407,7 @@ enum tl_status tl_debit_collect(struct tl_workspace *ws,
                                 const struct tl_debit_collect_request *request,
                                 struct tl_sink *sink, struct tl_why *why)
 {
-    struct collecting c = {.request = request};
+    struct collecting c = {.request = request, .patience_ms = PATIENCE_MS};
 
     if (request->file != NULL && (request->dry_run || request->after_restore))
         return tl_why_field(why, TL_ERR_USAGE, "file", "a copy of a file takes only a folder");

@@ -258,8 +258,7 @@ static void read_item(struct tl_debiting *d, struct tl_order_item *item)
         d->status = TL_ERR_CONFLICT;
 }
 
-void tl_debit_file_again(struct tl_debiting *d, const struct tl_debit_file *file,
-                         const char *folder)
+static struct tl_order order_again(struct tl_debiting *d, const struct tl_debit_file *file)
 {
     const struct tl_cell id = tl_cell_text(file->order.id);
     struct tl_debits debits = tl_debits_where(d, "file = ?", &id, 1);
@@ -270,13 +269,46 @@ void tl_debit_file_again(struct tl_debiting *d, const struct tl_debit_file *file
         order.item[order.count].debit = debits.item[order.count];
         read_item(d, &order.item[order.count]);
     }
-    if (d->status == TL_OK)
-        write_bytes(d, &order, folder, &file->digest);
+    tl_mem_free(debits.item);
+    return order;
+}
+
+static void again_end(struct tl_debiting *d, struct tl_order *order)
+{
     if (d->status == TL_ERR_CONFLICT)
         (void)tl_why_field(d->why, d->status, "unwritten",
                            "cannot write file %s again: one of its debits was canceled, or an"
                            " account in the vault has changed",
-                           order.id);
-    tl_order_free(&order);
-    tl_mem_free(debits.item);
+                           order->id);
+    tl_order_free(order);
+}
+
+void tl_debit_file_again(struct tl_debiting *d, const struct tl_debit_file *file,
+                         const char *folder)
+{
+    struct tl_order order = order_again(d, file);
+
+    if (d->status == TL_OK)
+        write_bytes(d, &order, folder, &file->digest);
+    again_end(d, &order);
+}
+
+void tl_debit_file_stream(struct tl_debiting *d, const struct tl_debit_file *file, FILE *to,
+                          struct tl_json *cases)
+{
+    struct tl_order order = order_again(d, file);
+
+    if (d->status == TL_OK) {
+        struct tl_buf bytes = bytes_of(&order);
+        const struct tl_hash digest = digest_of(tl_buf_bytes(&bytes));
+
+        if (!tl_hash_eq(&digest, &file->digest))
+            d->status = TL_ERR_CONFLICT;
+        else if (fwrite(bytes.ptr, 1, bytes.len, to) != bytes.len)
+            d->status = tl_why_errno(d->why, TL_ERR_IO, "cannot write the debit file");
+        free_bytes(&bytes);
+    }
+    for (size_t i = 0; i < order.count; i++)
+        tl_json_add(cases, tl_json_hex(tl_bytes(order.item[i].debit.case_id.b, TL_ID_BYTES)));
+    again_end(d, &order);
 }

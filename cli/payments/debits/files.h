@@ -38,6 +38,9 @@ void tl_debit_file_write(struct tl_debiting *d, const struct tl_order *order, co
  * the bytes would not be the same. */
 void tl_debit_file_again(struct tl_debiting *d, const struct tl_debit_file *file,
                          const char *folder);
+/* The same into a stream, without steps 2 and 3.  `cases` gets the id of each debit's debt. */
+void tl_debit_file_stream(struct tl_debiting *d, const struct tl_debit_file *file, FILE *to,
+                          struct tl_json *cases);
 void tl_order_free(struct tl_order *order);
 
 #endif

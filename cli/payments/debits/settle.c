@@ -2,6 +2,7 @@
 #include "settle.h"
 
 #include "autopay/doubts.h"
+#include "autopay/started_payments.h"
 #include "files.h"
 
 #include "base/mem.h"
@@ -238,6 +239,7 @@ void tl_debits_settle(struct tl_debiting *d, struct tl_settled *sum)
     if (d->status == TL_OK && s.reversed > 0) /* a paid invoice may be open again */
         tl_customer_holds_extend(d->ws);
     if (d->status == TL_OK) {
+        tl_started_payments_try(d->ws, TL_ON_WAY_DEBIT);
         sum->posted += s.posted;
         sum->reversed += s.reversed;
     }

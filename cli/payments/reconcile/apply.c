@@ -5,11 +5,15 @@
 #include "bank/bank_session.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "client/names.h"
 #include "import/import.h"
 #include "records/labels.h"
 #include "result/result_hash.h"
 #include "workspace/customer_holds.h"
 #include "workspace/follow.h"
+#include "workspace/schedule_moves.h"
+
+#include "tl/loss.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -27,14 +31,12 @@ struct making {
 };
 
 /* The reference follows from the case's state, so two programs that saw the same send the same. */
-static void add(struct making *m, uint16_t type, const void *body)
+static void add_on(struct making *m, int32_t on, uint16_t type, const void *body)
 {
     char ref[TL_EXT_REF_MAX];
     char day[11];
     const struct tl_list_debt *debt = &m->r->debt[m->debt];
-    struct tl_entry entry = {.type = type,
-                             .case_id = debt->id,
-                             .value_date = m->r->run.list_on + debt->difference.later_by};
+    struct tl_entry entry = {.type = type, .case_id = debt->id, .value_date = on};
 
     tl_date_text(day, entry.value_date);
     /* Bank matching knows by "list/" that earlier payments may be in the amount already. */
@@ -46,9 +48,25 @@ static void add(struct making *m, uint16_t type, const void *body)
     m->fits = m->fits && tl_batch_add_entry(&m->batch, &entry, body, m->debt + 1u);
 }
 
+static void add(struct making *m, uint16_t type, const void *body)
+{
+    add_on(m, m->r->run.list_on + m->r->debt[m->debt].difference.later_by, type, body);
+}
+
 static int32_t first_of(int32_t a, int32_t b)
 {
     return a != TL_DATE_NONE ? a : b;
+}
+
+/* It explains a part of what a new invoice lacks of its original amount. */
+static void add_earlier_write_off(struct making *m, const struct tl_open_item *item, int64_t lacks)
+{
+    const int64_t amount = item->written_off_minor < lacks ? item->written_off_minor : lacks;
+    const struct tl_body_adjustment body = tl_write_off_body(amount);
+
+    if (amount > 0 && item->open_minor > 0 &&
+        tl_rules_have_losses(tl_names(m->r->ws->client)->rules))
+        add(m, TL_ENTRY_ADJUSTMENT, &body);
 }
 
 static void add_new(struct making *m, const struct tl_list_debt *debt)
@@ -81,20 +99,24 @@ static void add_new(struct making *m, const struct tl_list_debt *debt)
     add(m, TL_ENTRY_AGREEMENT, &body);
     if (body.principal_minor != item->open_minor)
         add(m, TL_ENTRY_LISTED, &debt->difference.body);
+    add_earlier_write_off(m, item, body.principal_minor - item->open_minor);
 }
 
 static void add_debt(struct making *m, const struct tl_list_debt *debt)
 {
     const struct tl_difference *d = &debt->difference;
+    const struct tl_body_adjustment write_off = tl_write_off_body(d->write_off_minor);
 
     m->entries = d->entries;
+    if (d->write_off_minor > 0)
+        add_on(m, d->write_off_on, TL_ENTRY_ADJUSTMENT, &write_off);
     if (d->charge_off)
         add(m, TL_ENTRY_CHARGE_OFF, &(struct tl_body_charge_off){TL_CHARGE_OFF_OTHER});
     if (d->kind == TL_CHANGE_NEW)
         add_new(m, debt);
     else if (d->kind == TL_CHANGE_VOID)
         add(m, TL_ENTRY_CANCEL_DEBT, &(struct tl_body_cancel){TL_CANCEL_ERROR});
-    else
+    else if (!d->only_write_off)
         add(m, TL_ENTRY_LISTED, &d->body);
 }
 
@@ -188,6 +210,7 @@ static enum tl_status records_write(struct tl_reconcile *r, struct tl_why *why)
         tl_list_label_keep(r, &labeling, &r->debt[i]);
         tl_list_reassigned_keep(r, &labeling, &r->debt[i]);
     }
+    tl_list_records_keep(r);
     return tl_records_commit(r->records->db, why);
 }
 
@@ -253,7 +276,9 @@ static enum tl_status record(struct tl_reconcile *r, struct tl_batch *batch, str
     if (status == TL_OK)
         tl_customer_holds_extend(r->ws);
     if (status == TL_OK)
-        status = tl_list_people_send(r, why);
+        status = tl_list_records_send(r, why);
+    if (status == TL_OK)
+        status = tl_list_fields_send(r, why);
     if (status == TL_OK)
         status = tl_run_end(&r->run, why);
     return tl_why_wrap(why, status, "run %" PRId64 " is unfinished; reconcile the file again",
@@ -288,6 +313,7 @@ enum tl_status tl_reconcile_apply(struct tl_reconcile *plan, struct tl_why *why)
     tl_inform(tl_workspace_listener(plan->ws), NULL,
               "recorded as run %" PRId64 ": %" PRIu64 " entries, %" PRIu64 " names and addresses",
               plan->run.number, plan->entries, plan->people);
+    tl_schedules_catch_up(plan->ws);
     tl_bank_follow_list(plan->ws, plan->run.list_on);
     return verdict(plan);
 }

@@ -2,6 +2,11 @@
 #include "plan.h"
 
 #include "base/words.h"
+#include "book/table.h"
+#include "records/labels.h"
+#include "workspace/same_payment.h"
+
+#include "tl/loss.h"
 
 #include <string.h>
 
@@ -18,6 +23,18 @@ static struct tl_body_listed row_of(const struct tl_reconcile *r, const struct t
             debt->item != NULL && debt->item->open_minor > 0 ? debt->item->due_on : TL_DATE_NONE,
         .complete_on = r->as_of - (int32_t)r->terms.lag_days,
         .with_credits = r->terms.with_credits};
+}
+
+/* A loss stands until the lists show it, so the lag does not end for it. */
+static struct tl_body_listed row_for(const struct tl_reconcile *r, const struct tl_list_debt *debt,
+                                     const struct tl_case *c)
+{
+    struct tl_body_listed row = row_of(r, debt);
+    const struct tl_unbooked unbooked = tl_loss_unbooked(c, row.open_minor);
+
+    if (unbooked.minor > 0 && unbooked.on <= row.complete_on)
+        row.complete_on = unbooked.on - 1;
+    return row;
 }
 
 static void as_new(const struct tl_reconcile *r, struct tl_list_debt *debt, uint32_t entries)
@@ -41,7 +58,21 @@ static bool is_other_invoice(const struct tl_reconcile *r, const struct tl_list_
                          tl_bytes_str(tl_list_customer_key(&r->list.customers[item->customer])));
 }
 
-static const char *protection_of(const struct tl_case *c)
+/* The owner switched them on, knowing that the lists lack them. */
+static bool has_only_late_fees(const struct tl_reconcile *r, const struct tl_case *c)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    return c->fees > 0 && c->interest_charged_minor == 0 && c->segments.count == 0 &&
+           tl_listing_sums(c).own_minor > 0 &&
+           tl_listing_sums(c).own_minor <= c->fee_charged_minor &&
+           tl_db_number(r->book->db,
+                        "SELECT 1 FROM leaf WHERE case_id = ? AND rule LIKE 'commercial.late-fee-%'"
+                        " LIMIT 1",
+                        (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1, 0) != 0;
+}
+
+static const char *protection_of(const struct tl_reconcile *r, const struct tl_case *c)
 {
     if (c->placement != TL_PLACEMENT_NONE)
         return "placed";
@@ -49,7 +80,7 @@ static const char *protection_of(const struct tl_case *c)
         return "disputed";
     if (c->legal == TL_LEGAL_FILED || c->legal == TL_LEGAL_JUDGED)
         return "in court";
-    return tl_listing_sums(c).own_minor != 0 ? "own charges" : NULL;
+    return tl_listing_sums(c).own_minor != 0 && !has_only_late_fees(r, c) ? "own charges" : NULL;
 }
 
 static enum tl_change_kind kind_of(const struct tl_list_debt *debt,
@@ -65,7 +96,8 @@ static enum tl_change_kind kind_of(const struct tl_list_debt *debt,
                                                                         : TL_CHANGE_GONE;
 }
 
-static struct tl_difference difference_by(const struct tl_list_debt *debt, const struct tl_case *c,
+static struct tl_difference difference_by(const struct tl_reconcile *r,
+                                          const struct tl_list_debt *debt, const struct tl_case *c,
                                           const struct tl_listing_plan *plan)
 {
     struct tl_difference d = debt->difference;
@@ -83,9 +115,8 @@ static struct tl_difference difference_by(const struct tl_list_debt *debt, const
     d.body = plan->body;
     d.change_minor = plan->change_minor;
     d.due_moves = plan->due_moves;
-    d.charge_off = d.kind == TL_CHANGE_WRITTEN_OFF && !c->charged_off && tl_case_balance(c) > 0;
     if (d.kind < TL_CHANGE_CAUGHT_UP)
-        d.protection = protection_of(c);
+        d.protection = protection_of(r, c);
     return d;
 }
 
@@ -111,8 +142,9 @@ static void mark_ahead(struct tl_reconcile *r, struct tl_list_debt *debt, const 
                        const struct tl_listing *listing, int64_t change)
 {
     struct tl_list_mark mark = {TL_MARK_AHEAD, debt, .after_on = TL_DATE_NONE};
-    const int32_t lagged = row_of(r, debt).complete_on;
+    const int32_t lagged = row_for(r, debt, c).complete_on;
     struct tl_body_listed row = row_of(r, debt);
+    const struct tl_unbooked unbooked = tl_loss_unbooked(c, row.open_minor);
 
     row.with_credits = true; /* or a credit would stay on a case that is on no row */
     for (uint32_t i = 0; i < listing->movements && listing->movement[i].on <= r->run.list_on; i++) {
@@ -123,12 +155,13 @@ static void mark_ahead(struct tl_reconcile *r, struct tl_list_debt *debt, const 
         if (plan.what != TL_LISTING_SEND || plan.change_minor <= change)
             continue;
         mark.minor = plan.change_minor - change;
+        mark.loss = unbooked.minor > 0 && mark.on >= unbooked.on;
         change = plan.change_minor;
         if (mark.on < lagged) {
             row.complete_on = lagged;
             plan = tl_listing_plan(c, r->run.list_on, row);
         }
-        mark.shown = difference_by(debt, c, &plan);
+        mark.shown = difference_by(r, debt, c, &plan);
         mark.shown.reopens = plan.change_minor > change;
         tl_list_mark_add(r, mark);
         mark.after_on = mark.on;
@@ -140,13 +173,17 @@ static void mark(struct tl_reconcile *r, struct tl_list_debt *debt, const struct
     struct tl_body_listed row = row_of(r, debt);
     struct tl_listing_plan plan;
     struct tl_listing listing;
+    struct tl_list_debt written = *debt;
 
     row.complete_on = TL_DATE_NONE;
     plan = tl_listing_plan(c, r->run.list_on, row);
     tl_listing_read(&listing, c);
     mark_recorded(r, debt, &listing);
+    tl_list_write_off_find(r, &written, c, &plan);
     if (kind_of(debt, &plan) != TL_CHANGE_WRITTEN_OFF)
-        tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_FALL, debt, .minor = -plan.change_minor});
+        tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_FALL, debt,
+                                                  .minor = -plan.change_minor -
+                                                           written.difference.write_off_minor});
     if (debt->difference.holds_credit)
         tl_list_mark_add(r, (struct tl_list_mark){TL_MARK_RISE, debt, .minor = plan.change_minor});
     if (plan.what == TL_LISTING_SEND && listing.movements > 0)
@@ -167,20 +204,79 @@ static bool forgets(const struct tl_case *c, int32_t on, const struct tl_listing
            tl_listing_plan(c, on, row).change_minor > plan->change_minor;
 }
 
+/* The row itself may be the first to show the loss. */
+static int64_t unbooked_after(const struct tl_case *c, const struct tl_listing_plan *plan)
+{
+    const int64_t unbooked = tl_loss_unbooked(c, plan->body.open_minor).minor;
+
+    return unbooked < -plan->after.ahead_minor ? unbooked : -plan->after.ahead_minor;
+}
+
+/* Staff have entered it on the day that it is dated, so it may have come earlier. */
+static bool has_day_of_entry(const struct tl_reconcile *r, const struct tl_case *c,
+                             struct tl_movement paid)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    char day[11];
+
+    tl_date_text(day, paid.on);
+    return tl_sightings_exist(r->records->db) &&
+           tl_db_number(
+               r->records->db,
+               "SELECT 1 FROM sighting WHERE case_id = ? AND day = ? AND gross_minor = ? AND"
+               " route = 'staff' AND kind = 'payment' AND linked = 0",
+               (const struct tl_cell[]){tl_cell_case(hex, &c->id), tl_cell_int(paid.on),
+                                        tl_cell_int(-paid.amount_minor)},
+               3, 0) != 0 &&
+           tl_db_number(r->book->db,
+                        "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'PAYMENT' AND date = ? AND"
+                        " substr(recorded, 1, 10) <= date",
+                        (const struct tl_cell[]){tl_cell_case(hex, &c->id), tl_cell_text(day)}, 2,
+                        0) != 0;
+}
+
+/* A payment that is entered late often has the day of its entry, which may follow the list that
+ * shows it.  The row takes that day, or the money would count again. */
+static int32_t days_to_payment(const struct tl_reconcile *r, const struct tl_case *c,
+                               struct tl_body_listed row)
+{
+    const int32_t on = r->run.list_on;
+    const int64_t change = tl_listing_plan(c, on, row).change_minor;
+    const bool closed = row.open_minor == 0 && tl_case_net(c) <= 0;
+    struct tl_listing listing;
+
+    if (change >= 0)
+        return 0;
+    tl_listing_read(&listing, c);
+    for (uint32_t i = 0; i < listing.movements; i++) {
+        const struct tl_movement paid = listing.movement[i];
+
+        if (paid.on > on && paid.loss == 0 && tl_list_may_show(on, paid.on, false) &&
+            tl_listing_plan(c, paid.on, row).change_minor >= 0 &&
+            (closed || (paid.amount_minor == change && has_day_of_entry(r, c, paid))))
+            return paid.on - on;
+    }
+    return 0;
+}
+
 static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     struct tl_difference *d = &debt->difference;
-    const struct tl_body_listed row = row_of(r, debt);
+    const struct tl_body_listed row = row_for(r, debt, c);
     struct tl_listing_plan plan;
 
     /* A credit memo that was entered by hand after the list's day is still the list's row. */
     if (debt->is_credit && debt->item != NULL && c->opened_on > r->run.list_on &&
         strcmp(debt->number, debt->item->key) != 0)
         d->later_by = c->opened_on - r->run.list_on;
-    else if (!is_other_invoice(r, debt, c))
+    else
+        d->later_by = days_to_payment(r, c, row);
+    if (d->later_by == 0 && !is_other_invoice(r, debt, c))
         mark(r, debt, c);
     plan = tl_listing_plan(c, r->run.list_on + d->later_by, row);
-    *d = difference_by(debt, c, &plan);
+    *d = difference_by(r, debt, c, &plan);
+    tl_list_write_off_find(r, debt, c, &plan);
+    d->unbooked_minor = unbooked_after(c, &plan);
     d->reopens = plan.body.complete_on != TL_DATE_NONE && plan.change_minor > 0;
     if (d->reopens)
         d->note = "payment or credit on no list";
@@ -242,7 +338,7 @@ static void by_case(struct tl_reconcile *r, struct tl_list_debt *debt, const str
     if (d->kind >= TL_CHANGE_CAUGHT_UP)
         return;
     d->foreign = is_other_invoice(r, debt, c);
-    d->protection = d->foreign ? "another customer and date" : protection_of(c);
+    d->protection = d->foreign ? "another customer and date" : protection_of(r, c);
 }
 
 static void compare(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)

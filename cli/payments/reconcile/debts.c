@@ -5,6 +5,7 @@
 #include "base/words.h"
 #include "records/labels.h"
 #include "records/links.h"
+#include "records/schedules.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -29,6 +30,7 @@ static struct tl_list_debt *debt_add(struct tl_reconcile *r, const struct tl_lab
                                   .number = text_new(label->number),
                                   .customer = text_new(label->customer),
                                   .erased = label->erased,
+                                  .copy = {-1, TL_COPY_UNREAD, false},
                                   .single_on = TL_DATE_NONE};
     if (!tl_bytes_eq(label->source, tl_bytes_str(r->run.source)))
         debt->source = text_new(label->source);
@@ -130,7 +132,8 @@ static void take_facts(struct tl_reconcile *r, struct tl_list_debt *debt, const 
     debt->exists = !c->undone && c->owner == r->self;
     debt->open = debt->exists && tl_listing_follows(c) && tl_case_net(c) != 0;
     debt->has_terms = c->debt_class == r->debt_class &&
-                      tl_bytes_eq(c->policy_name, tl_bytes_str(r->terms.policy));
+                      tl_bytes_eq(tl_policy_family(c->policy_name),
+                                  tl_policy_family(tl_bytes_str(r->terms.policy)));
     debt->is_credit = c->principal_charged_minor == 0 && c->due_on == TL_DATE_NONE;
     debt->currency = c->currency;
     debt->opened_leaf = c->opened_leaf;
@@ -168,6 +171,25 @@ static bool take_single(void *host, const struct tl_db_row *row)
             (struct tl_stored_person){.name = row->cell[2].number, .address = row->cell[3].number};
     }
     return true;
+}
+
+static bool take_copy(void *host, const struct tl_db_row *row)
+{
+    struct tl_list_debt *debt = debt_of(host, &row->cell[0]);
+
+    if (debt != NULL) {
+        debt->copy.state = (enum tl_copy_state)row->cell[1].number;
+        debt->copy.revision = row->cell[2].number;
+        debt->copy.behind = row->cell[3].number != 0;
+    }
+    return true;
+}
+
+void tl_list_copies_load(struct tl_reconcile *r)
+{
+    rows_each(r, r->records->db,
+              "SELECT case_id, state, revision, behind FROM customer_debt WHERE 1 = 1",
+              &(struct tl_db_visitor){take_copy, r});
 }
 
 struct siblings {

@@ -66,6 +66,14 @@ static bool is_free(const struct tl_list_mark *mark)
            (mark->side != TL_MARK_AHEAD || mark->debt->difference.booked_until == mark->after_on);
 }
 
+/* Another invoice that fell by as much was paid; it has not taken this one's loss. */
+static bool may_match(const struct tl_list_mark *a, const struct tl_list_mark *b)
+{
+    const struct tl_list_debt *fell = a->side == TL_MARK_FALL ? a->debt : b->debt;
+
+    return (!a->loss && !b->loss) || (fell->item != NULL && fell->item->open_minor < 0);
+}
+
 static void match(struct tl_list_mark *mark, const struct tl_list_mark *other)
 {
     struct tl_difference *d = &mark->debt->difference;
@@ -114,6 +122,8 @@ static bool match_sum(const struct group *g, struct tl_list_mark *one, bool seve
     for (size_t i = falls ? g->falls : 0; i < (falls ? g->count : g->falls); i++) {
         struct tl_list_mark *other = &g->mark[i];
 
+        if (!may_match(one, other))
+            continue;
         if (other->minor == one->minor && is_free(other)) {
             match(one, other);
             match(other, one);
@@ -134,13 +144,13 @@ static void match_rest(const struct group *g)
     for (size_t i = 0; i < g->count; i++) {
         const struct tl_list_mark *mark = &g->mark[i];
 
-        if (!mark->matched)
+        if (!mark->matched && !mark->loss)
             difference += i < g->falls ? (uint64_t)mark->minor : -(uint64_t)mark->minor;
         if (!mark->matched && i < g->falls)
             fall = mark;
     }
     for (size_t i = 0; i < g->count && fall != NULL && difference == 0; i++)
-        if (!g->mark[i].matched)
+        if (!g->mark[i].matched && !g->mark[i].loss)
             match(&g->mark[i], fall);
 }
 
@@ -153,7 +163,7 @@ static void note_rest(const struct group *g)
         struct tl_difference *d = &mark->debt->difference;
 
         fall_left = fall_left || (mark->side == TL_MARK_FALL && !mark->matched);
-        if (mark->side == TL_MARK_AHEAD && !mark->matched && d->ahead_minor < 0)
+        if (mark->side == TL_MARK_AHEAD && !mark->matched && !mark->loss && d->ahead_minor < 0)
             d->in_doubt = fall_left;
     }
 }

@@ -11,8 +11,10 @@
 #include "base/words.h"
 #include "lists/texts.h"
 #include "records/links.h"
+#include "vault/invoice_fields.h"
 #include "workspace/follow.h"
 #include "workspace/locks.h"
+#include "workspace/schedule_moves.h"
 
 #include <string.h>
 
@@ -30,6 +32,7 @@ struct invoicing {
     struct tl_reconcile *r;
     struct tl_list_debt *debt;
     bool locked;
+    bool new_pdf;
 };
 
 /* ---- the row ---- */
@@ -67,6 +70,7 @@ static void customer_read(struct invoicing *v)
     to->email = cell(v, from->email, "email");
     to->phone = cell(v, from->phone, "phone");
     to->language = cell(v, from->language, "language");
+    to->contact = to->group = "";
     if (tl_list_customer_key(to)[0] == '\0')
         tl_act_fail(&v->a, TL_ERR_USAGE, "customer", "the customer's number or name is needed");
     if (to->language[0] != '\0' && (to->street[0] | to->email[0] | to->phone[0]) == 0)
@@ -91,6 +95,12 @@ static void item_read(struct invoicing *v)
     item->issued_on = day_read(v, v->request->issued_on, "issued_on");
     item->due_on = day_read(v, v->request->due_on, "due_on");
     item->line = 1;
+    item->po_number = cell(v, v->request->po_number, "po_number");
+    item->description = cell(v, v->request->description, "description");
+    if (v->a.status == TL_OK)
+        v->a.status = tl_invoice_fields_check(item->po_number, item->description, v->a.why);
+    if (v->a.status == TL_OK && v->request->pdf.len > 0)
+        v->a.status = tl_invoice_pdf_check(v->request->pdf, v->a.why);
     if (item->number[0] == '\0')
         tl_act_fail(&v->a, TL_ERR_USAGE, "number", "the invoice's number is needed");
     if (item->due_on == TL_DATE_NONE)
@@ -201,9 +211,20 @@ static void warn_of_address(const struct invoicing *v)
 
     tl_list_zip_codes_warn(v->r);
     tl_list_moves_warn(v->r);
-    if (customer->address_hash == 0 && customer->addressed == NULL)
+    tl_list_records_warn(v->r);
+    if (!customer->reachable)
         tl_warn(tl_workspace_listener(v->a.ws), NULL,
                 "the invoice has no email, phone or postal address, so no reminder can go out");
+}
+
+static enum tl_status fields_store(struct invoicing *v, struct tl_why *why)
+{
+    enum tl_status status = tl_list_fields_send(v->r, why);
+
+    if (status == TL_OK && v->request->pdf.len > 0 && !v->debt->erased)
+        status = tl_invoice_pdf_put(v->a.ws, &v->debt->id, v->request->pdf, &v->new_pdf, why);
+    return tl_why_wrap(why, status,
+                       "the invoice is recorded without its PO number, description or PDF");
 }
 
 /* True: this call opened the case. */
@@ -224,8 +245,12 @@ static bool record(struct invoicing *v)
         a->status = tl_list_single_check(v->r, v->debt, a->why);
     if (a->status == TL_OK)
         a->status = tl_list_single_finish(v->r, v->debt, opened, a->why);
+    if (a->status == TL_OK)
+        a->status = fields_store(v, a->why);
     if (a->status == TL_OK && opened)
         warn_of_address(v);
+    if (a->status == TL_OK && opened)
+        tl_schedules_catch_up(a->ws);
     return opened;
 }
 
@@ -251,14 +276,15 @@ static void report(struct invoicing *v, bool opened, struct tl_sink *sink)
         .what = "invoice",
         .amount_minor = v->item.open_minor,
         .due = v->request->due_on,
-        .outcome = opened || v->r->people > 0 ? TL_STEP_RECORDED : TL_STEP_REPEAT};
+        .outcome = opened || v->r->people > 0 || v->new_pdf ? TL_STEP_RECORDED : TL_STEP_REPEAT};
     if (opened && debt->fault != NULL) {
         a->step->outcome = TL_STEP_FLAGGED;
         a->step->reason = tl_mem_copy(debt->fault, strlen(debt->fault));
     }
-    if (!opened && v->r->people > 0)
+    if (!opened && (v->r->people > 0 || v->new_pdf))
         tl_inform(tl_workspace_listener(a->ws), NULL,
-                  "the invoice was recorded before; now it also has the customer's details");
+                  "the invoice was recorded before; now it also has %s",
+                  v->new_pdf || debt->fields_sent ? "these details" : "the customer's details");
     tl_act_report(a, sink);
 }
 

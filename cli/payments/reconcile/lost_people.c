@@ -28,15 +28,14 @@ static enum tl_status follows_restore(const struct tl_reconcile *r, bool *follow
     return status == TL_OK ? tl_db_status(r->records->db, why) : status;
 }
 
-/* Each look is in the read log.  But a change must never become all that the vault has of a person.
- */
+/* Each look is in the read log, so it is only for debts that get a change anyway. */
 static bool is_doubtful(const struct tl_reconcile *r, const struct tl_list_debt *debt,
                         bool restored)
 {
     if (debt->erased || (debt->stored.name == 0 && debt->stored.address == 0))
         return false;
     return restored ? tl_list_customer_of(r, debt) != NULL && (debt->open || debt->item != NULL)
-                    : tl_list_person_is_due(r, debt);
+                    : tl_list_person_is_due(r, debt) || tl_list_fields_are_due(r, debt);
 }
 
 static enum tl_status look_at(struct tl_reconcile *r, struct tl_list_debt *const *page,
@@ -75,9 +74,9 @@ static void forget_lost(struct tl_reconcile *r)
         return;
     tl_warn(tl_workspace_listener(r->ws), NULL,
             "debts whose personal data is missing from the vault: %zu, such as %s; the list stores "
-            "its names and addresses again, but not notes or corrected addresses",
+            "their names and addresses again, but not their notes",
             lost, example);
-    tl_list_customers_find(r);
+    tl_list_customers_recall(r);
 }
 
 /* A list that went by unchecked would end the search for good. */

@@ -6,6 +6,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "client/names.h"
+#include "lists/texts.h"
 #include "workspace/map.h"
 
 #include "tl/contract.h"
@@ -76,6 +77,7 @@ static enum tl_status list_read(struct tl_reconcile *r, struct tl_why *why)
     struct tl_open_list_request request = {.sheet = r->request->sheet,
                                            .customers_path = r->request->customers,
                                            .currency = r->terms.currency,
+                                           .of_consumers = r->debt_class == TL_DEBT_CONSUMER,
                                            .answers = r->request->answers,
                                            .recall = tl_list_layout_recall,
                                            .context = r,
@@ -212,13 +214,17 @@ static void warn_of_rows(const struct tl_reconcile *r)
     const struct tl_listener *listener = tl_workspace_listener(r->ws);
     size_t undated = 0;
     size_t reopened = 0;
+    size_t undated_line = 0;
+    const char *first_reopened = "";
 
     for (size_t i = 0; i < r->debts; i++) {
         const struct tl_difference *d = &r->debt[i].difference;
 
-        undated +=
-            d->kind == TL_CHANGE_NEW && d->change_minor > 0 && d->body.due_on == TL_DATE_NONE;
-        reopened += d->reopens;
+        if (d->kind == TL_CHANGE_NEW && d->change_minor > 0 && d->body.due_on == TL_DATE_NONE &&
+            undated++ == 0)
+            undated_line = r->debt[i].item->line;
+        if (d->reopens && reopened++ == 0)
+            first_reopened = r->debt[i].number;
         if (d->in_doubt)
             tl_warn(listener, NULL,
                     "'%s' has a payment or credit that the list lacks, and the list lowers what "
@@ -252,13 +258,13 @@ static void warn_of_rows(const struct tl_reconcile *r)
     if (undated > 0)
         tl_warn(listener, NULL,
                 "new invoices without a due date: %zu; each counts as due on its own date, or on "
-                "the list's day if it has none",
-                undated);
+                "the list's day if it has none; one is on line %zu",
+                undated, undated_line);
     if (reopened > 0)
         tl_warn(listener, "lag_days",
                 "items with a payment or credit that the lists still lack after %u days: %zu; the "
-                "list makes them owed again",
-                (unsigned)r->terms.lag_days, reopened);
+                "list makes them owed again; one is '%s'",
+                (unsigned)r->terms.lag_days, reopened, first_reopened);
 }
 
 void tl_list_zip_codes_warn(const struct tl_reconcile *r)
@@ -304,7 +310,9 @@ enum tl_status tl_list_debts_compare(struct tl_reconcile *r, struct tl_why *why)
         status = tl_list_compare(r, why);
     if (status == TL_OK)
         tl_list_customers_find(r);
-    return status;
+    if (status == TL_OK)
+        status = tl_list_records_compare(r, why);
+    return status == TL_OK ? tl_list_fields_compare(r, why) : status;
 }
 
 static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
@@ -318,9 +326,11 @@ static enum tl_status compare_all(struct tl_reconcile *r, struct tl_why *why)
     if ((r->request->allow & TL_RECONCILE_PROTECTED) != 0)
         tl_reconcile_release(r);
     warn_of_rows(r);
+    tl_list_losses_warn(r);
     tl_list_receipts_warn(r);
     tl_list_zip_codes_warn(r);
     tl_list_moves_warn(r);
+    tl_list_records_warn(r);
     tl_list_reassigned_warn(r);
     tl_list_stops_find(r);
     return TL_OK;
@@ -373,6 +383,7 @@ void tl_reconcile_free(struct tl_reconcile *plan)
     tl_map_free(plan->map);
     tl_mem_free(plan->map);
     tl_mem_free(plan->customer);
+    tl_texts_free(plan->texts);
     tl_mem_free(plan->mark);
     tl_mem_free(plan->credit);
     tl_mem_free(plan->recalled);
@@ -387,7 +398,7 @@ void tl_reconcile_release(struct tl_reconcile *plan)
 
 struct tl_reconcile_counts tl_reconcile_counts(const struct tl_reconcile *plan)
 {
-    struct tl_reconcile_counts counts = {0};
+    struct tl_reconcile_counts counts = {.people = tl_list_unlisted_changes(plan)};
 
     for (size_t i = 0; i < plan->debts; i++) {
         const struct tl_list_debt *debt = &plan->debt[i];
@@ -395,7 +406,7 @@ struct tl_reconcile_counts tl_reconcile_counts(const struct tl_reconcile *plan)
         counts.blocked += tl_list_debt_is_blocked(debt);
         counts.changes += (tl_list_debt_differs(debt) || debt->difference.foreign) &&
                           !tl_list_debt_is_blocked(debt);
-        counts.people += tl_list_person_is_due(plan, debt);
+        counts.people += tl_list_person_is_due(plan, debt) || tl_list_fields_are_due(plan, debt);
     }
     for (size_t i = 0; i < plan->stops; i++)
         counts.stops |= plan->stop[i].check & ~plan->request->allow;

@@ -4,6 +4,8 @@
 
 #include "import/runs.h"
 #include "lists/open_list.h"
+#include "records/customer_keys.h"
+#include "records/customers.h"
 #include "workspace/inside.h"
 
 #include "tl/listing.h"
@@ -40,8 +42,11 @@ struct tl_difference {
     int64_t change_minor;
     int64_t ahead_minor;
     int64_t own_minor;
-    uint32_t entries; /* that the case has had */
-    int32_t later_by; /* days from the list's day to that of its entry */
+    int64_t write_off_minor; /* to record before the row; or 0 */
+    int32_t write_off_on;
+    int64_t unbooked_minor; /* of the row: it was forgiven or written off here */
+    uint32_t entries;       /* that the case has had */
+    int32_t later_by;       /* days from the list's day to that of its entry */
     /* The debt on which the list has this one's movements up to a day; or NULL and none. */
     const struct tl_list_debt *booked_on;
     int32_t booked_until;
@@ -52,17 +57,18 @@ struct tl_difference {
     bool stray_credit;   /* credit for no invoice, which the lists still lack after the lag */
     bool holds_credit;   /* it never was a debt, or the last list had its overpayment */
     bool due_moves;
-    bool charge_off;
-    bool reopens; /* a payment that no list has shown is owed again */
-    bool forgets; /* a refund or reversal that no list has shown no longer counts */
-    bool foreign; /* the row may be about another debt */
-    bool news;    /* of an unrecorded row: it differs from the list before */
+    bool charge_off;     /* what a write-off gets under rules without losses */
+    bool only_write_off; /* an earlier list has recorded the row */
+    bool reopens;        /* a payment that no list has shown is owed again */
+    bool forgets;        /* a refund or reversal that no list has shown no longer counts */
+    bool foreign;        /* the row may be about another debt */
+    bool news;           /* of an unrecorded row: it differs from the list before */
 };
 
 /* In place of a name's hash, which is odd: the vault may still have the debt's former customer. */
 #define TL_NAME_FORMER 2
 
-/* Keyed hashes of what the vault was last given; 0: nothing. */
+/* Keyed hashes of what a list or an invoice last said of a debt's customer; 0: nothing. */
 struct tl_stored_person {
     int64_t name;
     int64_t address;
@@ -76,9 +82,14 @@ struct tl_list_debt {
     char *customer;
     char *source; /* NULL: the list's */
     struct tl_stored_person stored;
-    bool name_withheld; /* it would have come from what another member stored */
-    bool address_withheld;
-    bool own_withheld; /* likewise what the debtor gave */
+    struct {
+        int64_t revision;
+        enum tl_copy_state state; /* UNREAD also if it is not filed */
+        bool behind;
+    } copy;              /* of its customer's record */
+    unsigned new_fields; /* fields.c: those that the row has anew, as bits */
+    bool fields_sent;
+    bool renamed; /* its row gives it another customer number or source */
     bool erased;
     bool lost;                     /* the vault lacks what it was given, */
     struct tl_stored_person given; /* which is this */
@@ -123,6 +134,7 @@ struct tl_list_mark {
     struct tl_difference shown; /* what becomes of the debt if the movements count as shown */
     const char *customer;
     uint32_t currency;
+    bool loss; /* the movements have one, which only a credit row can stand for */
     bool matched;
 };
 
@@ -140,10 +152,28 @@ struct tl_list_customer {
     const char *key;
     const struct tl_open_customer *row;
     const struct tl_list_debt *addressed; /* the debt with the newest address, or NULL */
-    const struct tl_list_debt *named;     /* for a row without a name, a debt that has one */
-    const struct tl_list_debt *corrected; /* the last debt on which the debtor gave an address */
     int64_t name_hash;
+    int64_t name_wanted;  /* the same; for a row without a name, with the record's */
     int64_t address_hash; /* 0: the list has no address */
+    const char *state;    /* these three are the row's, or else the record's */
+    const char *postcode;
+    const char *country;
+    bool unlisted; /* only the file of customers has it */
+    bool named;    /* an open debt was given this name before */
+
+    /* records.c */
+    struct tl_customer_id id;
+    struct tl_customer_id former; /* the record that it takes over, if it has none */
+    int64_t revision;             /* once the list is recorded */
+    bool has_debt;
+    bool has_erased;
+    bool doubted; /* another member wrote the vault of one of its debts */
+    bool stores;  /* the record changes */
+    bool changes; /* and so do its details */
+    bool reachable;
+    bool debtor_wins; /* against the row */
+    bool staff_win;
+    bool contacts_cut;
 };
 
 struct tl_list_terms {
@@ -184,7 +214,9 @@ struct tl_reconcile {
     struct tl_list_debt *debt;             /* by id */
     size_t debts;
     size_t debt_cap;
-    struct tl_list_customer *customer; /* by key */
+    struct tl_list_customer *customer; /* by key; then the unlisted ones, likewise */
+    struct tl_texts *texts;            /* of those */
+    bool has_records;                  /* the key may use the customers' records */
     size_t twins;                      /* new rows that another source has */
     const char *twin_source;
     struct tl_list_mark *mark;
@@ -243,18 +275,56 @@ typedef void tl_list_case_visit(struct tl_reconcile *r, struct tl_list_debt *deb
 /* tl_list_cases_each shows each debt that the reporting database has a case for. */
 TL_MUST_USE enum tl_status tl_list_cases_each(struct tl_reconcile *r, tl_list_case_visit *visit,
                                               struct tl_why *why);
+/* Sets `copy` of every debt. */
+void tl_list_copies_load(struct tl_reconcile *r);
 void tl_list_debts_free(struct tl_reconcile *r);
 
 /* customers.c */
 void tl_list_customers_find(struct tl_reconcile *r);
+/* Sets `addressed` and `named` anew. */
+void tl_list_customers_recall(struct tl_reconcile *r);
 /* NULL: the debt's customer is not on the list. */
 const struct tl_list_customer *tl_list_customer_of(const struct tl_reconcile *r,
                                                    const struct tl_list_debt *debt);
+/* The same, or one that only the file of customers has. */
+struct tl_list_customer *tl_list_any_customer_of(const struct tl_reconcile *r,
+                                                 const struct tl_list_debt *debt);
+/* What the list says of the customer that it has not said for this debt before. */
+struct tl_list_news {
+    bool name;
+    bool address;
+};
+struct tl_list_news tl_list_news_for(const struct tl_list_customer *customer,
+                                     const struct tl_list_debt *debt);
 /* The row's customer has the name, or the address, that the debt was given under another key. */
 bool tl_list_customer_is_known(const struct tl_reconcile *r, const struct tl_list_debt *debt);
 bool tl_list_person_is_due(const struct tl_reconcile *r, const struct tl_list_debt *debt);
 void tl_list_moves_warn(const struct tl_reconcile *r);
-TL_MUST_USE enum tl_status tl_list_people_send(struct tl_reconcile *r, struct tl_why *why);
+/* After tl_list_records_send. */
+TL_MUST_USE enum tl_status tl_list_people_note(struct tl_reconcile *r, struct tl_why *why);
+
+/* records.c */
+/* After tl_list_customers_find.  It makes the records that earlier debts lack, and changes no
+ * other.
+ */
+TL_MUST_USE enum tl_status tl_list_records_compare(struct tl_reconcile *r, struct tl_why *why);
+size_t tl_list_unlisted_changes(const struct tl_reconcile *r);
+void tl_list_records_warn(const struct tl_reconcile *r);
+/* In the transaction that stores the labels. */
+void tl_list_records_keep(struct tl_reconcile *r);
+/* Copies the records to the debts, and then calls tl_list_people_note. */
+TL_MUST_USE enum tl_status tl_list_records_send(struct tl_reconcile *r, struct tl_why *why);
+
+/* fields.c: the PO number and the description */
+/* After tl_list_records_compare. */
+TL_MUST_USE enum tl_status tl_list_fields_compare(struct tl_reconcile *r, struct tl_why *why);
+bool tl_list_fields_are_due(const struct tl_reconcile *r, const struct tl_list_debt *debt);
+/* Adds those that are due to a person who is being stored, which saves a version of the vault. */
+struct tl_people;
+void tl_list_fields_add(const struct tl_reconcile *r, struct tl_people *people,
+                        struct tl_list_debt *debt);
+/* After tl_list_records_send: stores the rest, and notes all. */
+TL_MUST_USE enum tl_status tl_list_fields_send(struct tl_reconcile *r, struct tl_why *why);
 
 /* lost_people.c */
 /* After tl_list_customers_find.  It makes the whole person due where the vault has lost the data.
@@ -265,6 +335,12 @@ TL_MUST_USE enum tl_status tl_list_lost_find(struct tl_reconcile *r, struct tl_w
 TL_MUST_USE enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why);
 /* It has entries to send, which may wait for consent. */
 bool tl_list_debt_differs(const struct tl_list_debt *debt);
+
+/* losses.c */
+/* It makes the debt's difference a write-off, if its row says so. */
+void tl_list_write_off_find(const struct tl_reconcile *r, struct tl_list_debt *debt,
+                            const struct tl_case *c, const struct tl_listing_plan *plan);
+void tl_list_losses_warn(const struct tl_reconcile *r);
 
 /* reassigned.c */
 /* After the comparison.  It blocks the rows that take a debt from another customer or source. */

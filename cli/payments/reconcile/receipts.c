@@ -58,7 +58,7 @@ static bool take_share(void *host, const struct tl_db_row *row)
 void tl_list_receipts_warn(const struct tl_reconcile *r)
 {
     const struct tl_cell cells[] = {tl_cell_int(r->run.list_on),
-                                    tl_cell_int((int64_t)r->run.list_on + TL_LEAD_DAYS),
+                                    tl_cell_int((int64_t)r->run.list_on + TL_LAG_DAYS),
                                     tl_cell_text(tl_item_not_listed)};
     struct counting c = {.r = r};
 

@@ -29,6 +29,8 @@ static const struct tl_column summary_columns[] = {
     TL_COLUMN("remembered", "remembered", FLAG, .in = TL_IN_JSON),
     TL_COLUMN("outside", "other open debts", NUMBER),
     TL_COLUMN("people", "names and addresses", NUMBER),
+    TL_COLUMN("unused_columns", "columns not used", TEXT),
+    TL_COLUMN("unused_customer_columns", "customers' not used", TEXT),
     TL_COLUMN("recorded", "recorded", FLAG, .in = TL_IN_JSON),
     TL_COLUMN("run", "run", NUMBER, .in = TL_IN_JSON),
     TL_COLUMN("entries", "entries", NUMBER, .in = TL_IN_JSON),
@@ -173,6 +175,10 @@ static struct tl_json *summary_of(const struct tl_reconcile *r)
     set_terms(row, r);
     tl_json_set_str(row, "layout", r->list.layout);
     tl_json_set(row, "remembered", tl_json_bool(r->list.remembered));
+    if (r->list.unused[0] != '\0')
+        tl_json_set_str(row, "unused_columns", r->list.unused);
+    if (r->list.unused_of_customers[0] != '\0')
+        tl_json_set_str(row, "unused_customer_columns", r->list.unused_of_customers);
     if (outside > 0)
         tl_json_set_int(row, "outside", outside);
     tl_json_set_int(row, "people",

@@ -43,7 +43,7 @@ static enum tl_status label_first(struct tl_reconcile *r, const struct tl_list_d
 }
 
 static enum tl_status label_final(struct tl_reconcile *r, struct tl_list_debt *debt, bool opener,
-                                  struct tl_why *why)
+                                  bool details, struct tl_why *why)
 {
     struct tl_labeling labeling;
 
@@ -53,6 +53,8 @@ static enum tl_status label_final(struct tl_reconcile *r, struct tl_list_debt *d
     tl_list_reassigned_keep(r, &labeling, debt);
     if (opener)
         single_keep(r, debt);
+    if (details)
+        tl_list_records_keep(r);
     return tl_records_commit(r->records->db, why);
 }
 
@@ -78,15 +80,15 @@ enum tl_status tl_list_single_finish(struct tl_reconcile *r, struct tl_list_debt
 
     if (!opener && (!lacking || !debt->open || debt->erased))
         return TL_OK;
-    status = label_final(r, debt, opener, why);
+    /* A repeat must not bring back an address that a later invoice has replaced. */
+    status = label_final(r, debt, opener, opened || lacking, why);
     if (status != TL_OK)
         return status;
     /* The hold comes first: without an address, nothing can be sent in between. */
     tl_customer_holds_extend_to(r->ws, &debt->id);
-    /* A repeat must not bring back an address that a later invoice has replaced. */
     if (!opened && !lacking)
         return TL_OK;
-    return tl_why_wrap(why, tl_list_people_send(r, why),
+    return tl_why_wrap(why, tl_list_records_send(r, why),
                        "the invoice is recorded without the customer's details; record it again");
 }
 

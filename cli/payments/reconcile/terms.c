@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/words.h"
 #include "client/catalog.h"
+#include "records/schedules.h"
 
 #include "tl/policy.h"
 
@@ -76,6 +77,16 @@ static void warn_if_only(const struct tl_catalog *catalog, struct tl_client *cli
         tl_catalog_warn_of_copy(only, client);
 }
 
+/* A schedule for some customers, to which their debts move by themselves. */
+static bool is_for_some(const struct tl_catalog *catalog, const struct tl_catalog_version *version)
+{
+    char family[TL_POLICY_NAME_MAX + 1];
+
+    return tl_schedule_policy(family, sizeof family, tl_policy_family(tl_bytes_str(version->name)),
+                              TL_SCHEDULE_STANDARD) &&
+           strcmp(family, version->name) != 0 && tl_catalog_current(catalog, family) != NULL;
+}
+
 /* The question offers the member's policies; *found: its debts can follow `wanted`. */
 static enum tl_status policies_read(struct tl_reconcile *r, const char *wanted, bool *found,
                                     struct tl_reconcile_question *question, struct tl_why *why)
@@ -89,7 +100,7 @@ static enum tl_status policies_read(struct tl_reconcile *r, const char *wanted, 
     else if (!catalog.has_any && catalog.count > 0 && r->request->policy == NULL)
         warn_if_only(&catalog, r->ws->client);
     for (size_t i = 0; i < catalog.count && question->count < TL_RECONCILE_CHOICES_MAX; i++) {
-        if (!tl_catalog_offers(&catalog, &catalog.at[i]))
+        if (!tl_catalog_offers(&catalog, &catalog.at[i]) || is_for_some(&catalog, &catalog.at[i]))
             continue;
         (void)memcpy(r->policies[question->count], catalog.at[i].name, sizeof catalog.at[i].name);
         offer(question, r->policies[question->count]);
@@ -223,7 +234,7 @@ bool tl_list_is_american(const struct tl_reconcile *r, const char *country)
 }
 
 /* Where nothing names a country, a state's code alone could be a foreign one, such as WA. */
-static bool is_plainly_american(const struct tl_reconcile *r, const struct tl_open_customer *row)
+static bool is_plainly_american(const struct tl_reconcile *r, const struct tl_list_customer *row)
 {
     const bool in_dollars = (r->single ? r->list.items[0].currency : r->terms.currency) == USD;
 
@@ -234,13 +245,13 @@ static bool is_plainly_american(const struct tl_reconcile *r, const struct tl_op
 void tl_list_jurisdiction(char out[TL_JURISDICTION_TEXT], const struct tl_reconcile *r,
                           const struct tl_list_customer *customer)
 {
-    const char *state = tl_state_code(tl_bytes_str(customer->row->state));
-    const bool in_city = tl_address_code(tl_bytes_str(customer->row->postcode)).new_york_city;
+    const char *state = tl_state_code(tl_bytes_str(customer->state));
+    const bool in_city = tl_address_code(tl_bytes_str(customer->postcode)).new_york_city;
     const bool as_before = customer->address_hash == 0 && customer->addressed != NULL &&
                            customer->addressed->jurisdiction[0] != '\0';
 
-    if (state != NULL &&
-        (tl_list_is_american(r, customer->row->country) || is_plainly_american(r, customer->row)))
+    if (state != NULL && !as_before &&
+        (tl_list_is_american(r, customer->country) || is_plainly_american(r, customer)))
         (void)snprintf(out, TL_JURISDICTION_TEXT, "US-%.2s%s", state,
                        in_city && strcmp(state, "NY") == 0 ? "-NY" : "");
     else

@@ -412,7 +412,8 @@ static const char *obstacle_of(const struct history *h)
     for (size_t i = 1; i < h->count; i++) {
         const struct past *past = &h->past[i];
 
-        if (!stands(past) || is_reversal(past) || is_vault_entry(past->entry.type))
+        if (!stands(past) || is_reversal(past) || is_vault_entry(past->entry.type) ||
+            past->entry.type == TL_ENTRY_POLICY_MOVE) /* to the customer's schedule, by itself */
             continue;
         disputes -= past->ours && past->entry.type == TL_ENTRY_DISPUTE_OPENED;
         if (past->ours)

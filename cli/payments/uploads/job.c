@@ -9,6 +9,7 @@
 #include "workspace/inside.h"
 
 #include "tl/bank.h"
+#include "tl/dropped.h"
 #include "tl/entry.h"
 #include "tl/file.h"
 #include "tl/reconcile.h"
@@ -60,7 +61,8 @@ static void option_check(void *host, const char *key, const struct tl_json *valu
         [TL_UPLOAD_BANK] = {"account", "currency", "sheet", "date_order", "accept"},
         [TL_UPLOAD_UNDO] = {"allow_later"}};
     struct checking *c = host;
-    bool found = c->kind == TL_UPLOAD_LIST && is_layout(key);
+    bool found = (c->kind == TL_UPLOAD_LIST && is_layout(key)) ||
+                 (c->kind != TL_UPLOAD_UNDO && strcmp(key, TL_UPLOAD_DROPPED) == 0);
 
     for (size_t i = 0; i < 13 && known[c->kind][i] != NULL; i++)
         found = found || strcmp(key, known[c->kind][i]) == 0;
@@ -396,6 +398,17 @@ static enum tl_status note(struct doing *d, bool loading, bool *before, struct t
     return tl_db_status(records->db, why);
 }
 
+static void dropped_close(const struct doing *d)
+{
+    const char *key = option(d, TL_UPLOAD_DROPPED);
+    struct tl_why why = {0};
+    const enum tl_status status =
+        key != NULL ? tl_dropped_close(d->ws, key, "it was recorded on the pages\n", &why) : TL_OK;
+
+    if (status != TL_OK && status != TL_ERR_NOT_FOUND)
+        tl_warn(tl_workspace_listener(d->ws), NULL, "the dropped file still waits: %s", why.text);
+}
+
 static enum tl_status record(struct doing *d)
 {
     struct tl_why after = {0};
@@ -409,6 +422,8 @@ static enum tl_status record(struct doing *d)
     tl_workspace_settle(d->ws);
     if ((status == TL_OK || changed) && note(d, changed && before, NULL, &after) != TL_OK)
         tl_warn(tl_workspace_listener(d->ws), NULL, "messages are still held: %s", after.text);
+    if (status == TL_OK)
+        dropped_close(d);
     if (!changed)
         return status;
     begin(d);

@@ -23,10 +23,13 @@ static const struct tl_report *const reports[TL_REPORT_KINDS] = {
     [TL_REPORT_REMITTANCES] = &tl_report_remittances,
     [TL_REPORT_HELD] = &tl_report_held,
     [TL_REPORT_COLLECTED] = &tl_report_collected,
+    [TL_REPORT_DOUBLE_PAYMENTS] = &tl_report_double_payments,
     [TL_REPORT_DSO] = &tl_report_dso,
     [TL_REPORT_CALL_FIRST] = &tl_report_call_first,
     [TL_REPORT_AGENCIES] = &tl_report_agencies,
-    [TL_REPORT_PORTFOLIO] = &tl_report_portfolio};
+    [TL_REPORT_PORTFOLIO] = &tl_report_portfolio,
+    [TL_REPORT_PAYMENTS] = &tl_report_payments,
+    [TL_REPORT_ROLL_FORWARD] = &tl_report_roll_forward};
 
 static const char groupings[] =
     "aging is grouped by customer or invoice; productivity by actor, agency, strategy or segment; "
@@ -66,7 +69,7 @@ const struct tl_shape *tl_report_shape(enum tl_report_kind report, enum tl_repor
 enum tl_status tl_report_named(const char *name, enum tl_report_kind *report, struct tl_why *why)
 {
     const char *wanted = strcmp(name, "ageing") == 0 ? "aging" : name;
-    char all[256] = "";
+    char all[384] = "";
 
     for (unsigned i = 0; i < TL_REPORT_KINDS; i++) {
         size_t len = strlen(all);

@@ -46,8 +46,11 @@ extern const struct tl_report tl_report_remittances;
 extern const struct tl_report tl_report_agencies;
 extern const struct tl_report tl_report_collected;
 extern const struct tl_report tl_report_dso;
+extern const struct tl_report tl_report_double_payments;
 extern const struct tl_report tl_report_call_first;
 extern const struct tl_report tl_report_portfolio;
+extern const struct tl_report tl_report_payments;
+extern const struct tl_report tl_report_roll_forward;
 
 /* report.c: TL_ERR_USAGE if a field of the request has no effect or is out of range. */
 TL_MUST_USE enum tl_status tl_report_check(const struct tl_report_job *job);
@@ -100,6 +103,15 @@ TL_MUST_USE enum tl_status tl_report_run_aged(const struct tl_report_job *job);
 /* tl_report_receivables updates the member's database, and refuses any other source. */
 TL_MUST_USE enum tl_status tl_report_receivables(const struct tl_report_job *job,
                                                  struct tl_casebook **book);
+
+/* report_payments.c: sets KEY_minor, and KEY as a decimal such as -1500.00. */
+void tl_report_set_amount(struct tl_json *row, const char *key, int64_t minor, uint16_t currency);
+/* The currency's code, or its digits if it has none. */
+void tl_report_set_code(struct tl_json *row, uint16_t currency);
+/* A table shows the first of the two columns, and CSV the second. */
+#define TL_AMOUNT_COLUMNS(KEY, TITLE, RANK)                                                        \
+    TL_COLUMN(KEY "_minor", TITLE, MONEY, .in = TL_IN_TABLE | TL_IN_JSON, .rank = (RANK)),         \
+        TL_COLUMN(KEY, TITLE, TEXT, .in = TL_IN_DATA)
 
 /* report_days.c */
 TL_MUST_USE enum tl_status tl_report_run_aging(const struct tl_report_job *job);

@@ -6,6 +6,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "book/table.h"
+#include "daybook/day_balances.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -128,19 +129,26 @@ enum tl_status tl_report_run_aged(const struct tl_report_job *job)
         .has_day = request->has_until, .day = request->until, .nonzero = true, .by_currency = true};
     struct aging a = {.job = job};
     struct tl_casebook *book;
+    struct tl_daybook daybook;
     enum tl_status status = tl_aged_shape(
         &a.shape, request->by == TL_REPORT_BY_DEFAULT ? &aged_shapes[2] : job->question->shape, 0,
         &request->bands, job->why);
 
     if (status == TL_OK)
         status = tl_report_receivables(job, &book);
+    if (status == TL_OK && request->has_until)
+        status = tl_daybook_open_on(&daybook, job->ws, book, job->why);
     if (status == TL_OK)
         status = tl_emit_begin(job->sink, &a.shape.shape, job->why);
     if (status != TL_OK)
         return status;
-    tl_receivables_each(book, &query, age, &a);
+    if (request->has_until)
+        tl_daybook_receivables(&daybook, &query, age, &a);
+    else
+        tl_receivables_each(book, &query, age, &a);
     if (a.status == TL_OK)
-        a.status = tl_casebook_status(book, job->why);
+        a.status = request->has_until ? tl_daybook_status(&daybook, job->why)
+                                      : tl_casebook_status(book, job->why);
     end_customer(&a, true);
     status = a.status == TL_OK ? tl_emit_end(job->sink, job->why) : a.status;
     if (status == TL_OK && request->has_until)

@@ -1,5 +1,6 @@
 /* Chooses what a report reads: the member's reporting database, or a whole ledger. */
 #include "balances.h"
+#include "collected.h"
 #include "report.h"
 
 #include "base/tell.h"
@@ -99,9 +100,11 @@ void tl_report_as_of_book(const struct tl_report_job *job, struct tl_casebook *b
     tl_report_warn_if_later(job, book->height, tl_casebook_stored_height(book));
 }
 
-static enum tl_status answer(const struct tl_report_job *job, struct tl_casebook *book)
+static enum tl_status answer(const struct tl_report_job *job, struct tl_casebook *book, bool own)
 {
-    enum tl_status status = tl_report_ask(job, book);
+    enum tl_status status = own && job->request->report == TL_REPORT_COLLECTED
+                                ? tl_collected_ask(job, book)
+                                : tl_report_ask(job, book);
 
     if (status == TL_OK)
         tl_report_as_of_book(job, book);
@@ -118,7 +121,7 @@ static enum tl_status from_past(const struct tl_report_job *job)
         status = tl_book_made(&book, &past, job->ws->config.temp_dir, job->why);
     if (status != TL_OK)
         return status;
-    status = answer(job, &book);
+    status = answer(job, &book, false);
     tl_casebook_close(&book);
     return status;
 }
@@ -130,7 +133,8 @@ void tl_report_warn_of_gone(const struct tl_report_job *job, struct tl_casebook 
     const enum tl_report_kind report = job->request->report;
 
     if (report != TL_REPORT_AGENCIES && report != TL_REPORT_COLLECTED &&
-        report != TL_REPORT_VINTAGE && report != TL_REPORT_PORTFOLIO)
+        report != TL_REPORT_VINTAGE && report != TL_REPORT_PORTFOLIO &&
+        report != TL_REPORT_PAYMENTS)
         return;
     if (tl_db_number(book->db,
                      "SELECT 1 FROM placement p JOIN case_now c ON c.case_id = p.case_id"
@@ -166,7 +170,7 @@ static enum tl_status answer_own(const struct tl_report_job *job, struct tl_case
     }
     own.rivals = all ? NULL : rivals;
     if (status == TL_OK)
-        status = answer(&own, book);
+        status = answer(&own, book, true);
     if (status == TL_OK)
         tl_report_warn_of_gone(job, book);
     tl_json_free(rivals);

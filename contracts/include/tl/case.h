@@ -118,7 +118,8 @@ extern const struct tl_names tl_open_regime_names;
 #define TL_MOVEMENTS_MAX 10u
 #define TL_MOVEMENT_FIELDS(FIELD, T)                                                               \
     FIELD(T, I32, on, 0, NULL)                                                                     \
-    FIELD(T, I64, amount_minor, 0, NULL)
+    FIELD(T, I64, amount_minor, 0, NULL)                                                           \
+    FIELD(T, U8, loss, 4, NULL, 16, 0) /* enum tl_loss_kind (tl/loss.h) */
 
 /* A LISTED entry (tl/listing.h). */
 #define TL_LIST_ROWS_MAX 8u
@@ -129,7 +130,8 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, BOOL, with_credits, 0, NULL)                                                          \
     FIELD(T, I64, own_minor, 0, NULL)         /* the ledger's own changes since the row before */  \
     FIELD(T, I64, unexplained_minor, 0, NULL) /* as it is posted */                                \
-    FIELD(T, I32, due_before_on, 0, NULL)     /* the due date it replaced; or none */
+    FIELD(T, I32, due_before_on, 0, NULL)     /* the due date it replaced; or none */              \
+    FIELD(T, I64, reopened_minor, 0, NULL, 16, 0) /* of `unexplained`: it took back a write-off */
 
 /* An installment of the plan, counted from 1, was moved to that day; without a day it was missed,
  * and moved to the end. */
@@ -137,6 +139,15 @@ extern const struct tl_names tl_open_regime_names;
 #define TL_DEAL_SHIFT_FIELDS(FIELD, T)                                                             \
     FIELD(T, U16, number, TL_DEAL_PARTS_MAX, NULL)                                                 \
     FIELD(T, I32, due_on, 0, NULL)
+
+/* A payment that is on its way (tl/started.h).  `name` is the first eight bytes of its name's hash.
+ */
+#define TL_STARTED_MAX 8u
+#define TL_STARTED_FIELDS(FIELD, T)                                                                \
+    FIELD(T, U64, name, UINT64_MAX, NULL)                                                          \
+    FIELD(T, I64, amount_minor, 0, NULL)                                                           \
+    FIELD(T, I32, on, 0, NULL)                                                                     \
+    FIELD(T, I32, until_on, 0, NULL)
 
 #define TL_CASE_FIELDS(FIELD, T)                                                                   \
     FIELD(T, ID, id, 0, NULL)                                                                      \
@@ -399,7 +410,16 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, ENUM, aside, TL_ASIDE_ALL, &tl_aside_names, 16, 0)                                    \
     FIELD(T, I32, aside_on, 0, NULL, 16, 0)                                                        \
     FIELD(T, U8, aside_rule, UINT8_MAX, NULL, 16, 0) /* from 1; 0: none */                         \
-    FIELD(T, BOOL, unconfirmed, 0, NULL, 16, 0)      /* another owner's report stops contact */
+    FIELD(T, LIST, started, TL_STARTED_MAX, &tl_started_record, 16)                                \
+    FIELD(T, I32, promise_wait_on, 0, NULL, 16, TL_DATE_NONE) /* not judged before: money comes */ \
+    FIELD(T, BOOL, unconfirmed, 0, NULL, 16, 0) /* another owner's report stops contact */         \
+    /* Write-offs and forgiven amounts: tl/loss.h says what these are */                           \
+    FIELD(T, I64, lost_minor, 0, NULL, 16, 0)                                                      \
+    FIELD(T, I64, written_off_minor, 0, NULL, 16, 0)                                               \
+    FIELD(T, I64, written_back_minor, 0, NULL, 16, 0)                                              \
+    FIELD(T, I64, written_spare_minor, 0, NULL, 16, 0)                                             \
+    FIELD(T, I32, written_off_on, 0, NULL, 16, 0)                                                  \
+    FIELD(T, BOOL, rest_forgiven, 0, NULL, 16, 0)
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */
@@ -420,6 +440,7 @@ TL_DECLARE_RECORD(tl_credit, TL_CREDIT_FIELDS)
 TL_DECLARE_RECORD(tl_movement, TL_MOVEMENT_FIELDS)
 TL_DECLARE_RECORD(tl_list_row, TL_LIST_ROW_FIELDS)
 TL_DECLARE_RECORD(tl_deal_shift, TL_DEAL_SHIFT_FIELDS)
+TL_DECLARE_RECORD(tl_started, TL_STARTED_FIELDS)
 TL_DECLARE_RECORD(tl_open_dispute, TL_OPEN_DISPUTE_FIELDS)
 TL_DECLARE_RECORD(tl_rule_use, TL_RULE_USE_FIELDS)
 TL_DECLARE_RECORD(tl_case, TL_CASE_FIELDS)

@@ -128,6 +128,11 @@ extern const struct tl_names tl_furnish_delete_names;
     FIELD(T, STR, payment, TL_EXT_REF_MAX, NULL)                                                   \
     FIELD(T, I64, amount_minor, 0, NULL)                                                           \
     FIELD(T, I32, deposit_on, 0, NULL)
+/* Money is on its way since the entry's day, and is waited for through `until_on`. */
+#define TL_BODY_STARTED_FIELDS(FIELD, T)                                                           \
+    FIELD(T, STR, payment, TL_EXT_REF_MAX, NULL)                                                   \
+    FIELD(T, I64, amount_minor, 0, NULL) /* 0: it will not come */                                 \
+    FIELD(T, I32, until_on, 0, NULL)
 #define TL_BODY_AUTOPAY_FIELDS(FIELD, T)                                                           \
     FIELD(T, I64, amount_minor, 0, NULL)                                                           \
     FIELD(T, I32, first_on, 0, NULL)                                                               \
@@ -348,6 +353,7 @@ TL_DECLARE_RECORD(tl_mismatch, TL_MISMATCH_FIELDS)
     X(joint, TL_BODY_JOINT_FIELDS)                                                                 \
     X(person, TL_BODY_PERSON_FIELDS)                                                               \
     X(postdated, TL_BODY_POSTDATED_FIELDS)                                                         \
+    X(started, TL_BODY_STARTED_FIELDS)                                                             \
     X(autopay, TL_BODY_AUTOPAY_FIELDS)                                                             \
     X(debit_notice, TL_BODY_DEBIT_NOTICE_FIELDS)                                                   \
     X(return_code, TL_BODY_RETURN_CODE_FIELDS)                                                     \

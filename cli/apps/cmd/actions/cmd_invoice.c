@@ -15,7 +15,7 @@ static const struct tl_hint hints[] = {
     {"rules", "upgrade every voter, then run: tally members propose --rules 15"},
     {"source", "check --source"},
     {"state", "check --state, or add --country"},
-    {"street", "to correct the customer's details, use: tally vault put --add"},
+    {"street", "to correct the customer's details, use: tally customer change"},
     {NULL, NULL}};
 
 const struct tl_cmd tl_cmd_invoice = {
@@ -31,3 +31,12 @@ const struct tl_cmd tl_cmd_invoice = {
     .operation = &tl_op_invoice,
     .words = "number amount_minor",
     TL_BINDINGS(TL_RENAMED("due_on", "due"), TL_RENAMED("debt_class", "class"))};
+
+const struct tl_cmd tl_cmd_invoice_change = {
+    .name = "invoice change",
+    .usage = "NUMBER [options]",
+    .summary = "change an invoice's PO number, description or PDF",
+    .more = "What you leave out stays, and an empty text is removed.",
+    .example = "tally invoice change INV-1001 --po-number 7731 --pdf INV-1001.pdf",
+    .operation = &tl_op_invoice_change,
+    .words = "case"};

@@ -8,11 +8,11 @@ const struct tl_cmd tl_cmd_pay = {
     .name = "pay",
     .usage = "NUMBER AMOUNT [--date DATE] [--ref REF]",
     .summary = "record a payment on an invoice or from a customer",
-    .more = "NUMBER is an invoice's or a customer's. A customer's payment covers the next "
-            "installment of a plan, then the oldest undisputed invoices; the rest becomes "
-            "credit.\n\nIf a list of open items has an unexplained decrease or a credit row that "
-            "could be this payment, the "
-            "command asks, whatever the date, so that it does not count twice.",
+    .more =
+        "NUMBER is an invoice's or a customer's. A customer's payment covers the next "
+        "installment of a plan, then the oldest undisputed invoices; the rest becomes "
+        "credit.\n\nA payment that the bank, the API or a list has shown counts once. Where that "
+        "is not certain, the command asks. To undo a wrong link, repeat it with --again.",
     .example = "tally pay INV-1001 500.00 --ref CHK-2041",
     .hints = tl_target_hints,
     .operation = &tl_op_pay,
@@ -46,6 +46,28 @@ const struct tl_cmd tl_cmd_credit = {
     .operation = &tl_op_credit,
     .words = "case amount_minor",
     TL_BINDINGS(NOT_IN_LIST)};
+
+const struct tl_cmd tl_cmd_write_off = {
+    .name = "write-off",
+    .usage = "INVOICE [AMOUNT]",
+    .summary = "write off an invoice, or a part of it, as a loss",
+    .more = "Nobody is asked for the amount again, and later money is a recovery. Book it in your "
+            "accounting system too; it counts once.",
+    .example = "tally write-off INV-1001",
+    .hints = tl_target_hints,
+    .operation = &tl_op_write_off,
+    .words = "case amount_minor",
+    TL_BINDINGS(NOT_IN_LIST)};
+
+const struct tl_cmd tl_cmd_write_off_undo = {
+    .name = "write-off undo",
+    .usage = "INVOICE [--write-off REF]",
+    .summary = "undo a write-off",
+    .more = "The amount is owed again, unless a list has shown the decrease.",
+    .example = "tally write-off undo INV-1001",
+    .hints = tl_target_hints,
+    .operation = &tl_op_write_off_undo,
+    .words = "case"};
 
 const struct tl_cmd tl_cmd_customer_apply = {
     .name = "customer apply",

@@ -13,13 +13,16 @@ const struct tl_hint tl_target_hints[] = {
     {"dispute", "name one by its reference with --dispute REF; see: tally case history"},
     {"interest", "offer a plan with a fixed installment: tally submit PLAN_OFFER"},
     {"kind", "say which with --invoice or --customer"},
+    {"linked", "if it is another payment, run the command again with --again"},
     {"listed", "add --in-list if the list showed it, or --not-in-list if it is another one"},
     {"name", "a customer goes by name if your lists have no customer numbers; see: tally customer "
              "list, or tally query"},
     {"not_personal", "if it is not personal data, add --not-personal"},
     {"on", "check --date"},
+    {"paid_before", "if it does not, add --again"},
     {"payment", "choose one with --ref REF, an amount, or --paid-on DATE"},
     {"ref", "give each entry a reference of its own with --ref"},
+    {"same_as", "add --same-as PAYMENT if it is, or --again if it is another one"},
     {"verify", "end any other dispute with: tally dispute resolve"},
     {NULL, NULL}};
 

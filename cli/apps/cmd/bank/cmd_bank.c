@@ -14,6 +14,7 @@ static const struct tl_hint hints[] = {
     {"currency", "give --currency a code such as USD or EUR"},
     {"date_order", "give --dates mdy or --dates dmy"},
     {"entry", "see: tally bank inbox, or tally bank list"},
+    {"fee", "if a bank kept a part of the payment, add --fee with that amount, such as 25.00"},
     {"files", "name the bank's files: tally bank FILE..."},
     {"finish", "run tally bank first"},
     {"gap", "download the missing days, and run tally bank on them"},
@@ -23,11 +24,14 @@ static const struct tl_hint hints[] = {
     {"no_payment", "correct the balance with your next list, then run: tally bank aside ENTRY"},
     {"partial", "for a part, undo the payment's entry, and assign what stays with --rest-aside"},
     {"payer", "to remember one, undo the entry and assign it with --payer 'WORDS'"},
+    {"rate", "for a debt in another currency, add --rate, or give its amount: INV-1001=542.10USD"},
     {"records", "run it on the node's machine, or see docs/operate/databases.md"},
     {"rest_aside", "name another invoice, or add --rest-aside"},
     {"return", "name the entry of its payment, from: tally bank list"},
     {"rule", "see: tally bank ignore"},
     {"rules", "see docs/operate/upgrade.md for how a ledger adopts newer rules"},
+    {"same_as", "name the recorded payments in it with --same-as REF,REF and no invoice for them; "
+                "for other money, add --again"},
     {"sheet", "name one with --sheet"},
     {"targets", "for example: tally bank assign ENTRY INV-1001 INV-1002=250.00"},
     {"undo", "to decide it again, run: tally bank undo ENTRY"},
@@ -129,6 +133,10 @@ const struct tl_cmd tl_cmd_bank_list = {.name = "bank list",
 static const struct tl_opt assign_options[] = {
     {"candidate", "N", "take this candidate of the inbox"},
     {"rest-aside", NULL, "set aside what the invoices do not take"},
+    {"fee", "AMOUNT", "a bank kept this much, so the debts fall by it too"},
+    {"rate", "RATE", "what one unit of the entry is worth in the debts' currency"},
+    {"same-as", "REF,...", "recorded payments that it holds; the targets take the rest"},
+    {"again", NULL, "the targets get new money, although a recorded payment fits"},
     {"in-list", NULL, "a list of open items has already shown it"},
     {"not-in-list", NULL, "no list has shown it"},
     {"payer", "WORDS", "remember these words of the entry as the customer's payer"},
@@ -182,9 +190,13 @@ static enum tl_status assign(struct tl_call *call, struct tl_why *why)
         (struct tl_bank_assign_request){.entry = args->word[0],
                                         .candidate = (uint32_t)candidate,
                                         .target_count = args->words - 1u,
+                                        .fee = {.text = tl_opt_value(args, "fee")},
+                                        .rate = tl_opt_value(args, "rate"),
                                         .rest_aside = tl_opt_given(args, "rest-aside"),
                                         .once = tl_opt_given(args, "once"),
                                         .listed = listed_of(args),
+                                        .same_as = tl_opt_value(args, "same-as"),
+                                        .again = tl_opt_given(args, "again"),
                                         .payer = tl_opt_value(args, "payer")},
         why);
 }
@@ -196,9 +208,11 @@ const struct tl_cmd tl_cmd_bank_assign = {
     .more =
         "TARGET is an invoice or a customer.  Without an amount it takes what it owes, and the\n"
         "last one takes the rest.  For a return, name the entry of its payment, or the invoice\n"
-        "or customer that was paid.",
+        "or customer that was paid; several if it covers several payments.  The rest is the\n"
+        "bank's fee.",
     .example = "tally bank assign 3f9a12c4 --candidate 1\n"
-               "tally bank assign 3f9a12c4 INV-1001 INV-1002=250.00",
+               "tally bank assign 3f9a12c4 INV-1001 INV-1002=250.00\n"
+               "tally bank assign 3f9a12c4 INV-1001 --fee 25.00 --rate 1.0842",
     .options = assign_options,
     .hints = hints,
     .act = assign};
@@ -268,7 +282,7 @@ const struct tl_cmd tl_cmd_bank_ignore = {
     .summary = "set aside all credits with these words, such as interest",
     .more =
         "Without words, the command lists the rules.  A credit that also names a customer or an\n"
-        "invoice waits in the inbox.",
+        "invoice waits in the inbox.  A rule also covers spending that only equals a receipt.",
     .example = "tally bank ignore 'TRANSFER FROM SAVINGS'",
     .options = ignore_options,
     .hints = hints,

@@ -5,7 +5,9 @@
 
 #include "tl/check.h"
 
+#include "tl/file.h"
 #include <ctype.h>
+
 #include <string.h>
 
 #define SEE_HELP "see the command's --help"
@@ -35,6 +37,8 @@ static void name_value(char out[32], const struct tl_param *param, const char *n
         name = "amount";
     else if (param->kind == TL_PARAM_NUMBER)
         name = "n";
+    else if (param->is_file)
+        name = "file";
     else if (strcmp(name, "case") == 0)
         name = "number";
     (void)snprintf(out, 32, "%s", name);
@@ -216,6 +220,27 @@ static void read_options(struct reading *r)
             tl_json_set(r->args, b->param, value_of(param_of(r->cmd, b->param), b->value));
 }
 
+/* Replaces each path with its file. */
+static enum tl_status read_files(struct reading *r, struct tl_why *why)
+{
+    enum tl_status status = TL_OK;
+
+    for (const struct tl_param *p = r->in.operation->params; p->name != NULL && status == TL_OK;
+         p++) {
+        const char *path = p->is_file ? tl_json_get_chars(r->args, p->name) : NULL;
+        struct tl_file_bytes file;
+
+        if (path == NULL)
+            continue;
+        status = tl_file_read(path, (size_t)p->max / 4u * 3u, &file, why);
+        if (status != TL_OK)
+            break;
+        tl_json_set(r->args, p->name, tl_param_from_file(tl_bytes(file.text, file.len)));
+        tl_file_bytes_free(&file);
+    }
+    return status;
+}
+
 static struct tl_json *stand_in(const struct tl_param *param, const struct tl_json *value)
 {
     struct tl_json *list;
@@ -283,6 +308,8 @@ enum tl_status tl_cmd_operate(const struct tl_cmd *cmd, struct tl_call *call, st
     }
     if (status == TL_OK)
         status = tl_opt_all_read(&call->args);
+    if (status == TL_OK)
+        status = read_files(&r, why);
     if (status == TL_OK)
         status = cmd->operation->run(call->ws, &r.in, call->sink, why);
     tl_json_free(r.args);

@@ -2,6 +2,8 @@
 #include "bands.h"
 #include "commands.h"
 
+#include "tl/case_names.h"
+#include "tl/months.h"
 #include "tl/reports.h"
 
 static const struct tl_opt options[] = {
@@ -13,6 +15,10 @@ static const struct tl_opt options[] = {
     {"until", "DATE", "the last day to count; aging: as of the end of this day"},
     {"as-of", "DATE", "the same as --until"},
     {"within", "DAYS", "timers: due within this many days (default: 30)"},
+    {"for", "SYSTEM", "payments: write the CSV file that quickbooks or xero imports"},
+    {"currency", "CODE", "with --for: the file's currency, if the period has several"},
+    {"part", "N", "with --for: which file, if the lines need several"},
+    {"day-first", NULL, "with --for: write dates as 31/03/2026, not 03/31/2026"},
     {"book", "FILE", "the reporting database to read; see tally book (TALLY_BOOK)"},
     TL_PAST_OPTIONS,
     TL_OPT_END};
@@ -24,6 +30,9 @@ static const struct tl_hint hints[] = {
     {"within", "check --within; see: tally report --help"},
     {"book", "check --book; see: tally report --help"},
     {"source", "leave out --ledger and --height; for a past day, use --until"},
+    {"currency", "choose one with --currency"},
+    {"part", "choose one with --part"},
+    {"not_closed", "close it first with: tally month close YYYY-MM"},
     TL_HINT_BANDS,
     {"memory_mib", "leave out --memory, or add --ledger or --height"},
     {NULL, NULL}};
@@ -44,6 +53,37 @@ static enum tl_status days_read(const struct tl_args *args, struct tl_report_req
                            : status;
 }
 
+static enum tl_status write_file(struct tl_call *call, enum tl_report_kind report,
+                                 struct tl_why *why)
+{
+    struct tl_payments_file_request request = {.currency = tl_opt_value(&call->args, "currency"),
+                                               .day_first = tl_opt_given(&call->args, "day-first")};
+    uint8_t accounting;
+    int64_t part = 0;
+    enum tl_status status = TL_OK;
+
+    if (report != TL_REPORT_PAYMENTS || call->out.format == TL_OUT_JSON)
+        return tl_why_set(why, TL_ERR_USAGE,
+                          "--for writes a CSV file, and only of the payments report");
+    if (!tl_name_find(&tl_accounting_words, tl_bytes_str(tl_opt_value(&call->args, "for")),
+                      &accounting))
+        return tl_why_set(why, TL_ERR_USAGE, "--for takes quickbooks or xero");
+    (void)tl_opt_given(&call->args, "book");
+    if (tl_opt_given(&call->args, "part"))
+        status = tl_opt_between(&call->args, "part", (struct tl_bounds){1, TL_PAYMENTS_PARTS_MAX},
+                                0, &part);
+    if (status == TL_OK)
+        status = tl_opt_date(&call->args, "since", &request.since.given, &request.since.days);
+    if (status == TL_OK)
+        status = tl_opt_date(&call->args, "until", &request.until.given, &request.until.days);
+    if (status == TL_OK)
+        status = tl_opt_all_read(&call->args);
+    request.accounting = accounting;
+    request.add_names = tl_case_names_add;
+    request.part = (uint32_t)part;
+    return status == TL_OK ? tl_payments_file(call->ws, &request, stdout, why) : status;
+}
+
 static enum tl_status act(struct tl_call *call, struct tl_why *why)
 {
     struct tl_report_request request = {.book = tl_opt_given(&call->args, "book")};
@@ -52,6 +92,8 @@ static enum tl_status act(struct tl_call *call, struct tl_why *why)
 
     if (status == TL_OK)
         status = tl_report_named(call->args.word[0], &request.report, why);
+    if (status == TL_OK && by == NULL && tl_opt_given(&call->args, "for"))
+        return write_file(call, request.report, why);
     if (status == TL_OK && by != NULL)
         status = tl_report_by_named(by, &request.by, why);
     if (status == TL_OK)
@@ -73,6 +115,8 @@ const struct tl_cmd tl_cmd_report = {
         "NAME is one of\n"
         "  aging (ageing)   balances by days past due, also --by customer\n"
         "  collected        money collected by month and by who received it\n"
+        "  payments         each payment, return, refund, fee and write-off\n"
+        "  roll-forward     from each month's opening balance to its closing aging\n"
         "  dso              days sales outstanding\n"
         "  roll-rates       how cases moved between aging buckets\n"
         "  cure             past-due cases that became current or were paid\n"
@@ -90,15 +134,17 @@ const struct tl_cmd tl_cmd_report = {
         "  remittances      monthly amounts due, remitted and invoiced\n"
         "  held             policy steps that a compliance rule blocks\n"
         "  call-first       whom to call first, and why\n"
-        "The last four take no dates, and aging takes no --since.\n\n"
+        "  double-payments  payments that earlier releases may have counted twice\n"
+        "The last five take no dates, and aging takes no --since.\n\n"
         "Most reports read your own cases from your reporting database (tally book).  With\n"
         "--ledger or --height, the command audits a whole ledger and reports on that.  roll-rates\n"
         "and cure always do, so they need --ledger or a key with the audit right.  Without that\n"
         "right, trial-balance and remittances show only your own accounts and months.\n\n"
         "docs/reference/reports.md defines each figure.  --csv and --json give amounts in minor "
         "units and\n"
-        "rates in basis points.",
+        "rates in basis points; payments and roll-forward have decimal amounts.",
     .example = "tally report aging --by customer --as-of 2026-03-31\n"
+               "tally report payments --since 2026-03-01 --until 2026-03-31 --for xero\n"
                "tally report roll-rates --since 2026-03-01 --until 2026-03-31 --csv",
     .options = options,
     .hints = hints,

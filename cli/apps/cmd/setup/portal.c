@@ -17,7 +17,7 @@
 
 static const char first_text[] =
     "# The page on which debtors help themselves; docs/reference/settings.md has every setting.\n"
-    "# Restart the portal after an edit.\n"
+    "# The routine passes an edit on to the portal; only a new `listen` needs a restart.\n"
     "\n# As debtors reach it.  send.yaml has the same address, for the links in messages.\n"
     "url: https://pay.example.com\n"
     "\n# Where your proxy passes requests on to.\n"

@@ -3,8 +3,8 @@
 #include "commands.h"
 
 #include "tl/attachments.h"
+#include "tl/customer_records.h"
 #include "tl/documents.h"
-#include "tl/personal.h"
 
 static const struct tl_opt put_options[] = {
     {"field", "NAME=VALUE", "a field of personal data (can be repeated)"},
@@ -49,7 +49,7 @@ static enum tl_status act_put(struct tl_call *call, struct tl_why *why)
     request.field_count = pairs.count;
     request.object = document;
     if (status == TL_OK)
-        status = tl_personal_put(call->ws, &request, call->sink, why);
+        status = tl_customer_person_put(call->ws, &request, call->sink, why);
     tl_pairs_free(&pairs);
     tl_json_free(document);
     return status;

@@ -56,11 +56,23 @@ enum tl_status tl_portal_settings_read(struct tl_portal_settings *settings, stru
     return fields->status == TL_OK ? TL_OK : tl_why_set(why, TL_ERR_USAGE, "%s", fields->why.text);
 }
 
-enum tl_status tl_portal_settings_cards(struct tl_portal_settings *settings, struct tl_why *why)
+static void secret_hold(void *processor, const char *name, const struct tl_json *secret)
+{
+    if (tl_json_chars(secret) != NULL)
+        tl_processor_hold(processor, name, tl_json_chars(secret));
+}
+
+enum tl_status tl_portal_settings_cards(struct tl_portal_settings *settings,
+                                        const struct tl_json *held, struct tl_why *why)
 {
     struct tl_fields *fields = &settings->server.fields;
+    struct tl_why fault = {0};
 
-    settings->processor = tl_processor_read(fields, fields->doc.root);
+    settings->processor = tl_processor_parse(fields, fields->doc.root);
+    if (settings->processor != NULL)
+        tl_json_each(held, secret_hold, settings->processor);
+    if (settings->processor != NULL && tl_processor_check(settings->processor, &fault) != TL_OK)
+        tl_fields_fail(fields, tl_yaml_get(fields->doc.root, "cards"), "%s", fault.text);
     return fields->status == TL_OK
                ? TL_OK
                : tl_why_set(why, TL_ERR_USAGE, "cannot use the settings: %s", fields->why.text);

@@ -25,9 +25,10 @@ struct tl_portal_settings {
 /* Reads settings->server.fields, which is open, or zeroed for the defaults. */
 TL_MUST_USE enum tl_status tl_portal_settings_read(struct tl_portal_settings *settings,
                                                    struct tl_why *why);
-/* Then the card processor, whose secrets only the running portal may be able to read. */
+/* Then the card processor, whose secrets only the running portal may be able to read.  `held` has
+ * those that the routine passed on, by their files' names, or is NULL. */
 TL_MUST_USE enum tl_status tl_portal_settings_cards(struct tl_portal_settings *settings,
-                                                    struct tl_why *why);
+                                                    const struct tl_json *held, struct tl_why *why);
 void tl_portal_settings_close(struct tl_portal_settings *settings);
 
 #endif

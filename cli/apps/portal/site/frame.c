@@ -25,6 +25,15 @@ static bool language_named(const char *text, unsigned *out)
     return false;
 }
 
+void tl_portal_keep_language(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+
+    (void)snprintf(visit->set_cookie[1], sizeof visit->set_cookie[1],
+                   LANGUAGE_COOKIE "=%s; Path=/; HttpOnly; SameSite=Lax",
+                   tl_portal_languages[visit->language]);
+}
+
 void tl_portal_choose_language(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
@@ -34,9 +43,7 @@ void tl_portal_choose_language(struct tl_page *page)
 
     tl_visit_cookie(page, LANGUAGE_COOKIE, cookie, sizeof cookie);
     if (language_named(asked, &visit->language))
-        (void)snprintf(visit->set_cookie[1], sizeof visit->set_cookie[1],
-                       LANGUAGE_COOKIE "=%s; Path=/; HttpOnly; SameSite=Lax",
-                       tl_portal_languages[visit->language]);
+        tl_portal_keep_language(page);
     else if (!language_named(cookie, &visit->language) &&
              !language_named(guest != NULL ? guest->language : NULL, &visit->language) &&
              !language_named(page->ask->header(page->ask, "Accept-Language"), &visit->language))

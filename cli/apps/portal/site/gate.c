@@ -57,6 +57,8 @@ static bool admit(struct tl_page *page)
     tl_portal_choose_language(page);
     if (route == NULL)
         return tl_visit_refuse(page, 404, "");
+    if (status == TL_ERR_NOT_FOUND && strcmp(route->path, TL_PORTAL_BACK_PATH) == 0)
+        return true;
     if (status == TL_ERR_NOT_FOUND && !tl_visit_is_post(page))
         tl_page_go(page, "/?signed-out=1");
     else if (status != TL_OK)

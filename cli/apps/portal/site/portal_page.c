@@ -119,6 +119,8 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
     tl_json_set(words, "number", number_words(page, debt));
     for (size_t i = 0; i < sizeof same / sizeof same[0]; i++)
         tl_json_set(words, same[i], tl_json_keep(tl_json_get(debt, same[i])));
+    if (tl_json_get(debt, "unnamed") != NULL)
+        tl_json_set_str(words, "creditor", TL_IN(page, "the creditor", "el acreedor"));
     if (tl_json_get(debt, "own") != NULL && tl_portal_settings(page)->name != NULL)
         tl_json_set_str(words, "creditor", tl_portal_settings(page)->name);
     for (size_t i = 0; i < sizeof amounts / sizeof amounts[0]; i++)

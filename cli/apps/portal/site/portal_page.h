@@ -13,6 +13,9 @@
 #include "tl/debtor.h"
 #include "tl/entry.h"
 
+/* The one route that runs with or without a session. */
+#define TL_PORTAL_BACK_PATH "/pay/back/{id}"
+
 #define TL_PORTAL_UPLOAD_MAX (21u << 20) /* of a request's whole body */
 
 /* ---- who asks ---- */
@@ -20,7 +23,7 @@
 const struct tl_portal_settings *tl_portal_settings(const struct tl_page *page);
 /* The member's name, as the pages show it. */
 const char *tl_portal_firm_name(const struct tl_page *page);
-/* NULL on an open page. */
+/* NULL on an open page, and for a payer who comes back after the session has ended. */
 const struct tl_debtor_visitor *tl_portal_visitor(const struct tl_page *page);
 /* As tl_debtor_debts gave them before the handler ran. */
 const struct tl_json *tl_portal_debts(const struct tl_page *page);
@@ -46,6 +49,12 @@ struct tl_json *tl_portal_debt_words(const struct tl_page *page, const struct tl
 /* If the debtor has credit and also owes, it sets what templates/account/parts/unused.html needs.
  */
 void tl_portal_credit_show(struct tl_page *page);
+
+/* The debt's payment that failed, as templates/cards/parts/failed.json has it; or NULL.  Only its
+ * payer sees it. */
+struct tl_json *tl_portal_failure_words(struct tl_page *page, const struct tl_json *debt);
+/* Makes the browser keep the page's language, which otherwise ends with the session. */
+void tl_portal_keep_language(struct tl_page *page);
 
 /* ---- deeds ---- */
 

@@ -31,9 +31,11 @@ static enum tl_status read_way(const struct tl_call *call, struct tl_preview_req
     const char *word = tl_opt_value(&call->args, "by");
 
     if (word == NULL)
-        word = strstr(step, "reminder") != NULL || strcmp(step, "plan_notice") == 0 ? "email"
-               : strcmp(step, "call") == 0                                          ? "voice"
-                                                                                    : "letter";
+        word = strstr(step, "reminder") != NULL || strcmp(step, "plan_notice") == 0 ||
+                       strcmp(step, "payment_failed") == 0
+                   ? "email"
+               : strcmp(step, "call") == 0 ? "voice"
+                                           : "letter";
     for (size_t way = 0; way < sizeof words / sizeof words[0]; way++)
         if (words[way] != NULL && strcmp(words[way], word) == 0) {
             request->way = (enum tl_way)way;

@@ -4,8 +4,10 @@
 #include "paper/page.h"
 
 #include "base/mem.h"
+#include "vault/invoice_fields.h"
 
 #include <string.h>
+#include <strings.h>
 
 #define INVOICES_MAX       20u
 #define INVOICES_BYTES_MAX (10u << 20)
@@ -42,6 +44,7 @@ struct attaching {
     char name[INVOICES_MAX][80];
     size_t invoices;
     size_t bytes;
+    size_t own; /* the first files are staff's own, and are freed with this */
 };
 
 /* An account number is the user's text, and must not lead out of the folder.  Each source and each
@@ -65,6 +68,91 @@ static bool add_invoice(struct attaching *a, struct tl_office *office, const cha
     return true;
 }
 
+static void name_pdf(char out[80], const char *number)
+{
+    (void)snprintf(out, 80, "%.70s.pdf",
+                   number[0] != '\0' && strlen(number) <= 70 ? number : "invoice");
+    for (char *at = out; (at = strpbrk(at, "/\\:*?\"<>|")) != NULL;)
+        *at = '-';
+}
+
+/* The PDF that is kept with the invoice.  A reminder goes out without one that cannot be read. */
+static bool add_stored(struct attaching *a, struct tl_office *office, const struct tl_json *debt)
+{
+    struct tl_file_bytes *invoice = &a->invoice[a->invoices];
+    struct tl_invoice_pdf pdf;
+    struct tl_why ignored = {0};
+    struct tl_id id;
+    FILE *to;
+    bool read;
+
+    if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(debt, "pdf_case")) ||
+        tl_invoice_pdf_find(office->ws, &id, &pdf, &ignored) != TL_OK || pdf.number == 0 ||
+        pdf.bytes > INVOICES_BYTES_MAX - a->bytes)
+        return false;
+    to = open_memstream(&invoice->text, &invoice->len);
+    if (to == NULL)
+        tl_mem_out();
+    read = tl_invoice_pdf_write(office->ws, &id, pdf.number, "email", to, &ignored) == TL_OK;
+    if (fclose(to) != 0 || !read) {
+        tl_file_bytes_free(invoice);
+        return false;
+    }
+    name_pdf(a->name[a->invoices], tl_json_get_str(debt, "number"));
+    a->bytes += invoice->len;
+    a->file[a->count++] = (struct tl_email_file){a->name[a->invoices++], "application/pdf",
+                                                 tl_bytes(invoice->text, invoice->len)};
+    return true;
+}
+
+/* False: an invoice is left out. */
+static bool add_invoices(struct attaching *a, struct tl_office *office, const struct tl_json *facts)
+{
+    const struct tl_json *debts = tl_json_get(facts, "debts");
+    const bool asks = strstr(tl_json_get_str(facts, "step"), "reminder") != NULL ||
+                      tl_json_has_str(facts, "step", "demand");
+    const bool from_folder =
+        office->settings.email.attach == TL_ATTACH_INVOICES && office->settings.invoices != NULL;
+
+    for (size_t i = 0; i < tl_json_count(debts) && a->invoices < INVOICES_MAX; i++)
+        if (!(asks && add_stored(a, office, tl_json_at(debts, i))) && from_folder &&
+            i < INVOICES_MAX)
+            (void)add_invoice(a, office, tl_json_get_chars(tl_json_at(debts, i), "number"));
+    return a->invoices == tl_json_count(debts);
+}
+
+static const char *type_of(const char *name)
+{
+    static const char *const types[][2] = {{".pdf", "application/pdf"}, {".png", "image/png"},
+                                           {".jpg", "image/jpeg"},      {".jpeg", "image/jpeg"},
+                                           {".txt", "text/plain"},      {".csv", "text/csv"}};
+    const char *ending = strrchr(name, '.');
+
+    for (size_t i = 0; i < sizeof types / sizeof types[0] && ending != NULL; i++)
+        if (strcasecmp(ending, types[i][0]) == 0)
+            return types[i][1];
+    return "application/octet-stream";
+}
+
+/* An email of staff's own has only what they chose. */
+static enum tl_status attach_own(struct tl_office *office, const struct tl_json *facts,
+                                 struct attaching *a, struct tl_why *why)
+{
+    const struct tl_json *names = tl_json_get(facts, "files");
+    enum tl_status status = TL_OK;
+
+    while (a->count < tl_json_count(names) && a->count < INVOICES_MAX && status == TL_OK) {
+        struct tl_email_file *file = &a->file[a->count];
+
+        file->name = tl_json_chars(tl_json_at(names, a->count));
+        file->type = type_of(file->name);
+        status = tl_message_file(office->ws, tl_json_get_str(facts, "draft"), a->count,
+                                 &file->bytes, why);
+        a->own = a->count += status == TL_OK;
+    }
+    return status;
+}
+
 /* The statement stands in for invoices that are missing, and has debts that the email has no room
  * to list. */
 static enum tl_status attach(struct tl_office *office, const struct tl_outbound *message,
@@ -74,14 +162,20 @@ static enum tl_status attach(struct tl_office *office, const struct tl_outbound 
     const struct tl_json *debts = tl_json_get(message->facts, "debts");
     const size_t count = tl_json_count(debts);
     const bool letter = message->way == TL_WAY_LETTERS;
+    const bool own = tl_json_get(message->facts, "draft") != NULL;
     bool statement =
-        letter || settings->email.attach == TL_ATTACH_STATEMENT || count > LISTED_DEBTS_MAX;
+        letter || own || settings->email.attach == TL_ATTACH_STATEMENT || count > LISTED_DEBTS_MAX;
     struct tl_email_file *file;
 
-    for (size_t i = 0; !letter && settings->email.attach == TL_ATTACH_INVOICES && i < count; i++)
-        if (i >= INVOICES_MAX ||
-            !add_invoice(a, office, tl_json_chars(tl_json_get(tl_json_at(debts, i), "number"))))
-            statement = true;
+    if (own) {
+        const enum tl_status status = attach_own(office, message->facts, a, why);
+
+        if (status != TL_OK)
+            return status;
+    }
+    if (!letter && !own && settings->email.attach != TL_ATTACH_NOTHING &&
+        !add_invoices(a, office, message->facts))
+        statement = true;
     if (!statement || office->composed.page == NULL)
         return TL_OK;
     file = &a->file[a->count++];
@@ -118,6 +212,8 @@ enum tl_status tl_office_write_email(struct tl_office *office, const struct tl_o
                              .answers = fact(message, "form") != NULL &&
                                         fact(message, "received_on") != NULL,
                              .thread = fact(message, "thread"),
+                             .references = fact(message, "references"),
+                             .by_person = fact(message, "draft") != NULL,
                              .to_staff = redirected,
                              .files = a.file};
     enum tl_status status = message->way == TL_WAY_TEXTS || message->way == TL_WAY_VOICE
@@ -135,6 +231,8 @@ enum tl_status tl_office_write_email(struct tl_office *office, const struct tl_o
                                 why);
     for (size_t i = 0; i < a.invoices; i++)
         tl_file_bytes_free(&a.invoice[i]);
+    for (size_t i = 0; i < a.own; i++)
+        tl_mem_free((void *)a.file[i].bytes.ptr);
     return status;
 }
 

@@ -7,8 +7,8 @@
 #include "records/wording.h"
 #include "workspace/inside.h"
 
-static enum tl_status tell_the_portal(struct tl_records *records, const struct tl_sender *sender,
-                                      struct tl_why *why)
+static enum tl_status note_sender(struct tl_records *records, const struct tl_sender *sender,
+                                  struct tl_why *why)
 {
     struct tl_json *texts = tl_json_object();
     enum tl_status status;
@@ -36,8 +36,8 @@ static enum tl_status complete_sender(struct tl_office *office, struct tl_why *w
     if (settings->sender.name == NULL && tl_db_status(records->db, NULL) == TL_OK)
         return tl_why_set(why, TL_ERR_USAGE, "'%s' lacks 'name' in the section 'sender'",
                           settings->fields.doc.name);
-    if (settings->sender.name != NULL && settings->sender.portal != NULL)
-        return tell_the_portal(records, &settings->sender, why);
+    if (settings->sender.name != NULL)
+        return note_sender(records, &settings->sender, why);
     return tl_db_status(records->db, why);
 }
 

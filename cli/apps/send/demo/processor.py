@@ -46,9 +46,9 @@ PAGE = """<!doctype html>
 
 
 class Rejected(Exception):
-    def __init__(self, status: int, code: str, kind: str = "invalid_request_error") -> None:
+    def __init__(self, status: int, code: str, kind: str = "invalid_request_error", **more: str) -> None:
         super().__init__(code)
-        self.answer = status, {"error": {"type": kind, "code": code}}
+        self.answer = status, {"error": {"type": kind, "code": code, **more}}
 
 
 def need(condition: object, code: str, status: int = 400) -> None:
@@ -67,8 +67,10 @@ class Processor:
         self.now: Callable[[], float] = time.time
         self.endpoint: str | None = None
         self.secret = SECRET
-        self.declines: Callable[[Thing], bool] = lambda payment: False
+        self.declines: Callable[[Thing], bool | str] = lambda payment: False  # or the decline code
         self.faults: list[str] = []  # for the next POSTs: "down" does nothing; "lost" does it, and answers 500
+        self.refusal: Rejected | None = None  # of every new POST, as when the merchant's account is at fault
+        self.before_expiry: Callable[[Thing], object] = lambda session: None  # may pay, and so win the race
         self.things: dict[str, Thing] = {}
         self.events: list[Thing] = []
         self.requests: list[tuple[str, dict[str, str]]] = []
@@ -135,11 +137,13 @@ class Processor:
     def session(self, url: str) -> Thing:
         return self.things[url.rsplit("/", 1)[-1]]
 
-    def pay(self, url: str, by_bank: bool = False) -> Thing:
-        """Completes the page.  Gives the payment, or the saved card.  A bank payment is pending until `clear`."""
+    def pay(self, url: str, by_bank: bool = False, faster: bool = False) -> Thing:
+        """Completes the page.  Gives the payment, or the saved card.  A bank payment is pending until `clear`.
+
+        With `faster`, the payer counts as having come before a request that expired the page."""
         session = self.session(url)
         with self.lock:
-            need(session["status"] == "open" and self.now() < session["expires_at"], "session_expired")
+            need(session["status"] in (("open", "expired") if faster else ("open",)) and self.now() < session["expires_at"], "session_expired")
             session["status"] = "complete"
         if session["mode"] == "setup":
             card = self.make("pm", "payment_method", customer=session["customer"])
@@ -183,9 +187,9 @@ class Processor:
         self.tell("refund.updated", refund)
         self.tell("refund.failed", refund)
 
-    def charge_back(self, payment: Thing, amount: int | None = None) -> Thing:
+    def charge_back(self, payment: Thing, amount: int | None = None, reason: str = "general") -> Thing:
         amount = amount or payment["amount_received"]
-        dispute = self.make("du", "dispute", payment_intent=payment["id"], amount=amount, currency=payment["currency"],
+        dispute = self.make("du", "dispute", payment_intent=payment["id"], amount=amount, currency=payment["currency"], reason=reason,
                             balance_transactions=[{"amount": -amount, "currency": payment["currency"]}])
         self.tell("charge.dispute.created", dispute)
         self.tell("charge.dispute.funds_withdrawn", dispute)
@@ -223,19 +227,32 @@ class Processor:
         session["url"] = f"{self.url}/pay/{session['id']}"
         return session
 
+    def expire(self, session: Thing) -> Thing:
+        self.before_expiry(session)
+        with self.lock:
+            need(session["status"] == "open", "checkout_session_not_open")
+            session["status"] = "expired"
+        # The portal waits for this answer, and may not take an event meanwhile.
+        threading.Thread(target=self.tell, args=("checkout.session.expired", session), daemon=True).start()
+        return session
+
     def charge(self, form: dict[str, str]) -> Thing:
         need(self.things[form["payment_method"]]["customer"] == form["customer"], "resource_missing")
         payment = self.make("pi", "payment_intent", amount=int(form["amount"]), currency=form["currency"], amount_received=0,
                             status="requires_payment_method", metadata={"tallystick": form["metadata[tallystick]"]})
-        if self.declines(payment):
+        if code := self.declines(payment):
+            rejected = Rejected(402, "card_declined", "card_error", decline_code="generic_decline" if code is True else code)
+            payment["last_payment_error"] = rejected.answer[1]["error"]
             self.tell("payment_intent.payment_failed", payment)
-            raise Rejected(402, "card_declined", "card_error")
+            raise rejected
         self.succeed(payment)
         return payment
 
     def act(self, path: str, form: dict[str, str]) -> Thing:
         if path == "/v1/checkout/sessions":
             return self.open_session(form)
+        if path.startswith("/v1/checkout/sessions/") and path.endswith("/expire"):
+            return self.expire(self.things[path.split("/")[4]])
         if path == "/v1/customers":
             return self.make("cus", "customer")
         if path == "/v1/payment_intents":
@@ -249,6 +266,8 @@ class Processor:
 
     def post(self, path: str, form: dict[str, str], once: str) -> tuple[int, Thing]:
         self.requests.append((path, form))
+        if self.refusal is not None and once not in self.answers:
+            return self.refusal.answer
         fault = self.faults.pop(0) if self.faults else None
         if fault != "down" and once not in self.answers:
             try:

@@ -56,12 +56,14 @@ struct tl_email {
     const char *to_name; /* optional */
     const char *subject;
     const char *text;
-    const char *html;     /* optional */
-    const char *language; /* optional */
-    const char *stop_url; /* for one click (RFC 8058); default: from the settings */
-    bool answers;         /* a person's message: RFC 3834 */
-    const char *thread;   /* the Message-ID of that one; optional */
-    bool to_staff;        /* no unsubscribe headers */
+    const char *html;       /* optional */
+    const char *language;   /* optional */
+    const char *stop_url;   /* for one click (RFC 8058); default: from the settings */
+    bool answers;           /* a person's message: RFC 3834 */
+    const char *thread;     /* the Message-ID of that one; optional */
+    const char *references; /* its References; optional */
+    bool by_person;         /* staff wrote it themselves */
+    bool to_staff;          /* no unsubscribe headers */
     const struct tl_email_file *files;
     size_t file_count;
 };

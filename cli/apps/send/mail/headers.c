@@ -193,21 +193,39 @@ static void put_unsubscribe(struct tl_mail_text *out, const struct tl_email_sett
         tl_mail_add(out, "List-Unsubscribe-Post: List-Unsubscribe=One-Click\r\n");
 }
 
-/* A Message-ID comes from a stranger, so it is copied only if it is one plain token. */
-static void put_thread(struct tl_mail_text *out, const struct tl_email *email)
+/* A Message-ID comes from a stranger, so it is copied only if it is one plain token.  0: it is not.
+ */
+static size_t id_length(const char *id)
 {
-    static const char *const headers[] = {"In-Reply-To:\r\n ", "References:\r\n "};
-    const char *id = email->thread != NULL ? email->thread : "";
     const size_t len = id[0] == '<' ? strspn(id + 1, ALPHANUMERIC "@.!#$%&'*+-/=?^_`{|}~[]:") : 0;
 
-    tl_mail_add(out, email->answers
-                         ? "Auto-Submitted: auto-replied\r\nX-Auto-Response-Suppress: All\r\n"
-                         : "Auto-Submitted: auto-generated\r\n");
-    for (size_t i = 0; i < 2 && len > 0 && len < 900 && strcmp(id + 1 + len, ">") == 0; i++) {
-        tl_mail_add(out, headers[i]);
-        tl_mail_add(out, id);
-        tl_mail_add(out, "\r\n");
+    return len > 0 && len < 900 && id[1 + len] == '>' ? len + 2u : 0;
+}
+
+static void put_ids(struct tl_mail_text *out, const char *ids)
+{
+    for (const char *at = strchr(ids, '<'); at != NULL; at = strchr(at + 1, '<')) {
+        tl_mail_add(out, id_length(at) > 0 ? "\r\n " : "");
+        tl_mail_put(out, at, id_length(at));
     }
+}
+
+static void put_thread(struct tl_mail_text *out, const struct tl_email *email)
+{
+    const char *id = email->thread != NULL ? email->thread : "";
+
+    if (!email->by_person)
+        tl_mail_add(out, email->answers
+                             ? "Auto-Submitted: auto-replied\r\nX-Auto-Response-Suppress: All\r\n"
+                             : "Auto-Submitted: auto-generated\r\n");
+    if (id[0] == '\0' || id_length(id) != strlen(id))
+        return;
+    tl_mail_add(out, "In-Reply-To:");
+    put_ids(out, id);
+    tl_mail_add(out, "\r\nReferences:");
+    put_ids(out, email->references != NULL ? email->references : "");
+    put_ids(out, id);
+    tl_mail_add(out, "\r\n");
 }
 
 static bool is_token(const char *text)

@@ -11,9 +11,10 @@
 
 #include <strings.h>
 
-#define ID_LEN      (TL_MESSAGE_ID_TEXT - 1u)
-#define SUBJECT_MAX 500u
-#define NOTE_MAX    1000u
+#define ID_LEN         (TL_MESSAGE_ID_TEXT - 1u)
+#define SUBJECT_MAX    500u
+#define NOTE_MAX       1000u
+#define REFERENCES_MAX 4000u
 
 struct reading {
     const struct tl_email_settings *settings;
@@ -262,6 +263,19 @@ static char *thread_of(const struct tl_mime *mime)
     return id.len > 0 && id.len <= NOTE_MAX ? tl_mem_copy((const char *)id.ptr, id.len) : NULL;
 }
 
+/* RFC 5322, 3.6.4.  Of a long thread, the end is kept. */
+static char *references_of(const struct tl_mime *mime)
+{
+    const struct tl_bytes headers = tl_mail_bytes(&mime->headers);
+    struct tl_bytes ids = tl_mail_field(headers, "References");
+
+    if (ids.len == 0)
+        ids = tl_mail_field(headers, "In-Reply-To");
+    if (ids.len > REFERENCES_MAX)
+        ids = tl_mail_after(ids, ids.len - REFERENCES_MAX);
+    return ids.len > 0 ? tl_mem_copy((const char *)ids.ptr, ids.len) : NULL;
+}
+
 static bool is_our_address(const struct tl_email_settings *settings, const char *address)
 {
     return strcasecmp(address, settings->from) == 0 ||
@@ -351,6 +365,7 @@ static enum tl_status show_written(struct reading *reading, const char *writer, 
     const struct tl_mime *mime = &reading->mime;
     const char *damage = damage_of(reading);
     char *thread = thread_of(mime);
+    char *references = references_of(mime);
     struct tl_mail_text body = {0};
     struct tl_mail_text notes = {0};
     enum tl_status status;
@@ -364,6 +379,9 @@ static enum tl_status show_written(struct reading *reading, const char *writer, 
                             .address = tl_email_is_address(writer) ? writer : NULL,
                             .text = body.chars,
                             .thread = thread,
+                            .references = references,
+                            .files = mime->file,
+                            .file_count = reading->too_large ? 0 : mime->file_count,
                             .by_machine = is_by_machine(mime),
                             .source = source_of(reading, writer, damage[0] == '\0'),
                             .notes = notes.chars,
@@ -372,6 +390,7 @@ static enum tl_status show_written(struct reading *reading, const char *writer, 
     tl_mem_free(notes.chars);
     tl_mem_free(body.chars);
     tl_mem_free(thread);
+    tl_mem_free(references);
     return status;
 }
 

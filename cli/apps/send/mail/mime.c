@@ -258,6 +258,34 @@ static bool is_attached(GMimeObject *part)
     return GMIME_IS_PART(part) && g_mime_part_is_attachment((GMimePart *)part);
 }
 
+/* An enclosed message is kept whole. */
+static void keep_file(struct tl_mime *out, GMimeObject *part, const char *name)
+{
+    GMimeStream *stream = g_mime_stream_mem_new();
+    const GByteArray *bytes = g_mime_stream_mem_get_byte_array((GMimeStreamMem *)stream);
+    GMimeDataWrapper *content =
+        GMIME_IS_PART(part) ? g_mime_part_get_content((GMimePart *)part) : NULL;
+    GMimeMessage *enclosed = GMIME_IS_MESSAGE_PART(part)
+                                 ? g_mime_message_part_get_message((GMimeMessagePart *)part)
+                                 : NULL;
+
+    if (content != NULL)
+        (void)g_mime_data_wrapper_write_to_stream(content, stream);
+    else if (enclosed != NULL)
+        (void)g_mime_object_write_to_stream((GMimeObject *)enclosed, NULL, stream);
+    if (bytes->len > 0 && out->file_count < TL_MIME_FILES_MAX) {
+        struct tl_mail_text clean = {0};
+
+        tl_mail_add(&clean, "");
+        put_unfolded(&clean, name != NULL && name[0] != '\0' ? name
+                             : enclosed != NULL              ? "message.eml"
+                                                             : "attachment");
+        out->file[out->file_count++] = (struct tl_message_file){
+            clean.chars, tl_bytes(tl_mem_copy((const char *)bytes->data, bytes->len), bytes->len)};
+    }
+    g_object_unref(stream);
+}
+
 static void note_file(struct tl_mime *out, GMimeObject *part)
 {
     const char *name = GMIME_IS_PART(part) ? g_mime_part_get_filename((GMimePart *)part) : NULL;
@@ -269,6 +297,7 @@ static void note_file(struct tl_mime *out, GMimeObject *part)
     if (is_attached(part) || !is_type(part, "image", "*") ||
         g_mime_object_get_content_id(part) == NULL)
         out->has_files = true;
+    keep_file(out, part, name);
     g_free(type);
 }
 
@@ -423,6 +452,10 @@ void tl_mime_fini(struct tl_mime *mime)
 {
     struct tl_mail_text *const texts[] = TEXTS_OF(mime);
 
+    for (size_t i = 0; i < mime->file_count; i++) {
+        tl_mem_free((void *)mime->file[i].name);
+        tl_mem_free((void *)mime->file[i].bytes.ptr);
+    }
     for (size_t i = 0; texts[i] != NULL; i++)
         tl_mem_free(texts[i]->chars);
 }

@@ -4,6 +4,10 @@
 
 #include "text.h"
 
+#include "tl/messages.h"
+
+#define TL_MIME_FILES_MAX 20u
+
 enum tl_mime_report { TL_REPORT_NONE, TL_REPORT_DELIVERY, TL_REPORT_FEEDBACK, TL_REPORT_RECEIPT };
 
 /* Every text is UTF-8 without control characters but tab and LF, and none is NULL. */
@@ -19,6 +23,8 @@ struct tl_mime {
     struct tl_mail_text returned; /* the headers of an enclosed message */
     struct tl_mail_text report;   /* the fields that are meant for programs */
     enum tl_mime_report report_kind;
+    struct tl_message_file file[TL_MIME_FILES_MAX]; /* the first attachments; it owns them */
+    size_t file_count;
 };
 
 /* tl_mime_read takes any bytes. */

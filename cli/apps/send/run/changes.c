@@ -2,6 +2,7 @@
 #include "changes.h"
 
 #include "jobs.h"
+#include "tasks.h"
 
 #include "mail/domain_check.h"
 #include "mail/login.h"
@@ -12,6 +13,8 @@
 #include "dry_run/rules.h"
 #include "policy/policy_send.h"
 #include "records/wording.h"
+#include "settings/forms.h"
+#include "settings/menu.h"
 #include "settings/schedule.h"
 #include "setup/routine.h"
 #include "wording/compose.h"
@@ -92,6 +95,7 @@ static void login_copy(struct tl_json *copy, const struct tl_email_settings *ema
     text_set(copy, "tenant", email->tenant);
     text_set(copy, "link", link);
     tl_json_set(copy, "signed_in", tl_json_bool(tl_oauth_is_signed_in(app)));
+    tl_json_set_int(copy, "sign_in_ends_s", tl_oauth_ends_s(app));
     tl_mem_free(link);
 }
 
@@ -105,6 +109,7 @@ static struct tl_json *sending_copy(const struct tl_round *round)
 
     tl_json_set(copy, "sender", sender_copy(round));
     tl_json_set(copy, "rules", tl_send_rules_copy(rules));
+    tl_json_set_int(copy, "per_day", email->limits.per_day);
     text_set(copy, "from", email->from);
     text_set(copy, "reply_to", email->reply_to);
     if (email->login != NULL)
@@ -150,6 +155,8 @@ static void copies_keep(const struct changing *c)
     tl_settings_copy_keep(round->records, TL_COPY_SENDING, copy);
     if (texts != NULL)
         tl_settings_copy_keep(round->records, TL_COPY_TEMPLATES, texts);
+    if (sound)
+        tl_form_copies_keep(c->host);
     tl_json_free(texts);
     tl_json_free(copy);
 }
@@ -296,6 +303,7 @@ static void move_see(void *host, const char *list, const struct tl_json *row)
 static enum tl_status cases_move(struct changing *c, const char *policy, struct tl_why *why)
 {
     struct tl_run_words words = tl_run_words_of("policy move --yes");
+    const char *whose = strchr(policy, ':') != NULL ? "of its customers " : "";
     struct moves m = {.moved = 0};
     struct tl_run_result *result;
     enum tl_status status = TL_OK;
@@ -310,29 +318,31 @@ static enum tl_status cases_move(struct changing *c, const char *policy, struct 
     }
     tl_result_free(result);
     if (m.moved == 0)
-        tl_run_append(c->outcome, "New debts now follow it.");
+        tl_run_append(c->outcome, "New debts %snow follow it.", whose);
     else
-        tl_run_append(c->outcome, "New debts and %" PRId64 " open debt%s now follow it.", m.moved,
-                      tl_run_plural(m.moved));
+        tl_run_append(c->outcome, "New debts %sand %" PRId64 " open debt%s now follow it.", whose,
+                      m.moved, tl_run_plural(m.moved));
     if (m.denied > 0)
         tl_run_append(c->outcome, " The old schedule stays for %" PRId64 ": %s.", m.denied,
                       m.reason);
     return status;
 }
 
-static enum tl_status schedule_change(struct changing *c, const struct tl_json *values,
+static enum tl_status schedule_change(struct changing *c, const struct tl_setting_change *change,
                                       struct tl_why *why)
 {
     struct tl_workspace *ws = c->host->ws;
     struct tl_policy *policy = tl_mem_new(1, sizeof *policy);
     struct tl_submitted_counts counts;
     bool published = false;
-    enum tl_status status = tl_schedule_next(ws, values, policy, &published, why);
+    enum tl_status status = change->setting == TL_SETTING_FORM
+                                ? tl_menu_next(ws, change->values, policy, &published, why)
+                                : tl_schedule_next(ws, change->values, policy, &published, why);
 
     if (status == TL_OK && !published)
         status = tl_why_wrap(why, tl_policy_send(ws->client, policy, &counts, why),
                              "the ledger did not accept the schedule");
-    if (status == TL_OK)
+    if (status == TL_OK && policy->version > 1) /* no debt follows a first version yet */
         status = tl_why_wrap(why, cases_move(c, policy->name, why),
                              "new debts follow the new schedule, but open debts were not moved");
     tl_mem_free(policy);
@@ -400,11 +410,26 @@ static enum tl_status rules_adopt(struct changing *c, const struct tl_json *valu
 
 /* ---- one change ---- */
 
-static bool is_in_files(enum tl_setting setting)
+static bool is_kept(const struct tl_setting_change *change, enum tl_setting_store store)
 {
-    return setting == TL_SETTING_SENDER || setting == TL_SETTING_MAIL ||
-           setting == TL_SETTING_LOGIN || setting == TL_SETTING_MODE ||
-           setting == TL_SETTING_TEMPLATE;
+    return tl_change_form(change) != NULL && tl_change_form(change)->store == store;
+}
+
+static bool is_schedule(const struct tl_setting_change *change)
+{
+    return change->setting == TL_SETTING_SCHEDULE || is_kept(change, TL_KEPT_IN_POLICY);
+}
+
+static bool is_in_files(const struct tl_setting_change *change)
+{
+    const enum tl_setting setting = change->setting;
+
+    if (setting == TL_SETTING_FORM)
+        return !is_schedule(change) && !is_kept(change, TL_KEPT_FOR_DEBITS);
+    if (setting == TL_SETTING_TASK)
+        return strcmp(change->subject, "backup-key") == 0;
+    return setting == TL_SETTING_MAIL || setting == TL_SETTING_LOGIN ||
+           setting == TL_SETTING_MODE || setting == TL_SETTING_TEMPLATE;
 }
 
 static enum tl_status settings_begin(struct changing *c, struct tl_why *why)
@@ -419,19 +444,40 @@ static enum tl_status settings_begin(struct changing *c, struct tl_why *why)
     return status;
 }
 
+/* What changes no file of settings, and needs sound ones. */
+static enum tl_status act(struct changing *c, const struct tl_setting_change *change,
+                          struct tl_why *why)
+{
+    const struct tl_task task = {c->host, change, c->outcome};
+
+    if (is_schedule(change))
+        return schedule_change(c, change, why);
+    if (change->setting == TL_SETTING_FORM)
+        return tl_originator_change(&task, why);
+    if (change->setting == TL_SETTING_TASK)
+        return tl_task_do(&task, why);
+    if (change->setting == TL_SETTING_RULES)
+        return rules_adopt(c, change->values, why);
+    if (change->setting == TL_SETTING_SIGN_IN)
+        return sign_in_finish(c, tl_json_get_str(change->values, "ended_on"), why);
+    return change->setting == TL_SETTING_COUNT
+               ? count(c, why)
+               : test_send(c, tl_json_get_str(change->values, "to"), why);
+}
+
 static enum tl_status carry_out(struct changing *c, const struct tl_setting_change *change,
                                 struct tl_why *why)
 {
     enum tl_status status = TL_OK;
 
-    if (change->values == NULL || change->setting > TL_SETTING_RULES)
+    if (change->values == NULL || change->setting > TL_SETTING_TASK)
         return tl_why_set(why, TL_ERR_CORRUPT, "the request cannot be read; make the change again");
     if (tl_now_s() - change->at_s > TL_SETTING_WAIT_S)
         return tl_why_set(why, TL_ERR_REFUSED,
                           "it waited for more than a day; make the change again");
     if (!tl_file_exists(c->round->config))
         status = settings_begin(c, why);
-    if (status == TL_OK && is_in_files(change->setting)) {
+    if (status == TL_OK && is_in_files(change)) {
         status = tl_settings_rewrite(c->round, change, why);
         reload(c);
         if (status == TL_OK && c->loaded == TL_OK && change->setting == TL_SETTING_LOGIN)
@@ -442,15 +488,7 @@ static enum tl_status carry_out(struct changing *c, const struct tl_setting_chan
         return status;
     if (c->loaded != TL_OK)
         return tl_why_set(why, TL_ERR_USAGE, "the settings have an error: %s", c->broken.text);
-    if (change->setting == TL_SETTING_SCHEDULE)
-        return schedule_change(c, change->values, why);
-    if (change->setting == TL_SETTING_RULES)
-        return rules_adopt(c, change->values, why);
-    if (change->setting == TL_SETTING_SIGN_IN)
-        return sign_in_finish(c, tl_json_get_str(change->values, "ended_on"), why);
-    return change->setting == TL_SETTING_COUNT
-               ? count(c, why)
-               : test_send(c, tl_json_get_str(change->values, "to"), why);
+    return act(c, change, why);
 }
 
 /* A schedule waits for a node that is down.  The changes after it go on: one may turn sending off.
@@ -472,7 +510,7 @@ static void take(void *host, const struct tl_setting_change *change)
     }
     if (status == TL_OK)
         status = carry_out(c, change, &why);
-    if ((change->setting == TL_SETTING_SCHEDULE || change->setting == TL_SETTING_RULES) &&
+    if ((is_schedule(change) || change->setting == TL_SETTING_RULES) &&
         (status == TL_ERR_UNREACHABLE || status == TL_ERR_TIMEOUT || status == TL_ERR_FULL)) {
         tl_warning("a change of the %s waits: %s",
                    change->setting == TL_SETTING_RULES ? "rules" : "schedule", why.text);
@@ -493,6 +531,7 @@ enum tl_status tl_job_changes(const struct tl_changes_host *host, struct tl_why 
 
     reload(&c);
     tl_changes_waiting(c.round->records, take, &c);
+    tl_handout_expire(host);
     *why = c.broken;
     return c.loaded;
 }

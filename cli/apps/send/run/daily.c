@@ -260,20 +260,15 @@ static void backup_lacks(const struct tl_round *round, struct tl_run_result *res
     tl_result_free(result);
 }
 
-void tl_job_backup(const struct tl_round *round)
+void tl_backup_make(const struct tl_round *round, bool prune, char file[TL_PATH_MAX])
 {
     const struct tl_run_plan *plan = round->plan;
-    struct tl_routine_job job;
     struct tl_run_words words;
     struct tl_run_result *result;
     struct tl_why why = {0};
     char text[TL_ROUTINE_TEXT] = "";
 
-    if (plan->backup.key == NULL)
-        tl_round_drop(round, TL_JOB_BACKUP);
-    if (plan->backup.key == NULL || !is_due(round, TL_JOB_BACKUP, plan->backup.hour, &job) ||
-        tl_job_rests(round, &job))
-        return;
+    file[0] = '\0';
     if (tl_dir_make(plan->backup.folder, TL_FILE_SECRET, &why) != TL_OK) {
         tl_round_fail(round, TL_JOB_BACKUP, NULL, "cannot make the backup: %s", why.text);
         return;
@@ -282,9 +277,11 @@ void tl_job_backup(const struct tl_round *round)
     tl_run_word(&words, "%s", round->dir);
     tl_run_word(&words, "%s", plan->backup.folder);
     tl_run_option(&words, "for", plan->backup.key);
-    tl_run_word(&words, "--keep=%u", plan->backup.keep);
+    if (prune)
+        tl_run_word(&words, "--keep=%u", plan->backup.keep);
     result = tl_round_call(round, &words, TL_RUN_NO_ROWS);
-    tl_run_append(text, "backup '%s'", tl_json_get_str(result->child.result, "file"));
+    (void)snprintf(file, TL_PATH_MAX, "%s", tl_json_get_str(result->child.result, "file"));
+    tl_run_append(text, "backup '%s'", file);
     if (tl_json_get_int(result->child.result, "kept_damaged") > 0)
         tl_run_append(text, "; an earlier backup in that folder is damaged");
     if (tl_result_is_whole(result) && result->child.code != 0)
@@ -294,4 +291,16 @@ void tl_job_backup(const struct tl_round *round)
                                                        .job = TL_JOB_BACKUP,
                                                        .topic = TL_ROUTINE_WENT_OUT,
                                                        .text = text});
+}
+
+void tl_job_backup(const struct tl_round *round)
+{
+    struct tl_routine_job job;
+    char file[TL_PATH_MAX];
+
+    if (round->plan->backup.key == NULL)
+        tl_round_drop(round, TL_JOB_BACKUP);
+    else if (is_due(round, TL_JOB_BACKUP, round->plan->backup.hour, &job) &&
+             !tl_job_rests(round, &job))
+        tl_backup_make(round, true, file);
 }

@@ -10,7 +10,6 @@
 
 #include "tl/entry.h"
 
-#include <inttypes.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -46,35 +45,32 @@ static enum tl_status move(struct taking *t, struct tl_inbox_file *file, const c
     return tl_inbox_move(t->top, file, &(struct tl_inbox_move){from, to, note}, &t->why);
 }
 
-enum told { TOLD_TAKEN, TOLD_FAILED, TOLD_REPLACED, TOLD_TO_REVIEW };
-
 /* Call it before the file moves.  After a crash between the two the key is the same, so the
  * summary has the file once. */
-static void tell(const struct taking *t, const struct tl_inbox_file *file, enum told told,
+static void tell(const struct taking *t, const struct tl_inbox_file *file, enum tl_inbox_told told,
                  const char *words)
 {
-    char key[80];
+    char key[TL_INBOX_EVENT_TEXT];
     char name[TL_ROUTINE_TEXT];
     char text[TL_ROUTINE_TEXT] = "";
     char command[TL_ROUTINE_TEXT] = "";
     char path[TL_PATH_MAX];
 
-    (void)snprintf(key, sizeof key, "file %" PRIu64 " %" PRId64 " %d", file->inode, file->saved_ns,
-                   (int)told);
+    tl_inbox_event(key, file, told);
     tl_run_append(text, "%s: %s", shown(name, file), words);
-    if (told == TOLD_TO_REVIEW) {
+    if (told == TL_INBOX_TO_REVIEW) {
         tl_inbox_path_after(path, t->top, t->done, file);
         (void)snprintf(name, sizeof name, "%s" TL_INBOX_NOTE, path);
         tl_run_append(command, "cat");
         tl_run_append_word(command, name);
     }
-    tl_round_tell(t->round,
-                  (struct tl_routine_event){.key = key,
-                                            .job = TL_JOB_FILES,
-                                            .topic = told == TOLD_TO_REVIEW ? TL_ROUTINE_TO_REVIEW
-                                                                            : TL_ROUTINE_CAME_IN,
-                                            .text = text,
-                                            .command = command});
+    tl_round_tell(t->round, (struct tl_routine_event){.key = key,
+                                                      .job = TL_JOB_FILES,
+                                                      .topic = told == TL_INBOX_TO_REVIEW
+                                                                   ? TL_ROUTINE_TO_REVIEW
+                                                                   : TL_ROUTINE_CAME_IN,
+                                                      .text = text,
+                                                      .command = command});
 }
 
 /* ---- files that failed ---- */
@@ -118,7 +114,8 @@ static enum tl_status replaced_clear(struct taking *t, const struct tl_inbox_fil
     for (size_t i = 0; i < failed.count && status == TL_OK; i++) {
         if (!replaces(file, &failed.file[i]) || is_older_list(t, file, &failed.file[i]))
             continue;
-        tell(t, &failed.file[i], whole ? TOLD_REPLACED : TOLD_TO_REVIEW, whole ? list : other);
+        tell(t, &failed.file[i], whole ? TL_INBOX_REPLACED : TL_INBOX_TO_REVIEW,
+             whole ? list : other);
         status = move(t, &failed.file[i], TL_INBOX_FAILED, t->done, whole ? list : other);
     }
     tl_mem_free(failed.file);
@@ -188,13 +185,13 @@ static enum tl_status finish(struct taking *t, struct tl_inbox_file *file,
     file->gone = true;
     if (taken->as == TL_TAKEN_FAILED) {
         tl_run_append(text, "failed: %s", taken->text);
-        tell(t, file, TOLD_FAILED, text);
+        tell(t, file, TL_INBOX_REFUSED, text);
         return move(t, file, TL_INBOX_TAKING, TL_INBOX_FAILED, taken->note);
     }
-    tell(t, file, TOLD_TAKEN, taken->text);
+    tell(t, file, TL_INBOX_TAKEN, taken->text);
     status = replaced_clear(t, file);
     if (status == TL_OK && taken->as == TL_TAKEN_PARTLY)
-        tell(t, file, TOLD_TO_REVIEW, "some rows were rejected, blocked or flagged");
+        tell(t, file, TL_INBOX_TO_REVIEW, "some rows were rejected, blocked or flagged");
     return status == TL_OK ? move(t, file, TL_INBOX_TAKING, t->done, taken->note) : status;
 }
 

@@ -12,7 +12,7 @@
 #define TL_JOB_SEND     "send"
 #define TL_JOB_DEBITS   "debits"
 #define TL_JOB_METRO2   "metro2"
-#define TL_JOB_BACKUP   "backup"
+#define TL_JOB_BACKUP   TL_ROUTINE_BACKUP
 #define TL_JOB_SUMMARY  "summary"
 
 /* How many messages of each kind went out since the last summary: the `period` of these rows. */
@@ -39,11 +39,18 @@ bool tl_job_send_is_set_up(const struct tl_round *round);
 void tl_job_debits(const struct tl_round *round);
 void tl_job_metro2(const struct tl_round *round);
 void tl_job_backup(const struct tl_round *round);
+/* tl_backup_make makes one now, and keeps the result as that job's.  `file` is empty without one.
+ * Only with `prune` does it remove old ones, which no page may bring about at will. */
+void tl_backup_make(const struct tl_round *round, bool prune, char file[TL_PATH_MAX]);
 void tl_job_summary(const struct tl_round *round);
 /* tl_job_alarm emails the staff at once when the assistant has met a safety concern. */
 void tl_job_alarm(const struct tl_round *round);
 /* tl_job_fault_alarm emails them once for each channel that a fault of ours holds. */
 void tl_job_fault_alarm(const struct tl_round *round);
+/* tl_job_stops emails them once before sending stops, and once when it has. */
+void tl_job_stops(const struct tl_round *round);
+/* tl_staff_alert emails all who get alerts, and logs a failure.  True: somebody may have it. */
+bool tl_staff_alert(const struct tl_round *round, const char *subject, const char *text);
 /* tl_staff_email sends the recipient, subject and text of `words` to a colleague. */
 void tl_staff_email(const struct tl_round *round, struct tl_smtp *smtp,
                     const struct tl_email *words, struct tl_handoff *handoff);

@@ -59,6 +59,7 @@ static void staff_add(struct tl_run_plan *plan, struct tl_fields *fields,
 static void staff_read(struct tl_run_plan *plan, struct tl_fields *fields,
                        const struct tl_yaml_node *node)
 {
+    plan->staff_named = node != NULL;
     if (node != NULL && node->kind != TL_YAML_LIST)
         staff_add(plan, fields, node);
     else if (node != NULL)

@@ -28,6 +28,7 @@ struct tl_run_plan {
     size_t imports;
     const char *staff[TL_RUN_STAFF_MAX];
     size_t staff_count;
+    bool staff_named; /* by the settings, even as an empty list */
     uint32_t summary_hour;
     bool debits;
     uint32_t debit_hour;

@@ -115,26 +115,38 @@ static enum tl_status email_all(const struct tl_round *round, const struct tl_su
     return status;
 }
 
+bool tl_staff_alert(const struct tl_round *round, const char *subject, const char *text)
+{
+    struct tl_summary alert = {.text = tl_mem_copy(text, strlen(text))};
+    struct tl_why why = {0};
+    bool left = false;
+
+    (void)snprintf(alert.subject, sizeof alert.subject, "%s", subject);
+    tl_run_command_drop(alert.text);
+    if (email_all(round, &alert, &left, &why) != TL_OK)
+        tl_warning("cannot send all staff the alert \"%s\": %s", subject, why.text);
+    tl_mem_free(alert.text);
+    return left;
+}
+
 /* Staff who were told twice lose less than staff who were not told. */
 void tl_job_alarm(const struct tl_round *round)
 {
-    char text[] =
-        "A customer's message may speak of self-harm. Read it now.\n\n"
-        "It is the first of the replies, on the staff's pages and in: tally send replies\n\n"
-        "Do not discuss the debt. In the US, the crisis line is 988; in an emergency, call 911.\n";
-    const struct tl_summary alarm = {.subject = "Safety concern: read it now", .text = text};
+    char text[TL_ROUTINE_TEXT] = "";
     const int64_t alarms = tl_message_tables_exist(round->records)
                                ? tl_sender_number(round->records, TL_SAFETY_ALARMS)
                                : 0;
-    struct tl_why why = {0};
-    bool left = false;
 
     if (alarms == 0 || alarms == tl_sender_number(round->records, TL_SAFETY_TOLD) ||
         round->plan->staff_count == 0)
         return;
-    if (email_all(round, &alarm, &left, &why) != TL_OK)
-        tl_warning("cannot tell all staff of a safety concern: %s", why.text);
-    if (left)
+    tl_run_append(
+        text,
+        "A customer's message may speak of self-harm. Read it now.\n\n"
+        "It is the first of the replies:\n%s/replies\n\n"
+        "Do not discuss the debt. In the US, the crisis line is 988; in an emergency, call 911.\n",
+        round->pages);
+    if (tl_staff_alert(round, "Safety concern: read it now", text))
         tl_sender_set(round->records, TL_SAFETY_TOLD, alarms, "");
 }
 
@@ -144,9 +156,7 @@ static void fault_tell(const struct tl_round *round, const struct tl_json *hold)
 {
     const int64_t since_s = tl_json_get_int(hold, "since_s");
     char text[TL_ROUTINE_TEXT] = "";
-    const struct tl_summary alarm = {.subject = "Messages to customers are held", .text = text};
-    struct tl_why why = {0};
-    bool left = false;
+    bool left;
     char told[32];
     char tried[32];
 
@@ -155,13 +165,12 @@ static void fault_tell(const struct tl_round *round, const struct tl_json *hold)
     if (tl_sender_number(round->records, told) == since_s ||
         tl_now_s() - tl_sender_number(round->records, tried) < ALARM_RETRY_S)
         return;
-    tl_run_append(text,
-                  "At %s, %s.\n\nThe messages stay due, and go out once a trial message succeeds. "
-                  "When the fault is fixed, you can also choose \"It is fixed\" on the Today page, "
-                  "or run: tally send start\n",
-                  round->member, tl_json_get_str(hold, "text"));
-    if (email_all(round, &alarm, &left, &why) != TL_OK)
-        tl_warning("cannot tell all staff that messages are held: %s", why.text);
+    tl_run_append(
+        text,
+        "At %s, %s.\n\nThe messages stay due, and go out once a trial message succeeds. "
+        "When the fault is fixed, you can also choose \"It is fixed\" here:\n%s/sending\n",
+        round->member, tl_json_get_str(hold, "text"), round->pages);
+    left = tl_staff_alert(round, "Messages to customers are held", text);
     tl_sender_set(round->records, left ? told : tried, left ? since_s : tl_now_s(), "");
 }
 

@@ -1,7 +1,7 @@
 /* Edits send.yaml, the password files and the templates as a change asks. */
 #define _DEFAULT_SOURCE /* realpath */
 
-#include "changes.h"
+#include "rewriting.h"
 
 #include "base/mem.h"
 #include "fields/edit.h"
@@ -17,37 +17,23 @@
 
 #define MAILBOX_PASSWORD_FILE "mailbox.password"
 #define TEMPLATES_FOLDER      "wording"
-#define PASSWORD_BYTES        4096u
 
-static const char *const password_files[] = {TL_SMTP_PASSWORD_FILE, MAILBOX_PASSWORD_FILE,
-                                             TL_CLIENT_SECRET_FILE};
-#define PASSWORDS (sizeof password_files / sizeof password_files[0])
+enum { SMTP, MAILBOX, CLIENT }; /* the slots of their passwords */
 
-struct rewriting {
-    const struct tl_round *round;
-    const struct tl_setting_change *change;
-    char folder[TL_PATH_MAX]; /* of the settings */
-    char *text;
-    struct tl_fields old;
-    const char *password[PASSWORDS]; /* to write; or NULL */
-    enum tl_status status;
-    struct tl_why *why;
-};
-
-static void refuse(struct rewriting *w, const char *text)
+static void refuse(struct tl_rewriting *w, const char *text)
 {
     if (w->status == TL_OK)
         w->status = tl_why_set(w->why, TL_ERR_USAGE, "%s", text);
 }
 
 /* NULL: the change leaves it. */
-static const char *asked(const struct rewriting *w, const char *key)
+static const char *asked(const struct tl_rewriting *w, const char *key)
 {
     return tl_json_chars(tl_json_get(w->change->values, key));
 }
 
 /* As the file has it, or "". */
-static const char *written(const struct rewriting *w, const char *section, const char *key)
+static const char *written(const struct tl_rewriting *w, const char *section, const char *key)
 {
     const struct tl_yaml_node *root = w->old.doc.root;
     const struct tl_yaml_node *map = section != NULL ? tl_yaml_get(root, section) : root;
@@ -58,7 +44,7 @@ static const char *written(const struct rewriting *w, const char *section, const
 }
 
 /* An empty value removes the key; NULL leaves it. */
-static void put(struct rewriting *w, const char *section, const char *key, const char *value)
+static void put(struct tl_rewriting *w, const char *section, const char *key, const char *value)
 {
     if (w->status == TL_OK && value != NULL && strcmp(value, written(w, section, key)) != 0)
         w->status =
@@ -70,14 +56,19 @@ static void put(struct rewriting *w, const char *section, const char *key, const
 
 /* ---- the mail server ---- */
 
-static const char *email_now(const struct rewriting *w, const char *key)
+static const char *email_now(const struct tl_rewriting *w, const char *key)
 {
     return asked(w, key) != NULL ? asked(w, key) : written(w, "email", key);
 }
 
-static bool email_differs(const struct rewriting *w, const char *key)
+static bool email_differs(const struct tl_rewriting *w, const char *key)
 {
     return strcmp(email_now(w, key), written(w, "email", key)) != 0;
+}
+
+static struct tl_rewritten_file secret_of(const char *name, const char *text)
+{
+    return (struct tl_rewritten_file){name, text, TL_FILE_SECRET};
 }
 
 static bool is_folder(const char *url)
@@ -87,7 +78,7 @@ static bool is_folder(const char *url)
 
 /* A saved password goes only to the server and user for which it was typed.  Otherwise whoever can
  * ask for a change could have it sent to a server of their own. */
-static void smtp_edit(struct rewriting *w)
+static void smtp_edit(struct tl_rewriting *w)
 {
     const char *user = email_now(w, "user");
 
@@ -97,7 +88,7 @@ static void smtp_edit(struct rewriting *w)
     if (user[0] == '\0') {
         put(w, "email", "password_file", "");
     } else if (asked(w, "password") != NULL) {
-        w->password[0] = asked(w, "password");
+        w->file[SMTP] = secret_of(TL_SMTP_PASSWORD_FILE, asked(w, "password"));
         put(w, "email", "password_file", TL_SMTP_PASSWORD_FILE);
     } else if (email_differs(w, "smtp") || email_differs(w, "user")) {
         refuse(w, "enter the password: a saved one is never used for another server or user name");
@@ -105,7 +96,7 @@ static void smtp_edit(struct rewriting *w)
 }
 
 /* Without a user of its own, the mailbox has that of the mail server. */
-static const char *mailbox_user(const struct rewriting *w)
+static const char *mailbox_user(const struct tl_rewriting *w)
 {
     const bool shared =
         asked(w, "mailbox_user") == NULL &&
@@ -115,14 +106,14 @@ static const char *mailbox_user(const struct rewriting *w)
                                                              : email_now(w, "mailbox_user");
 }
 
-static void mailbox_edit(struct rewriting *w)
+static void mailbox_edit(struct tl_rewriting *w)
 {
     const char *mailbox = email_now(w, "mailbox");
     const char *file = written(w, "email", "mailbox_password_file");
     const char *user = mailbox[0] != '\0' ? mailbox_user(w) : "";
     const bool moves =
         email_differs(w, "mailbox") || strcmp(user, written(w, "email", "mailbox_user")) != 0;
-    const bool same_login = w->password[0] != NULL && strcmp(user, email_now(w, "user")) == 0;
+    const bool same_login = w->file[SMTP].name != NULL && strcmp(user, email_now(w, "user")) == 0;
 
     if (is_folder(mailbox))
         return;
@@ -131,18 +122,18 @@ static void mailbox_edit(struct rewriting *w)
     if (mailbox[0] == '\0') {
         put(w, "email", "mailbox_password_file", "");
     } else if (asked(w, "mailbox_password") != NULL) {
-        w->password[1] = asked(w, "mailbox_password");
+        w->file[MAILBOX] = secret_of(MAILBOX_PASSWORD_FILE, asked(w, "mailbox_password"));
         put(w, "email", "mailbox_password_file", MAILBOX_PASSWORD_FILE);
     } else if (same_login && (moves || strcmp(file, written(w, "email", "password_file")) == 0)) {
         put(w, "email", "mailbox_password_file", TL_SMTP_PASSWORD_FILE);
-    } else if (moves || (w->password[0] != NULL && strcmp(file, TL_SMTP_PASSWORD_FILE) == 0)) {
+    } else if (moves || (w->file[SMTP].name != NULL && strcmp(file, TL_SMTP_PASSWORD_FILE) == 0)) {
         refuse(w, "enter the mailbox's password: a saved one is never used for another mailbox");
     }
 }
 
 /* Removes all that names a server or logs in to one, so that neither a password nor a token meets a
  * server that it was not meant for.  What follows sees the file as it is then. */
-static void servers_forget(struct rewriting *w)
+static void servers_forget(struct tl_rewriting *w)
 {
     static const char *const keys[] = {"login",
                                        "client_id",
@@ -172,7 +163,7 @@ static void servers_forget(struct rewriting *w)
 }
 
 /* With the same provider, what an operator has overridden stays. */
-static void login_edit(struct rewriting *w)
+static void login_edit(struct tl_rewriting *w)
 {
     const char *secret = asked(w, "client_password");
 
@@ -185,14 +176,14 @@ static void login_edit(struct rewriting *w)
     put(w, "email", "client_id", asked(w, "client_id"));
     put(w, "email", "tenant", asked(w, "tenant"));
     if (secret != NULL && secret[0] != '\0') {
-        w->password[2] = secret;
+        w->file[CLIENT] = secret_of(TL_CLIENT_SECRET_FILE, secret);
         put(w, "email", "client_secret_file", TL_CLIENT_SECRET_FILE);
     } else if (email_differs(w, "client_id")) {
         put(w, "email", "client_secret_file", "");
     }
 }
 
-static void mail_edit(struct rewriting *w)
+static void mail_edit(struct tl_rewriting *w)
 {
     const char *login = written(w, "email", "login");
 
@@ -207,16 +198,17 @@ static void mail_edit(struct rewriting *w)
     mailbox_edit(w);
 }
 
-static void edit(struct rewriting *w)
+static void edit(struct tl_rewriting *w)
 {
     const enum tl_setting setting = w->change->setting;
     const char *mode = tl_json_get_str(w->change->values, "mode");
     const char *to = tl_json_get_str(w->change->values, "test_address");
     const bool test = strcmp(mode, "test") == 0 && to[0] != '\0';
 
-    if (setting == TL_SETTING_SENDER)
-        for (const char *const *key = tl_setting_keys(setting); *key != NULL; key++)
-            put(w, "sender", *key, asked(w, *key));
+    if (setting == TL_SETTING_FORM)
+        tl_form_edit(w);
+    if (setting == TL_SETTING_TASK)
+        tl_backup_key_edit(w);
     if (setting == TL_SETTING_MAIL)
         mail_edit(w);
     if (setting == TL_SETTING_LOGIN)
@@ -233,10 +225,11 @@ static void edit(struct rewriting *w)
 
 /* ---- the checks of the sender ---- */
 
-static void live_check(struct rewriting *w, const struct tl_send_settings *settings,
+static void live_check(struct tl_rewriting *w, const struct tl_send_settings *settings,
                        const struct tl_sender *sender)
 {
-    if (!settings->live || (w->change->setting != TL_SETTING_MODE && asked(w, "address") == NULL))
+    if (!settings->live || (w->change->setting != TL_SETTING_MODE && asked(w, "address") == NULL &&
+                            asked(w, "letters") == NULL && asked(w, "provider") == NULL))
         return;
     if (sender->name == NULL || sender->address == NULL)
         refuse(w, "messages need your business's name and postal address");
@@ -244,7 +237,8 @@ static void live_check(struct rewriting *w, const struct tl_send_settings *setti
         refuse(w, "messages need a mail server; set it up first");
 }
 
-static void wording_check(struct rewriting *w, const char *folder, const struct tl_sender *sender)
+static void wording_check(struct tl_rewriting *w, const char *folder,
+                          const struct tl_sender *sender)
 {
     const char *file = w->change->subject;
     struct tl_wording *wording = NULL;
@@ -263,7 +257,7 @@ static void wording_check(struct rewriting *w, const char *folder, const struct 
     tl_json_free(texts);
 }
 
-static void check(struct rewriting *w, struct tl_send_settings *settings)
+static void check(struct tl_rewriting *w, struct tl_send_settings *settings)
 {
     struct tl_json *letterhead = tl_wording_read(w->round->records);
     struct tl_run_plan *plan = tl_mem_new(1, sizeof *plan);
@@ -274,6 +268,8 @@ static void check(struct rewriting *w, struct tl_send_settings *settings)
         tl_run_plan_read(plan, &settings->fields);
     if (w->status == TL_OK && settings->fields.status != TL_OK)
         refuse(w, settings->fields.why.text);
+    if (w->status != TL_OK)
+        tl_form_blame(w, &settings->fields.doc);
     sender = tl_sender_complete(&settings->sender, letterhead);
     live_check(w, settings, &sender);
     if (w->status == TL_OK && (settings->live || w->change->setting != TL_SETTING_MODE))
@@ -284,7 +280,7 @@ static void check(struct rewriting *w, struct tl_send_settings *settings)
 
 /* ---- writing ---- */
 
-static bool path_make(struct rewriting *w, char out[TL_PATH_MAX], const char *folder,
+static bool path_make(struct tl_rewriting *w, char out[TL_PATH_MAX], const char *folder,
                       const char *name)
 {
     if (w->status == TL_OK && !tl_path_join(out, TL_PATH_MAX, folder, name))
@@ -292,7 +288,7 @@ static bool path_make(struct rewriting *w, char out[TL_PATH_MAX], const char *fo
     return w->status == TL_OK;
 }
 
-static void template_write(struct rewriting *w, const char *folder)
+static void template_write(struct tl_rewriting *w, const char *folder)
 {
     const char *text = asked(w, "text");
     char path[TL_PATH_MAX];
@@ -313,7 +309,7 @@ static void template_write(struct rewriting *w, const char *folder)
 }
 
 /* A link stays a link. */
-static void settings_write(struct rewriting *w)
+static void settings_write(struct tl_rewriting *w)
 {
     char *real = realpath(w->round->config, NULL);
 
@@ -325,32 +321,32 @@ static void settings_write(struct rewriting *w)
 
 /* Passwords come first, so that a new server never meets an old one, and go back after a failure.
  * After a crash, the change is made again before anything is sent. */
-static void files_write(struct rewriting *w, bool edited)
+static void files_write(struct tl_rewriting *w, bool edited)
 {
-    struct tl_file_bytes before[PASSWORDS] = {{NULL, 0}};
-    char path[PASSWORDS][TL_PATH_MAX];
+    struct tl_file_bytes before[TL_REWRITE_FILES] = {{NULL, 0}};
+    char path[TL_REWRITE_FILES][TL_PATH_MAX];
 
-    for (size_t i = 0; i < PASSWORDS; i++) {
-        if (w->password[i] == NULL || !path_make(w, path[i], w->folder, password_files[i]))
+    for (size_t i = 0; i < TL_REWRITE_FILES; i++) {
+        if (w->file[i].name == NULL || !path_make(w, path[i], w->folder, w->file[i].name))
             continue;
         if (tl_file_exists(path[i]))
-            w->status = tl_file_read(path[i], PASSWORD_BYTES, &before[i], w->why);
+            w->status = tl_file_read(path[i], TL_YAML_BYTES_MAX, &before[i], w->why);
         if (w->status == TL_OK)
             w->status =
-                tl_file_write(path[i], tl_bytes_str(w->password[i]), TL_FILE_SECRET, w->why);
+                tl_file_write(path[i], tl_bytes_str(w->file[i].text), w->file[i].privacy, w->why);
     }
     if (edited)
         settings_write(w);
-    for (size_t i = 0; i < PASSWORDS; i++) {
+    for (size_t i = 0; i < TL_REWRITE_FILES; i++) {
         if (w->status != TL_OK && before[i].text != NULL &&
-            tl_file_write(path[i], tl_bytes(before[i].text, before[i].len), TL_FILE_SECRET, NULL) !=
-                TL_OK)
-            tl_warning("cannot put the earlier password back into '%s'", path[i]);
+            tl_file_write(path[i], tl_bytes(before[i].text, before[i].len), w->file[i].privacy,
+                          NULL) != TL_OK)
+            tl_warning("cannot put the earlier text back into '%s'", path[i]);
         tl_file_bytes_free(&before[i]);
     }
 }
 
-static void rewrite(struct rewriting *w, const char *was)
+static void rewrite(struct tl_rewriting *w, const char *was)
 {
     struct tl_send_settings settings = {.live = false};
 
@@ -369,7 +365,7 @@ static void rewrite(struct rewriting *w, const char *was)
 enum tl_status tl_settings_rewrite(const struct tl_round *round,
                                    const struct tl_setting_change *change, struct tl_why *why)
 {
-    struct rewriting w = {.round = round, .change = change, .why = why};
+    struct tl_rewriting w = {.round = round, .change = change, .why = why};
     char *was = NULL;
     size_t len = 0;
 
@@ -386,6 +382,7 @@ enum tl_status tl_settings_rewrite(const struct tl_round *round,
     if (w.status == TL_OK)
         rewrite(&w, was);
     tl_fields_close(&w.old);
+    tl_mem_free(w.portal);
     tl_mem_free(w.text);
     tl_mem_free(was);
     return w.status;

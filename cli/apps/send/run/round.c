@@ -102,6 +102,18 @@ void tl_run_append_money(char out[TL_ROUTINE_TEXT], const struct tl_json *row, c
                       TL_MONEY_FULL));
 }
 
+void tl_run_command_drop(char *text)
+{
+    static const char start[] = ", or: tally ";
+
+    for (char *at; (at = strstr(text, start)) != NULL;) {
+        const char *end = at + strlen(start);
+
+        end += strspn(end, "abcdefghijklmnopqrstuvwxyz ");
+        memmove(at, end, strlen(end) + 1u);
+    }
+}
+
 const char *tl_run_plural(int64_t count)
 {
     return count == 1 ? "" : "s";

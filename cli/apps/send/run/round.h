@@ -17,6 +17,7 @@ struct tl_round {
     const char *config; /* the settings' path */
     const char *dir;    /* the member's */
     const char *tally;  /* the program */
+    const char *pages;  /* the address of the staff's pages, without a slash at its end */
     int lock_fd;
     bool once;
     int32_t today; /* when the round began, in the member's time zone */
@@ -65,6 +66,8 @@ void tl_run_append(char out[TL_ROUTINE_TEXT], const char *format, ...) TL_PRINTF
 void tl_run_append_word(char out[TL_ROUTINE_TEXT], const char *word);
 /* tl_run_append_money adds an amount whose currency is in the same row. */
 void tl_run_append_money(char out[TL_ROUTINE_TEXT], const struct tl_json *row, const char *key);
+/* tl_run_command_drop removes the operator's remedy ", or: tally WORDS" from a text for staff. */
+void tl_run_command_drop(char *text);
 const char *tl_run_plural(int64_t count);
 
 /* tl_round_keep stores a job's result with the time, and logs a change.  A failure also becomes an

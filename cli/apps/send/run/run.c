@@ -16,10 +16,12 @@
 #include "records/loading.h"
 #include "records/messages.h"
 #include "result/emit.h"
+#include "settings/alerts.h"
 #include "workspace/inside.h"
 #include "workspace/outgoing_guard.h"
 
 #include "tl/clock.h"
+#include "tl/staff.h"
 
 #include <grp.h>
 #include <pwd.h>
@@ -48,6 +50,8 @@ struct routine {
     char config[TL_PATH_MAX];
     char dir[TL_PATH_MAX];
     char tally[TL_PATH_MAX];
+    char pages[TL_STAFF_URL_TEXT];
+    char first_admin[TL_ALERT_ADDRESS];
     char bell[TL_PATH_MAX + sizeof TL_CHANGES_BELL]; /* empty: the records are elsewhere */
     struct tl_workspace *ws;                         /* of round.records */
 };
@@ -226,6 +230,7 @@ static void jobs_do(const struct tl_round *round)
         tl_job_alarm(round);
         if (closed && !tl_job_files_are_new(round) && !upload_holds(round)) {
             tl_job_debits(round);
+            tl_files_copy_keep(round);
             tl_job_metro2(round);
         }
     } else {
@@ -282,6 +287,20 @@ static enum tl_status reload(void *routine, struct tl_why *why)
     return load(routine, why);
 }
 
+/* Where emails to the staff go, and what they link to. */
+static void staff_find(struct routine *r)
+{
+    struct tl_run_plan *plan = r->loaded != NULL ? &r->loaded->plan : NULL;
+    struct tl_why ignored = {0};
+
+    if (tl_staff_url(r->ws, r->pages, &ignored) != TL_OK)
+        (void)snprintf(r->pages, sizeof r->pages, "http://" TL_STAFF_LISTEN);
+    if (plan == NULL || plan->staff_named || r->loaded->settings.email.from == NULL)
+        return;
+    plan->staff[0] = r->first_admin;
+    plan->staff_count = tl_alerts_default(r->ws, r->first_admin);
+}
+
 /* A broken edit may have meant to stop something, so only the summary goes on, by the last sound
  * settings. */
 static enum tl_status round_do(struct routine *r, struct tl_why *why)
@@ -294,6 +313,7 @@ static enum tl_status round_do(struct routine *r, struct tl_why *why)
     (void)bell_has_rung(r);
     loaded = tl_job_changes(&(struct tl_changes_host){round, r->ws, reload, r}, &broken);
     tl_round_begin(round);
+    staff_find(r);
     if (loaded == TL_OK) {
         tl_round_drop(round, TL_JOB_SETTINGS);
         jobs_do(round);
@@ -301,8 +321,10 @@ static enum tl_status round_do(struct routine *r, struct tl_why *why)
         tl_round_fail(round, TL_JOB_SETTINGS, NULL, "the routine waits for sound settings: %s",
                       broken.text);
     }
-    if (r->loaded != NULL)
+    if (r->loaded != NULL) {
+        tl_job_stops(round);
         tl_job_summary(round);
+    }
     r->room_s = tl_allowance_pause_s(round->records);
     tl_round_pulse(round, round->once ? ONCE_WITHIN_S : pause_s(r));
     status = tl_db_status(round->records->db, why);
@@ -328,6 +350,7 @@ static enum tl_status summary_print(struct routine *r, struct tl_why *why)
     if (status != TL_OK)
         return status;
     tl_round_begin(&r->round);
+    staff_find(r);
     tl_summary_write(&summary, &r->round);
     (void)fputs(summary.text, stdout);
     tl_mem_free(summary.text);
@@ -432,6 +455,7 @@ static enum tl_status work(struct tl_call *call, struct tl_why *why)
     r.round = (struct tl_round){.config = r.config,
                                 .dir = r.dir,
                                 .tally = r.tally,
+                                .pages = r.pages,
                                 .member = call->ws->key.member,
                                 .lock_fd = -1,
                                 .once = !summary && tl_opt_given(&call->args, "once")};

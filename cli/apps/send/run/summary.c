@@ -6,6 +6,8 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "dry_run/stops_ahead.h"
+#include "settings/alerts.h"
 
 #include "tl/entry.h"
 
@@ -20,20 +22,23 @@
 #define BACKUP_AGE_S  (2 * 86400)
 #define OPEN_DAYS_MAX 4
 
-enum section { SAFETY, FAILED, PERSON, CAME_IN, WENT_OUT, PASSED, SECTIONS };
+enum section { SAFETY, FAILED, PERSON, CAME_IN, WENT_OUT, PASSED, AHEAD, SECTIONS };
 
 struct writing {
     const struct tl_round *round;
-    struct tl_json *lines[SECTIONS]; /* arrays of {text, command} */
+    struct tl_json *lines[SECTIONS]; /* arrays of {text, page} */
     bool node_up;
 };
 
-static void add(struct writing *w, enum section section, const char *text, const char *command)
+static void add(struct writing *w, enum section section, const char *text, const char *page)
 {
     struct tl_json *line = tl_json_object();
+    char *plain = tl_mem_copy(text, strlen(text));
 
-    tl_json_set_str(line, "text", text);
-    tl_json_set_str(line, "command", command != NULL ? command : "");
+    tl_run_command_drop(plain);
+    tl_json_set_str(line, "text", plain);
+    tl_mem_free(plain);
+    tl_json_set_str(line, "page", page);
     tl_json_add(w->lines[section], line);
 }
 
@@ -62,7 +67,7 @@ static void events_add(struct writing *w, enum tl_routine_topic topic, enum sect
         if (section == PASSED && localtime_r(&at_s, &here) != NULL)
             (void)strftime(text, sizeof text, "%b %d, %H:%M: ", &here);
         tl_run_append(text, "%s", tl_json_get_str(row, "text"));
-        add(w, section, text, NULL);
+        add(w, section, text, tl_alerts_page_of(tl_json_get_str(row, "job")));
     }
     tl_json_free(rows);
 }
@@ -83,7 +88,7 @@ static void sent_add(struct writing *w)
         any = true;
     }
     if (any)
-        add(w, WENT_OUT, text, NULL);
+        add(w, WENT_OUT, text, "/sending");
 }
 
 /* `tally send status` says better what sending needs. */
@@ -97,7 +102,7 @@ static void problems_add(struct writing *w)
         if (tl_json_get_bool(row, "failed") ||
             strcmp(tl_json_get_str(row, "job"), TL_JOB_SEND) != 0)
             add(w, tl_json_get_bool(row, "failed") ? FAILED : PERSON, tl_json_get_str(row, "text"),
-                tl_json_get_str(row, "command"));
+                tl_alerts_page_of(tl_json_get_str(row, "job")));
     }
     tl_json_free(rows);
 }
@@ -118,7 +123,7 @@ static struct tl_json *ask(struct writing *w, struct tl_run_words words,
     } else {
         tl_result_cause(cause, sizeof cause, result);
         tl_run_append(text, "this summary is incomplete: %s", cause);
-        add(w, FAILED, text, result->typed);
+        add(w, FAILED, text, "/node");
     }
     tl_result_free(result);
     return rest;
@@ -131,17 +136,15 @@ static void count_row(void *count, const char *list, const struct tl_json *row)
     ++*(int64_t *)count;
 }
 
-static void count_add(struct writing *w, const char *command, const char *what)
+static void count_add(struct writing *w, const char *command, const char *what, const char *page)
 {
     char text[TL_ROUTINE_TEXT] = "";
-    char typed[TL_ROUTINE_TEXT] = "";
     int64_t count = 0;
 
     tl_json_free(ask(w, tl_run_words_of(command), (struct tl_rows_visitor){count_row, &count}));
     tl_run_append(text, "%s: %" PRId64, what, count);
-    tl_run_append(typed, "tally %s", command);
     if (count > 0)
-        add(w, PERSON, text, typed);
+        add(w, PERSON, text, page);
 }
 
 struct kinds {
@@ -194,13 +197,40 @@ static void work_add(struct writing *w)
         any = true;
     }
     if (any)
-        add(w, PERSON, text, "tally work");
+        add(w, PERSON, text, "/work");
+}
+
+static const char *page_of(const char *topic)
+{
+    static const char *const pages[][2] = {
+        {"safety", "/replies"},           {"protected", "/replies"}, {"replies", "/replies"},
+        {"overdue", "/replies"},          {"due_today", "/replies"}, {"guesses", "/guesses"},
+        {"not_live", "/settings/sending"}};
+
+    for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++)
+        if (strcmp(topic, pages[i][0]) == 0)
+            return pages[i][1];
+    return "/sending";
+}
+
+/* A stop that has begun is in the status. */
+static void stops_add(struct writing *w)
+{
+    struct tl_json *stops = tl_stops_ahead(w->round->records, w->round->today);
+
+    for (size_t i = 0; i < tl_json_count(stops); i++) {
+        const struct tl_json *stop = tl_json_at(stops, i);
+
+        if (!tl_json_get_bool(stop, "begun"))
+            add(w, tl_json_get_bool(stop, "near") ? PERSON : AHEAD, tl_json_get_str(stop, "text"),
+                tl_json_get_str(stop, "page"));
+    }
+    tl_json_free(stops);
 }
 
 static void see_sending(void *host, const char *list, const struct tl_json *row)
 {
     const bool person = tl_json_get_bool(row, "needs_person");
-    const char *command = tl_json_get_str(row, "command");
     const char *topic = tl_json_get_str(row, "topic");
 
     (void)list;
@@ -213,16 +243,16 @@ static void see_sending(void *host, const char *list, const struct tl_json *row)
         : strcmp(topic, "fault") == 0 ? FAILED
         : person                      ? PERSON
                                       : WENT_OUT,
-        tl_json_get_str(row, "text"), person && command[0] == '\0' ? "tally send status" : command);
+        tl_json_get_str(row, "text"),
+        strstr(tl_json_get_str(row, "text"), "payments may be missing") != NULL ? "/money"
+                                                                                : page_of(topic));
 }
 
 static void sending_add(struct writing *w)
 {
-    char text[TL_ROUTINE_TEXT] = "";
-
     if (!tl_job_send_is_set_up(w->round)) {
-        tl_run_append(text, "no messages: '%s' has no section 'sender' yet", w->round->config);
-        add(w, WENT_OUT, text, NULL);
+        add(w, WENT_OUT, "no messages: your business's name is not entered yet",
+            "/settings/sending");
         return;
     }
     tl_json_free(ask(w, tl_run_words_of("send status"), (struct tl_rows_visitor){see_sending, w}));
@@ -239,21 +269,21 @@ static void node_add(struct writing *w)
     w->node_up = status != NULL;
     if (tl_json_get_str(status, "waiting_for")[0] != '\0') {
         tl_run_append(text, "the ledger waits for %s", tl_json_get_str(status, "waiting_for"));
-        add(w, FAILED, text, "tally status");
+        add(w, FAILED, text, "/node");
     }
     if (w->node_up && w->round->plan->backup.key == NULL && tl_now_s() - backup_s > BACKUP_AGE_S) {
         text[0] = '\0';
-        tl_run_append(text,
-                      "there is no %sbackup: make a key, keep it on another machine, and set "
-                      "'backup' in '%s'",
-                      backup_s > 0 ? "recent " : "", w->round->config);
-        add(w, PERSON, text, "tally backup keygen backup.key");
+        tl_run_append(text, "there is no %sbackup: make a key, and one is made every night",
+                      backup_s > 0 ? "recent " : "");
+        add(w, PERSON, text, "/settings/backups");
     }
     if (!w->round->plan->close_days && tl_date_parse(tl_bytes_str(closed), &day) &&
         day < w->round->today - OPEN_DAYS_MAX) {
         text[0] = '\0';
-        tl_run_append(text, "days are closed only through %s, and 'close_days' is false", closed);
-        add(w, PERSON, text, "tally day close --catch-up");
+        tl_run_append(
+            text, "days are closed only through %s, because the routine is set not to close them",
+            closed);
+        add(w, PERSON, text, "/settings/alerts");
     }
     tl_json_free(status);
 }
@@ -262,7 +292,6 @@ static void debit_files_add(struct writing *w)
 {
     char folder[TL_PATH_MAX];
     char text[TL_ROUTINE_TEXT] = "";
-    char command[TL_ROUTINE_TEXT] = "ls";
     const struct dirent *item;
     int64_t count = 0;
     DIR *dir;
@@ -276,9 +305,8 @@ static void debit_files_add(struct writing *w)
     (void)closedir(dir);
     tl_run_append(text, "debit files to send to your bank today, and then to delete: %" PRId64,
                   count);
-    tl_run_append_word(command, folder);
     if (count > 0)
-        add(w, PERSON, text, command);
+        add(w, PERSON, text, "/money/debit-files");
 }
 
 static void customers_add(struct writing *w)
@@ -294,7 +322,7 @@ static void customers_add(struct writing *w)
         tl_inbox_path(path, "", "", &files.file[i]);
         tl_run_append(text, "%s: it waits for the next list", path);
         if (files.file[i].kind == TL_INBOX_CUSTOMERS)
-            add(w, CAME_IN, text, NULL);
+            add(w, CAME_IN, text, "/money");
     }
     tl_mem_free(files.file);
 }
@@ -321,7 +349,8 @@ static void wrapped(FILE *to, const char *text)
     (void)fputc('\n', to);
 }
 
-static void section_print(FILE *to, const char *title, const struct tl_json *lines)
+static void section_print(FILE *to, const char *pages, const char *title,
+                          const struct tl_json *lines)
 {
     const size_t count = tl_json_count(lines);
 
@@ -330,8 +359,7 @@ static void section_print(FILE *to, const char *title, const struct tl_json *lin
         const struct tl_json *line = tl_json_at(lines, i);
 
         wrapped(to, tl_json_get_str(line, "text"));
-        if (tl_json_get_str(line, "command")[0] != '\0')
-            (void)fprintf(to, "      %s\n", tl_json_get_str(line, "command"));
+        (void)fprintf(to, "  %s%s\n", pages, tl_json_get_str(line, "page"));
     }
     if (count > LINES_MAX)
         (void)fprintf(to, "- and %zu more\n", count - LINES_MAX);
@@ -339,8 +367,10 @@ static void section_print(FILE *to, const char *title, const struct tl_json *lin
 
 static void print(struct tl_summary *summary, const struct writing *w)
 {
-    static const char *const titles[] = {"READ NOW", "FAILED",   "NEEDS A PERSON",
-                                         "CAME IN",  "WENT OUT", "FAILED EARLIER, AND WORKS AGAIN"};
+    static const char *const titles[] = {"READ NOW",          "FAILED",
+                                         "NEEDS A PERSON",    "CAME IN",
+                                         "WENT OUT",          "FAILED EARLIER, AND WORKS AGAIN",
+                                         "BEFORE YOU GO AWAY"};
     const size_t failed = tl_json_count(w->lines[FAILED]);
     const size_t person = tl_json_count(w->lines[PERSON]);
     char verdict[80] = "nothing needs you";
@@ -361,8 +391,8 @@ static void print(struct tl_summary *summary, const struct writing *w)
                    w->round->member, date, verdict);
     (void)fprintf(to, "%s\n", summary->subject);
     for (size_t i = 0; i < SECTIONS; i++)
-        if (tl_json_count(w->lines[i]) > 0 || (i > FAILED && i != PASSED))
-            section_print(to, titles[i], w->lines[i]);
+        if (tl_json_count(w->lines[i]) > 0 || (i > FAILED && i < PASSED))
+            section_print(to, w->round->pages, titles[i], w->lines[i]);
     if (fclose(to) != 0)
         tl_mem_out();
 }
@@ -382,14 +412,18 @@ void tl_summary_write(struct tl_summary *summary, const struct tl_round *round)
     events_add(&w, TL_ROUTINE_FAILURE, PASSED);
     if (!fails_now(&w, TL_JOB_SETTINGS))
         sending_add(&w);
+    stops_add(&w);
     node_add(&w);
     if (w.node_up) {
-        count_add(&w, "bank inbox", "bank entries that wait in the inbox");
+        count_add(&w, "bank inbox", "bank entries that wait in the inbox", "/money/inbox");
+        count_add(&w, "overpaid", "debts that were paid twice or too much", "/overpayments");
         count_add(&w, "person waiting",
-                  "other owners' reports about a customer, to confirm or reject");
-        count_add(&w, "work approvals", "proposals, suits and offers that wait for approval");
-        count_add(&w, "review", "entries by other parties that wait for your review");
-        count_add(&w, "review --undone", "your entries that an owner undid in the last 14 days");
+                  "other owners' reports about a customer, to confirm or reject", "/work");
+        count_add(&w, "work approvals", "proposals, suits and offers that wait for approval",
+                  "/approvals");
+        count_add(&w, "review", "entries by other parties that wait for your review", "/reviews");
+        count_add(&w, "review --undone", "your entries that an owner undid in the last 14 days",
+                  "/reviews/undone");
         work_add(&w);
     }
     print(summary, &w);

@@ -60,15 +60,18 @@ static uint32_t read_list(struct tl_fields *fields, const struct tl_yaml_node *l
 
 static void read_days(struct tl_send_rules *rules, struct tl_fields *fields)
 {
-    static const char *const days[] = {"mon", "tue", "wed", "thu", "fri", "sat", "sun", NULL};
+    static const char *const days[] = {"mon", "tue", "wed",      "thu", "fri",
+                                       "sat", "sun", "holidays", NULL};
     const struct tl_yaml_node *list = tl_yaml_get(fields->doc.root, "days");
-    uint32_t day[7] = {0, 1, 2, 3, 4};
+    uint32_t day[8] = {0, 1, 2, 3, 4};
     uint32_t count = 5;
 
     if (list != NULL)
         count = read_list(fields, list, days, day, "[mon, tue, wed, thu, fri, sat, sun]");
     for (uint32_t i = 0; i < count; i++)
         rules->weekdays = (uint8_t)(rules->weekdays | 1u << day[i]);
+    if (count == 1 && day[0] == 7)
+        tl_fields_fail(fields, list, "'days' needs a day of the week beside holidays");
 }
 
 static void read_reminders(struct tl_send_rules *rules, struct tl_fields *fields, uint32_t ways)

@@ -96,6 +96,15 @@ static bool is_portal_url(const char *url)
     return false;
 }
 
+bool tl_send_portal_fits(const char *url)
+{
+    const struct tl_bytes bare = tl_trimmed(tl_bytes_str(url), "", "/");
+    char text[PORTAL_MAX + 1u];
+
+    (void)snprintf(text, sizeof text, "%.*s", (int)bare.len, url);
+    return strlen(url) <= PORTAL_MAX && strlen(url) <= bare.len + 1u && is_portal_url(text);
+}
+
 static void read_portal(struct tl_send_settings *settings)
 {
     struct tl_fields *fields = &settings->fields;

@@ -38,6 +38,8 @@ TL_MUST_USE enum tl_status tl_send_settings_open(struct tl_send_settings *settin
 TL_MUST_USE enum tl_status tl_send_settings_read(struct tl_send_settings *settings,
                                                  struct tl_why *why);
 void tl_send_settings_close(struct tl_send_settings *settings);
+/* Whether messages can link to a portal at that address. */
+bool tl_send_portal_fits(const char *url);
 /* The name and address that messages state, also from the letterhead, which lends them. */
 struct tl_sender tl_sender_complete(const struct tl_sender *sender,
                                     const struct tl_json *letterhead);

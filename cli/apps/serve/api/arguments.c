@@ -108,7 +108,8 @@ bool tl_api_arguments(struct tl_api_request *r)
         tl_json_each(r->body, take_from_body, &g);
     if (!g.sound)
         return false;
-    r->in = (struct tl_arguments){.operation = r->route->operation, .args = r->args};
+    r->in = (struct tl_arguments){
+        .operation = r->route->operation, .args = r->args, .by_program = true};
     status = tl_operation_check(&r->in, &why);
     if (status == TL_OK)
         status =

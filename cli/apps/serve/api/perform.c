@@ -60,12 +60,16 @@ static void give_result(struct tl_api_request *r)
     const bool paged = (r->route->flags & TL_ROUTE_PAGED) != 0;
     struct tl_sink *sink = paged ? tl_listing_sink(r) : tl_sink_tree();
     struct tl_why why = {0};
-    const enum tl_status status = run(r, sink, NULL, &why);
+    enum tl_status status;
 
+    r->in.candidates = tl_json_array();
+    status = run(r, sink, NULL, &why);
     if (paged)
         tl_listing_first(sink, status, &why);
     else
         tl_api_conclude(r, status, &why, tl_sink_tree_value(sink));
+    tl_json_free(r->in.candidates);
+    r->in.candidates = NULL;
     tl_sink_free(sink);
 }
 

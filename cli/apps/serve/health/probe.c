@@ -107,3 +107,13 @@ char *tl_probe_ask(struct tl_probe *probe)
     tl_monitor_leave(&probe->monitor);
     return text;
 }
+
+char *tl_probe_last(struct tl_probe *probe)
+{
+    char *text;
+
+    tl_monitor_enter(&probe->monitor);
+    text = probe->text != NULL ? tl_mem_copy(probe->text, probe->len) : NULL;
+    tl_monitor_leave(&probe->monitor);
+    return text;
+}

@@ -20,5 +20,7 @@ void tl_probe_free(struct tl_probe *probe);
 /* tl_probe_ask gives the caller what the look wrote (tl_mem_free).  NULL: it has taken longer than
  * TL_PROBE_WAIT_MS; further callers then get NULL at once, until it ends. */
 char *tl_probe_ask(struct tl_probe *probe);
+/* The same of the last look that has ended, however old, without waiting.  NULL: none has. */
+char *tl_probe_last(struct tl_probe *probe);
 
 #endif

@@ -13,7 +13,7 @@ static const struct tl_page_route *const areas[] = {
     tl_today_routes,
 
     /* cases */
-    tl_case_routes, tl_form_routes,
+    tl_case_routes, tl_form_routes, tl_customer_list_routes,
 
     /* money */
     tl_money_routes,
@@ -37,6 +37,7 @@ static bool note_signers(struct tl_workspace *ws)
     return tl_portfolio_keep_up(ws, &more, &(struct tl_why){0}) == TL_OK && more;
 }
 
-static const struct tl_chore chores[] = {{note_signers}, {tl_index_people}, {NULL}};
+static const struct tl_chore chores[] = {
+    {note_signers}, {tl_index_people}, {tl_make_customer_records}, {NULL}};
 
 const struct tl_web_pages tl_staff_pages = {&tl_staff_gate, areas, chores};

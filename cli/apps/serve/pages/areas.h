@@ -21,10 +21,17 @@ extern const struct tl_page_route tl_today_routes[];
 
 extern const struct tl_page_route tl_case_routes[];
 extern const struct tl_page_route tl_form_routes[];
+extern const struct tl_page_route tl_customer_list_routes[];
+/* The roll of tl/customer_roll.h, as tl_page_figures_shared lends it. */
+const struct tl_json *tl_page_roll(struct tl_page *page);
 /* An account number for people: a list's "credit-CM-7-9f3c01ab" is "Credit CM-7".  The caller's. */
 struct tl_json *tl_page_account(const char *number);
+/* The "stage" of a row, or "written_off" (tl_case_list_add_written_off).  NULL: it has none. */
+const char *tl_page_stage(const struct tl_json *row);
 /* A chore that fills the search index. */
 bool tl_index_people(struct tl_workspace *ws);
+/* One that makes the records of customers from their debts, and keeps reopened debts in step. */
+bool tl_make_customer_records(struct tl_workspace *ws);
 
 extern const struct tl_page_route tl_money_routes[];
 

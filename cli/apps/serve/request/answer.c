@@ -221,7 +221,10 @@ void tl_api_conclude(struct tl_api_request *r, enum tl_status status, const stru
 
     r->settled = status == TL_OK || verdict;
     if (status != TL_OK && !(status == TL_ERR_PARTIAL && verdict)) {
-        tl_api_send_problem(r, tl_problem_of(status, why, verdict ? result : NULL));
+        body = tl_problem_of(status, why, verdict ? result : NULL);
+        if (tl_json_count(r->in.candidates) > 0)
+            tl_json_set(body, "candidates", tl_json_keep(r->in.candidates));
+        tl_api_send_problem(r, body);
         return;
     }
     body = tl_json_is_object(result) ? tl_json_keep(result) : tl_json_object();

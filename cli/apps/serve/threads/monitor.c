@@ -4,8 +4,11 @@
 #include "base/mem.h"
 
 #include "tl/check.h"
+#include "tl/clock.h"
 
 #include <time.h>
+
+#define EARLY_PAUSE_MS 10u
 
 void tl_monitor_init(struct tl_monitor *monitor)
 {
@@ -41,7 +44,15 @@ bool tl_monitor_wait(struct tl_monitor *monitor, uint64_t until_ms)
 
     if (until_ms == TL_MONITOR_FOREVER)
         return pthread_cond_wait(&monitor->changed, &monitor->lock) == 0;
-    return pthread_cond_timedwait(&monitor->changed, &monitor->lock, &until) == 0;
+    if (pthread_cond_timedwait(&monitor->changed, &monitor->lock, &until) == 0)
+        return true;
+    if (tl_clock_mono_ms() >= until_ms)
+        return false;
+    /* Under a preloaded clock, the wait can count by another one than ours, and end at once. */
+    tl_monitor_leave(monitor);
+    tl_clock_sleep_ms(EARLY_PAUSE_MS);
+    tl_monitor_enter(monitor);
+    return true;
 }
 
 void tl_monitor_wake(struct tl_monitor *monitor)

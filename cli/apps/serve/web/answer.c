@@ -1,4 +1,5 @@
 /* The ways to answer a request for a page. */
+#include "markup.h"
 #include "visit.h"
 #include "words.h"
 
@@ -120,7 +121,7 @@ static const char *outage_words(const struct tl_page *page)
     return strcmp(page->ask->method, "POST") == 0
                ? "the ledger does not answer, so this may not be recorded yet.  Wait a moment and "
                  "reload this page; that never records it twice"
-               : "the ledger does not answer now.  Open Node in the menu to see why";
+               : "the ledger does not answer now.  The node's page in the menu says why";
 }
 
 void tl_page_error_of(struct tl_page *page, enum tl_status status, const struct tl_why *why)
@@ -170,8 +171,9 @@ static enum tl_status render(struct tl_page *page, const char *name, const char 
     enum tl_status status;
 
     tl_json_set(page->data, "page", tl_visit_layout(page, title));
-    status = tl_template_render(tl_page_template(visit->web->templates, name, visit->language),
-                                page->data, &html, why);
+    status =
+        tl_page_render(tl_page_template(visit->web->templates, name, visit->language), page->data,
+                       tl_json_get_bool(tl_json_get(page->data, "page"), "alone"), &html, why);
     if (status != TL_OK)
         return status;
     (void)snprintf(policy, sizeof policy, PAGE_POLICY "%s", visit->form_origin);

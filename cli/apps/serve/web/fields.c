@@ -58,7 +58,7 @@ static struct tl_json *choices_of(const struct tl_form *form, const struct tl_fo
     if (field->choices == NULL && field->look != TL_INPUT_OFFERED && field->parameter != NULL &&
         field->parameter->kind == TL_PARAM_WORD)
         add_words(choices, field->parameter, chosen);
-    for (size_t i = 0; field->look == TL_INPUT_OFFERED && i < tl_json_count(offered); i++) {
+    for (size_t i = 0; field->choices == NULL && i < tl_json_count(offered); i++) {
         const char *value = tl_json_chars(tl_json_get(tl_json_at(offered, i), "value"));
 
         add_choice(choices, value, tl_json_chars(tl_json_get(tl_json_at(offered, i), "label")),
@@ -67,11 +67,26 @@ static struct tl_json *choices_of(const struct tl_form *form, const struct tl_fo
     return choices;
 }
 
+static struct tl_json *candidates_of(const struct tl_page *page, const char *chosen)
+{
+    const struct tl_json *candidates = tl_json_get(page->data, TL_FORM_CANDIDATES);
+    struct tl_json *choices = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(candidates); i++)
+        add_choice(choices, tl_json_get_str(tl_json_at(candidates, i), "same_as"),
+                   tl_json_get_str(tl_json_at(candidates, i), "description"), chosen);
+    if (tl_json_count(candidates) == 0)
+        add_choice(choices, chosen, chosen, chosen);
+    return choices;
+}
+
 static bool is_shown(struct tl_page *page, const struct tl_form *form,
                      const struct tl_form_field *field)
 {
     char word[48];
 
+    if (field->consumer_law && !tl_page_shows_consumer_law(page))
+        return false;
     if (field->look == TL_INPUT_OFFERED)
         return tl_json_count(tl_json_get(form->offered, field->name)) > 0;
     (void)snprintf(word, sizeof word, " %s ", form->invalid != NULL ? form->invalid : "?");
@@ -102,7 +117,9 @@ static struct tl_json *field_tree(struct tl_page *page, const struct tl_form *fo
                              field->look == TL_INPUT_SELECT));
     tl_json_set(tree, "required", tl_json_bool(field->required));
     tl_json_set(tree, "invalid", tl_json_bool(invalid));
-    tl_json_set(tree, "choices", choices_of(form, field, value));
+    tl_json_set(tree, "choices",
+                strcmp(field->name, "same_as") == 0 ? candidates_of(page, value)
+                                                    : choices_of(form, field, value));
     return tree;
 }
 

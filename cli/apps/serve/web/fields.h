@@ -39,9 +39,19 @@ struct tl_form_field {
     enum tl_input_look look;
     bool required;                    /* even if the parameter is not */
     bool rare;                        /* it stands under "More options" */
+    bool consumer_law;                /* see tl_page_shows_consumer_law */
     const struct tl_param *parameter; /* tl_form_fields sets it */
 };
 #define TL_CHOICES(...) .choices = ((const char *const[]){__VA_ARGS__, NULL})
+
+/* Where tl_form_run leaves the payments that a refusal offers, in the page's data. */
+#define TL_FORM_CANDIDATES "same_as_candidates"
+/* The answers to that refusal.  The first has those payments as its choices. */
+#define TL_FORM_SAME_AS                                                                            \
+    {"same_as", "It is this recorded payment", .look = TL_INPUT_RADIO, .asked_by = " same_as "},   \
+    {                                                                                              \
+        "again", "It is another payment", .asked_by = " same_as again "                            \
+    }
 
 #define TL_FORM_FIELDS_MAX 32u
 struct tl_form_fields {

@@ -84,8 +84,11 @@ static char *file_name_of(const char *path)
 
 static bool begin_field(struct gathering *g, const struct tl_http_piece *piece)
 {
+    const size_t most = (g->visit->route->flags & TL_PAGE_MANY_FILES) != 0 ? TL_PAGE_MANY_FILES_MAX
+                                                                           : TL_PAGE_FILES_MAX;
+
     if (!end_text(g) || ++g->fields > FIELDS_MAX || !is_field_name(piece->name) ||
-        (piece->file != NULL && g->visit->files == TL_PAGE_FILES_MAX))
+        (piece->file != NULL && g->visit->files == most))
         return false;
     g->to = piece->file != NULL ? &g->visit->file[g->visit->files++] : &g->text;
     g->to->field = tl_mem_copy(piece->name, strlen(piece->name));
@@ -231,10 +234,15 @@ int64_t tl_page_number(struct tl_page *page, const char *name, int64_t otherwise
 
 bool tl_page_upload(struct tl_page *page, const char *field, struct tl_upload *out)
 {
+    return tl_page_upload_at(page, field, 0, out);
+}
+
+bool tl_page_upload_at(struct tl_page *page, const char *field, size_t index, struct tl_upload *out)
+{
     for (size_t i = 0; i < page->visit->files; i++) {
         const struct tl_visit_file *file = &page->visit->file[i];
 
-        if (strcmp(file->field, field) == 0 && file->name[0] != '\0') {
+        if (strcmp(file->field, field) == 0 && file->name[0] != '\0' && index-- == 0) {
             *out = (struct tl_upload){file->name, tl_bytes(file->bytes, file->len)};
             return true;
         }

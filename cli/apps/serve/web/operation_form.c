@@ -141,16 +141,23 @@ enum tl_status tl_form_run(struct tl_page *page, const struct tl_form_field *fie
         .args = args,
         .ref = tl_page_ref(page),
         .typed = true,
+        .candidates = tl_json_array(),
         .doubts = tl_page_value(page, "sure") != NULL ? TL_DOUBTS_CONFIRMED : TL_DOUBTS_ASK};
     enum tl_status status = tl_form_check(page, fields, why);
 
-    for (const struct tl_form_field *f = fields; status == TL_OK && f->name != NULL; f++)
-        if (f->parameter != NULL && tl_page_value(page, f->name) != NULL)
+    for (const struct tl_form_field *f = fields; status == TL_OK && f->name != NULL; f++) {
+        struct tl_upload file;
+
+        if (f->parameter != NULL && f->parameter->is_file && tl_page_upload(page, f->name, &file))
+            tl_json_set(args, f->parameter->name, tl_param_from_file(file.bytes));
+        else if (f->parameter != NULL && tl_page_value(page, f->name) != NULL)
             status = read_field(f->parameter, tl_page_value(page, f->name), args, why);
+    }
     if (status == TL_OK)
         status = check(fields, &in, why);
     if (status == TL_OK)
         status = tl_operation_run(page->ws, &in, sink, NULL, why);
+    tl_json_set(page->data, TL_FORM_CANDIDATES, in.candidates);
     if (status == TL_ERR_PARTIAL && why->text[0] == '\0')
         return TL_OK;
     if (status == TL_ERR_REFUSED && why->text[0] == '\0')

@@ -14,6 +14,8 @@
 
 #define TL_PAGE_ROWS 50u /* of a list */
 
+#define TL_PAGE_MANY_FILES_MAX 200u
+
 struct tl_page;
 struct tl_uploads;
 enum {
@@ -22,7 +24,8 @@ enum {
     TL_PAGE_NO_BOOK = 4, /* it works while the reporting database is being built */
     /* For an open page that another server posts to, and whose path or body has its own proof. */
     TL_PAGE_ANY_ORIGIN = 8,
-    TL_PAGE_RAW = 16 /* the body is not a form: read page->ask->body */
+    TL_PAGE_RAW = 16,       /* the body is not a form: read page->ask->body */
+    TL_PAGE_MANY_FILES = 32 /* with TL_PAGE_UPLOAD: it takes more than four */
 };
 struct tl_page_route {
     const char *method; /* GET or POST; NULL ends a list */
@@ -64,6 +67,9 @@ struct tl_upload {
 };
 /* False: no file was chosen. */
 bool tl_page_upload(struct tl_page *page, const char *field, struct tl_upload *out);
+/* The same for a field with several files, counted from 0. */
+bool tl_page_upload_at(struct tl_page *page, const char *field, size_t index,
+                       struct tl_upload *out);
 
 /* A reference for the ledger, the same for each repeat of this POST and for no other.  The server
  * also answers a repeat that follows soon as it answered the first, without the handler. */
@@ -73,6 +79,12 @@ const char *tl_page_ref(const struct tl_page *page);
  * with NULL of no particular case.  The answer leaves only after the log is on disk, and only to a
  * person who has TL_CAN_PERSONAL. */
 void tl_page_saw(struct tl_page *page, const char *case_id);
+
+/* The member is a business alone on its ledger, which reads other words (markup.h), and nothing of
+ * members or agencies.  Templates have it as page.alone. */
+bool tl_page_is_alone(struct tl_page *page);
+/* False for such a business if none of its debts is a consumer's. */
+bool tl_page_shows_consumer_law(struct tl_page *page);
 
 /* ---- answers ---- */
 

@@ -7,6 +7,7 @@
 
 #include "tl/health.h"
 #include "tl/member_names.h"
+#include "tl/today.h"
 
 #include <string.h>
 
@@ -18,15 +19,16 @@ static const struct {
     const char *icon;
     unsigned needs_any;
     const char *paths; /* their first segments, between blanks */
-} menu[] = {
-    {"Today", "/", "inbox", TL_CAN_VIEW, "  next work lists replies approvals sending setup "},
-    {"Cases", "/cases", "folder", TL_CAN_VIEW, " cases customers search forms "},
-    {"Money", "/money", "bank", TL_CAN_BOOKKEEP, " money "},
-    {"Portfolio", "/portfolio", "chart", TL_CAN_VIEW, " portfolio "},
-    {"Compliance", "/compliance", "shield", TL_CAN_VIEW, " compliance "},
-    {"Settings", "/settings", "sliders", TL_CAN_MANAGE | TL_CAN_ADMIN, " settings "},
-    {"Node", "/node", "server", TL_CAN_VIEW, " node "},
-    {"Help", NULL, "help", TL_CAN_VIEW, " help "}};
+} menu[] = {{"Today", "/", "inbox", TL_CAN_VIEW,
+             "  next work lists replies approvals outbox sending setup "},
+            {"Customers", "/customers", "person", TL_CAN_VIEW, " customers "},
+            {"Cases", "/cases", "folder", TL_CAN_VIEW, " cases search forms "},
+            {"Money", "/money", "bank", TL_CAN_BOOKKEEP, " money "},
+            {"Portfolio", "/portfolio", "chart", TL_CAN_VIEW, " portfolio "},
+            {"Compliance", "/compliance", "shield", TL_CAN_VIEW, " compliance "},
+            {"Settings", "/settings", "sliders", TL_CAN_MANAGE | TL_CAN_ADMIN, " settings "},
+            {"Node", "/node", "server", TL_CAN_VIEW, " node "},
+            {"Help", NULL, "help", TL_CAN_VIEW, " help "}};
 
 static const char *help_for(const struct tl_page *page)
 {
@@ -70,10 +72,20 @@ static struct tl_json *abilities_of(unsigned can)
 
 /* ---- the node's state ---- */
 
-void tl_web_look_at_health(struct tl_workspace *ws, FILE *to)
+/* A look has far less patience than an entry, so only a refused connection shows a node to be down.
+ * A jump of the clock also ends a request early, which is why it asks twice. */
+static struct tl_health health_of(struct tl_workspace *ws)
 {
     const struct tl_health health = tl_health_check(ws);
-    const char *trouble = !health.passed[TL_HEALTH_NODE]      ? "The node is down"
+
+    return health.passed[TL_HEALTH_NODE] ? health : tl_health_check(ws);
+}
+
+void tl_web_look_at_health(struct tl_workspace *ws, FILE *to)
+{
+    const struct tl_health health = health_of(ws);
+    const char *trouble = health.late                         ? NULL
+                          : !health.passed[TL_HEALTH_NODE]    ? "The node is down"
                           : !health.passed[TL_HEALTH_QUORUM]  ? "Waiting for members"
                           : !health.passed[TL_HEALTH_VOTING]  ? "Stopped by an alarm"
                           : !health.passed[TL_HEALTH_CURRENT] ? "Catching up"
@@ -82,8 +94,10 @@ void tl_web_look_at_health(struct tl_workspace *ws, FILE *to)
 
     if (trouble != NULL)
         tl_json_set_str(node, "trouble", trouble);
+    tl_json_set(node, "slow", tl_json_bool(health.late));
     if (health.passed[TL_HEALTH_NODE])
         tl_member_describe_own(ws, node);
+    tl_json_set(node, "alone", tl_json_bool(tl_member_is_alone(ws)));
     if (health.members > 1u)
         tl_json_set(node, "members",
                     tl_say("%u of %u members are up", health.members_up, health.members));
@@ -91,17 +105,52 @@ void tl_web_look_at_health(struct tl_workspace *ws, FILE *to)
     tl_json_free(node);
 }
 
-static struct tl_json *node_state(struct tl_web *web)
+/* A look that is overdue may be waiting for the processor or a database, and not for the node. */
+static const struct tl_json *node_state(struct tl_visit *visit)
 {
-    char *text = tl_probe_ask(web->health);
     char cause[120];
-    struct tl_json *node =
-        text != NULL ? tl_json_parse(tl_bytes_str(text), cause, sizeof cause) : tl_json_object();
+    struct tl_json *node;
+    char *text;
+    bool overdue;
 
-    if (text == NULL)
-        tl_json_set_str(node, "trouble", "The node is down");
+    if (visit->node != NULL)
+        return visit->node;
+    text = tl_probe_ask(visit->web->health);
+    overdue = text == NULL;
+    if (overdue)
+        text = tl_probe_last(visit->web->health);
+    node = tl_json_parse(tl_bytes_str(text != NULL ? text : "{}"), cause, sizeof cause);
+    if (overdue)
+        tl_json_set(node, "slow", tl_json_bool(true));
     tl_mem_free(text);
-    return node;
+    visit->node = tl_visit_lend(visit, node);
+    return visit->node;
+}
+
+bool tl_page_is_alone(struct tl_page *page)
+{
+    return page->visit->web->health != NULL && tl_json_get_bool(node_state(page->visit), "alone");
+}
+
+static enum tl_status find_consumers(struct tl_workspace *ws, const struct tl_json *args,
+                                     struct tl_json **out, struct tl_why *why)
+{
+    bool any = false;
+    const enum tl_status status = tl_today_has_consumers(ws, &any, why);
+
+    (void)args;
+    *out = tl_json_bool(any);
+    return status;
+}
+
+bool tl_page_shows_consumer_law(struct tl_page *page)
+{
+    static const struct tl_figures_kind kind = {.name = "consumers", .count = find_consumers};
+    bool any = true;
+
+    if (tl_page_is_alone(page))
+        (void)tl_json_truth(tl_page_figures(page, &kind, NULL), &any);
+    return any;
 }
 
 /* ---- all of it ---- */
@@ -114,13 +163,15 @@ static struct tl_json *person_of(const struct tl_page *page)
     tl_json_set(me, "role", tl_say_label(tl_staff_role_words.at[page->me.role]));
     tl_json_set_str(me, "member", page->visit->web->member);
     tl_json_set(me, "menu", menu_of(page));
-    tl_json_set(me, "node", node_state(page->visit->web));
+    tl_json_set(me, "node", tl_json_keep(node_state(page->visit)));
     return me;
 }
 
 void tl_staff_layout(struct tl_page *page, struct tl_json *layout)
 {
     tl_json_set(layout, "can", abilities_of(page->can));
-    if (page->visit->signed_in)
-        tl_json_set(layout, "me", person_of(page));
+    if (!page->visit->signed_in)
+        return;
+    tl_json_set(layout, "me", person_of(page));
+    tl_json_set(layout, "alone", tl_json_bool(tl_page_is_alone(page)));
 }

@@ -70,14 +70,15 @@ struct tl_visit {
     const struct tl_page_route *route;
     char session[TL_SESSION_TEXT];
     bool signed_in;
-    unsigned language; /* of the templates, from 0 */
-    void *guest;       /* the gate's */
+    unsigned language;          /* of the templates, from 0 */
+    const struct tl_json *node; /* its state, once it was asked for; in `lent` */
+    void *guest;                /* the gate's */
 
     /* For each name, an array of its texts. */
     struct tl_json *path;
     struct tl_json *form;
     struct tl_json *lent; /* an array of what the handler has borrowed */
-    struct tl_visit_file file[TL_PAGE_FILES_MAX];
+    struct tl_visit_file file[TL_PAGE_MANY_FILES_MAX];
     size_t files;
     struct tl_hash form_hash;
     char ref[24];

@@ -198,6 +198,51 @@ static enum tl_status read_handoff(const struct compile *c, struct schedule *s)
     return status == TL_OK ? read_commission(c, map, s) : status;
 }
 
+static enum tl_status read_fee_size(const struct compile *c, const struct tl_yaml_node *map,
+                                    struct schedule *s)
+{
+    const struct tl_yaml_node *amount = tl_yaml_get(map, "amount");
+    const struct tl_yaml_node *monthly = tl_yaml_get(map, "monthly");
+    const struct tl_yaml_node *node = amount != NULL ? amount : monthly;
+    const char *at =
+        node != NULL && node->kind == TL_YAML_SCALAR ? (const char *)node->text.ptr : "";
+    int64_t size = 0;
+
+    at += amount != NULL && *at == '$';
+    if ((amount != NULL && monthly != NULL) || !tl_compile_hundredths(&at, &size) || size == 0 ||
+        strcmp(at + strspn(at, " "), amount != NULL ? "" : "%") != 0 ||
+        size > (amount != NULL ? TL_AMOUNT_MAX : SCHEDULE_FEE_BP_MAX))
+        return tl_yaml_fail(c->doc, map, TL_ERR_ENCODING, c->why,
+                            "\"late_fee\" takes either an amount, like \"amount: 25.00\", or up to "
+                            "5%% a month, like \"monthly: 1.5%%\"");
+    s->fee_minor = amount != NULL ? size : 0;
+    s->fee_bp = amount != NULL ? 0 : (uint32_t)size;
+    return TL_OK;
+}
+
+static enum tl_status read_fee(const struct compile *c, struct schedule *s)
+{
+    static const char *const keys[] = {"amount", "monthly", "grace", NULL};
+    const struct tl_yaml_node *map = tl_yaml_get(c->doc->root, "late_fee");
+    const struct tl_yaml_node *node;
+    enum tl_status status;
+    int64_t grace = 0;
+
+    if (map == NULL || says(map, "none"))
+        return TL_OK;
+    if (map->kind != TL_YAML_MAP || s->consumer)
+        return tl_yaml_fail(c->doc, map, TL_ERR_ENCODING, c->why,
+                            "\"late_fee\" is none or, for commercial debts, like {monthly: 1.5%%, "
+                            "grace: 10}");
+    status = tl_yaml_only(c->doc, map, keys, c->why);
+    if (status == TL_OK)
+        status = need(c, map, "grace", "10", &node);
+    if (status == TL_OK)
+        status = tl_yaml_int(c->doc, node, 0, SCHEDULE_GRACE_MAX, &grace, c->why);
+    s->fee_day = (int32_t)grace + 1;
+    return status == TL_OK ? read_fee_size(c, map, s) : status;
+}
+
 static enum tl_status read_steps(const struct compile *c, struct schedule *s)
 {
     const struct {
@@ -205,9 +250,9 @@ static enum tl_status read_steps(const struct compile *c, struct schedule *s)
         int32_t *to;
     } steps[] = {{{"remind_before_due", "7", PERIOD_DAYS_MAX, true}, &s->before_due_days},
                  {{"call", "25", DAYS_MAX, true}, &s->call},
-                 {{"demand", "35", DAYS_MAX, false}, &s->demand},
-                 {{"demand_deadline", "14", PERIOD_DAYS_MAX, false}, &s->deadline_days},
-                 {{"follow_up_every", "14", PERIOD_DAYS_MAX, false}, &s->follow_up_days},
+                 {{"demand", "35", DAYS_MAX, true}, &s->demand},
+                 {{"demand_deadline", "14", PERIOD_DAYS_MAX, true}, &s->deadline_days},
+                 {{"follow_up_every", "14", PERIOD_DAYS_MAX, true}, &s->follow_up_days},
                  {{"charge_off", "180", DAYS_MAX, true}, &s->charge_off}};
     enum tl_status status = read_reminders(c, s);
 
@@ -227,11 +272,36 @@ static enum tl_status after(const struct compile *c, const char *key, int32_t da
                         key, (int)day, other, (int)other_day, (int)other_day + 1);
 }
 
+/* Some keys need a demand, and a demand needs others. */
+static enum tl_status check_demand(const struct compile *c, const struct schedule *s)
+{
+    const char *key;
+
+    if (s->demand != SCHEDULE_NONE)
+        key = s->deadline_days == SCHEDULE_NONE    ? "demand_deadline"
+              : s->follow_up_days == SCHEDULE_NONE ? "follow_up_every"
+                                                   : NULL;
+    else
+        key = s->deadline_days != SCHEDULE_NONE                ? "demand_deadline"
+              : s->handoff != SCHEDULE_NONE                    ? "handoff"
+              : s->charge_off != SCHEDULE_NONE && !s->consumer ? "charge_off"
+                                                               : NULL;
+    if (key == NULL)
+        return TL_OK;
+    return tl_yaml_fail(c->doc, tl_yaml_get(c->doc->root, key), TL_ERR_RANGE, c->why,
+                        s->demand != SCHEDULE_NONE
+                            ? "a demand needs \"%s\"; give it a number of days, such as 14"
+                            : "\"%s\" comes only after a demand; make it none",
+                        key);
+}
+
 static enum tl_status check_order(const struct compile *c, const struct schedule *s)
 {
     int32_t deadline = s->demand + s->deadline_days;
-    enum tl_status status = after(c, "demand", s->demand, "the call", s->call);
+    enum tl_status status = check_demand(c, s);
 
+    if (status == TL_OK)
+        status = after(c, "demand", s->demand, "the call", s->call);
     if (status == TL_OK && s->reminders != 0)
         status = after(c, "demand", s->demand, "the last reminder", s->reminder[s->reminders - 1u]);
     if (status == TL_OK)
@@ -250,20 +320,10 @@ static enum tl_status check_order(const struct compile *c, const struct schedule
 
 enum tl_status tl_schedule_read(const struct compile *c, struct schedule *s)
 {
-    static const char *const keys[] = {"schedule",
-                                       "version",
-                                       "title",
-                                       "debts",
-                                       "remind_before_due",
-                                       "reminders",
-                                       "call",
-                                       "demand",
-                                       "demand_deadline",
-                                       "follow_up_every",
-                                       "minimum_balance",
-                                       "handoff",
-                                       "charge_off",
-                                       NULL};
+    static const char *const keys[] = {
+        "schedule",        "version", "title",      "debts",           "remind_before_due",
+        "reminders",       "call",    "demand",     "demand_deadline", "follow_up_every",
+        "minimum_balance", "handoff", "charge_off", "late_fee",        NULL};
     enum tl_status status = tl_yaml_only(c->doc, c->doc->root, keys, c->why);
 
     memset(s, 0, sizeof *s);
@@ -275,5 +335,7 @@ enum tl_status tl_schedule_read(const struct compile *c, struct schedule *s)
         status = read_amount(c, c->doc->root, &s->minimum_minor);
     if (status == TL_OK)
         status = read_handoff(c, s);
+    if (status == TL_OK)
+        status = read_fee(c, s);
     return status == TL_OK ? check_order(c, s) : status;
 }

@@ -7,6 +7,10 @@
 
 #define SCHEDULE_REMINDERS_MAX 8u
 #define SCHEDULE_NONE          0 /* as a day: the schedule has no such step */
+#define SCHEDULE_FEES_MAX      12u
+#define SCHEDULE_FEE_DAYS      30
+#define SCHEDULE_FEE_BP_MAX    500 /* more is surely a yearly rate */
+#define SCHEDULE_GRACE_MAX     365
 
 /* Days count from the due date, except where a name says otherwise. */
 struct schedule {
@@ -20,7 +24,7 @@ struct schedule {
     int32_t call;
     int32_t demand;
     int32_t deadline_days;
-    int32_t follow_up_days;
+    int32_t follow_up_days; /* between calls after the demand; without one, between reminders */
     int64_t minimum_minor;
     int32_t handoff;
     int64_t handoff_minor;
@@ -28,6 +32,9 @@ struct schedule {
     uint8_t agencies;
     uint32_t commission_bp;
     int32_t charge_off;
+    int32_t fee_day;   /* of the first late fee: the day after the grace */
+    int64_t fee_minor; /* charged once; or */
+    uint32_t fee_bp;   /* of the unpaid principal, every 30 days */
 };
 
 /* The text of us-commercial.yaml and us-consumer.yaml, zero terminated. */

@@ -137,21 +137,11 @@ static void set_handoff(struct tl_policy *policy, const struct schedule *s)
                                                              .rate_bp = {s->commission_bp}};
 }
 
-void tl_schedule_apply(struct tl_policy *policy, const struct schedule *s)
+static void set_demand(struct tl_policy *policy, const struct schedule *s)
 {
     const int32_t past_deadline = s->demand + s->deadline_days + 1;
 
-    memcpy(policy->name, s->name, sizeof policy->name);
-    memcpy(policy->title, s->title, sizeof policy->title);
-    policy->version = s->version;
     policy->demand_days = (uint16_t)s->deadline_days;
-    set_minimum(policy, s->minimum_minor);
-    set_step(policy, "predue", -s->before_due_days, "reminder before the due date");
-    if (s->consumer)
-        set_step(policy, "predue-stage", -s->before_due_days, "reminder before the due date");
-    set_reminders(policy, s);
-    set_step(policy, "contact", s->call, "call after the due date");
-    set_step(policy, "call", s->call, "call after the due date");
     set_step(policy, "demand", s->demand, "demand after the due date");
     set_step(policy, "demand-letter", s->demand, "demand after the due date");
     set_step(policy, "internal", past_deadline, "the demand's deadline has passed");
@@ -159,8 +149,110 @@ void tl_schedule_apply(struct tl_policy *policy, const struct schedule *s)
     /* Longer than any gap between the schedule's own steps. */
     if (past_deadline > shipped(policy, "keep-reminding")->days)
         set_step(policy, "keep-reminding", past_deadline, "reminder when no step applies");
+}
+
+/* Further reminders take the place of the demand and all that follows it, also for a debt that
+ * another schedule has taken past its demand. */
+static void leave_out_demand(struct tl_policy *policy, const struct schedule *s)
+{
+    static const char *const names[] = {
+        "demand",    "demand-letter", "internal",   "deadline", "after-demand",
+        "follow-up", "legal-review",  "reactivate", "campaign", "furnish"};
+    struct tl_rule *again;
+
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        (void)drop(policy, names[i]);
+    set_step(policy, "keep-reminding", s->follow_up_days, "time between further reminders");
+    again = find(policy, "keep-reminding");
+    if (again == NULL) {
+        (void)drop(policy, "follow-up-loss");
+        return;
+    }
+    again->from_stages |= tl_stage_bit(TL_STAGE_INTERNAL);
+    again->times = TL_RULE_FIRES_MAX;
+    for (uint32_t i = 0; i < again->guard_count && s->reminders > 0; i++)
+        if (again->guard[i].left[0] == TL_FEATURE_DAYS_PAST_DUE)
+            again->guard[i].constant = s->reminder[s->reminders - 1u];
+}
+
+/* ---- late fees (ADR 105) ---- */
+
+static struct tl_clause *guard_add(struct tl_rule *rule, enum tl_feature left, enum tl_op op,
+                                   int64_t constant)
+{
+    TL_CHECK(rule->guard_count < TL_CLAUSES_MAX);
+    rule->guard[rule->guard_count] = (struct tl_clause){
+        .left = {(uint8_t)left}, .left_count = 1, .op = (uint8_t)op, .constant = constant};
+    return &rule->guard[rule->guard_count++];
+}
+
+/* Each fee has its own rule, which acts on its day or never.  One repeating rule would charge all
+ * the months that a hold, or the time before the debt was recorded, has kept back. */
+static void fee_add(struct tl_policy *policy, const struct schedule *s, uint32_t number)
+{
+    struct tl_rule *rule = &policy->rule[policy->rule_count++];
+    struct tl_clause *on_its_day;
+
+    TL_CHECK(policy->rule_count <= TL_RULES_MAX);
+    *rule = (struct tl_rule){.from_stages = tl_stage_bit(TL_STAGE_PLACED) - 1u,
+                             .trigger = TL_TRIGGER_TIMER,
+                             .anchor = TL_FEATURE_DUE_ON,
+                             .times = 1,
+                             .action_class = TL_CLASS_NONE,
+                             .action = TL_ACTION_ASSESS_FEE,
+                             .bucket = TL_BUCKET_FEE,
+                             .fee = s->fee_bp != 0 ? TL_FEE_PERCENT : TL_FEE_FLAT,
+                             .basis = TL_FEATURE_PRINCIPAL,
+                             .rate_bp = s->fee_bp,
+                             .amount_minor = s->fee_minor};
+    (void)snprintf(rule->id, sizeof rule->id, "commercial.late-fee-%u", (unsigned)number + 1u);
+    set_days(rule, s->fee_day + (int32_t)number * SCHEDULE_FEE_DAYS, "late fee after the due date");
+    (void)guard_add(rule, TL_FEATURE_PRINCIPAL, TL_OP_GE, s->minimum_minor);
+    (void)guard_add(rule, TL_FEATURE_HOLDS, TL_OP_EQ, 0);
+    (void)guard_add(rule, TL_FEATURE_DISPUTES_OPEN, TL_OP_EQ, 0);
+    (void)guard_add(rule, TL_FEATURE_IN_DEAL, TL_OP_EQ, 0);
+    (void)guard_add(rule, TL_FEATURE_IS_OFFERED, TL_OP_EQ, 0);
+    on_its_day = guard_add(rule, TL_FEATURE_TODAY, TL_OP_LE, rule->days);
+    on_its_day->right[on_its_day->right_count++] = TL_FEATURE_DUE_ON;
+}
+
+/* The owner's books lack the fee, so a payment settles the invoice first, as it does there.  Nobody
+ * gets a call, a demand or an agency for a fee alone. */
+static void set_fee(struct tl_policy *policy, const struct schedule *s)
+{
+    static const char *const pressing[] = {"contact",   "call",  "demand",      "demand-letter",
+                                           "follow-up", "place", "after-demand"};
+    static const uint8_t order[TL_BUCKETS] = {TL_BUCKET_COST, TL_BUCKET_TAX, TL_BUCKET_PRINCIPAL,
+                                              TL_BUCKET_INTEREST, TL_BUCKET_FEE};
+
+    memcpy(policy->allocation, order, sizeof order);
+    for (size_t i = 0; i < sizeof pressing / sizeof pressing[0]; i++)
+        if (find(policy, pressing[i]) != NULL)
+            (void)guard_add(find(policy, pressing[i]), TL_FEATURE_PRINCIPAL, TL_OP_GT, 0);
+    for (uint32_t i = 0; i < (s->fee_bp != 0 ? SCHEDULE_FEES_MAX : 1u); i++)
+        fee_add(policy, s, i);
+}
+
+void tl_schedule_apply(struct tl_policy *policy, const struct schedule *s)
+{
+    memcpy(policy->name, s->name, sizeof policy->name);
+    memcpy(policy->title, s->title, sizeof policy->title);
+    policy->version = s->version;
+    set_minimum(policy, s->minimum_minor);
+    set_step(policy, "predue", -s->before_due_days, "reminder before the due date");
+    if (s->consumer)
+        set_step(policy, "predue-stage", -s->before_due_days, "reminder before the due date");
+    set_reminders(policy, s);
+    set_step(policy, "contact", s->call, "call after the due date");
+    set_step(policy, "call", s->call, "call after the due date");
+    if (s->demand != SCHEDULE_NONE)
+        set_demand(policy, s);
+    else
+        leave_out_demand(policy, s);
     set_handoff(policy, s);
     set_step(policy, "charge-off", s->charge_off, "charge-off after the due date");
     if (s->consumer)
         set_step(policy, "charge-off-small", s->charge_off, "charge-off after the due date");
+    if (s->fee_day != SCHEDULE_NONE)
+        set_fee(policy, s);
 }

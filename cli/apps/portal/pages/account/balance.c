@@ -1,7 +1,9 @@
 /* Shows the debts, and how each balance adds up. */
 #include "pages/portal_areas.h"
 
+#include "vault/invoice_fields.h"
 #include "web/words.h"
+#include "workspace/inside.h"
 
 #include "tl/cards.h"
 
@@ -37,19 +39,65 @@ static struct tl_json *total_of(const struct tl_json *debts)
 static struct tl_json *words_of(struct tl_page *page, const struct tl_json *debt)
 {
     struct tl_json *words = tl_portal_debt_words(page, debt);
+    struct tl_money_on_way money;
     int64_t currency;
-    int64_t minor;
     struct tl_id id;
 
+    tl_json_set(words, "failed", tl_portal_failure_words(page, debt));
     if (tl_portal_settings(page)->processor == NULL ||
         !tl_unhex(id.b, TL_ID_BYTES, tl_json_chars(tl_json_get(debt, "case"))) ||
         !tl_json_number(tl_json_get(debt, "currency"), &currency))
         return words;
-    if (tl_card_or_debit_coming(page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK && minor > 0)
-        tl_json_set(words, "coming", tl_say_money(minor, currency));
-    if (tl_card_held(page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK && minor > 0)
-        tl_json_set(words, "held", tl_say_money(minor, currency));
+    if (tl_money_on_way(page->ws, &id, &money, &(struct tl_why){0}) != TL_OK)
+        return words;
+    if (money.coming_minor > 0)
+        tl_json_set(words, "coming", tl_say_money(money.coming_minor, currency));
+    if (money.held_minor > 0)
+        tl_json_set(words, "held", tl_say_money(money.held_minor, currency));
+    if (money.in_inbox)
+        tl_json_set(words, "in_inbox", tl_json_bool(true));
     return words;
+}
+
+/* Adds each invoice's own texts to its words.  The balance matters more, so a failure leaves them
+ * out. */
+static bool describe(struct tl_page *page, const struct tl_json *all)
+{
+    struct tl_json *shown = tl_json_array();
+    bool described;
+
+    for (size_t i = 0; i < tl_json_count(all); i++) {
+        struct tl_json *words = tl_json_keep(tl_json_at(all, i));
+
+        tl_json_set_str(words, "case", tl_json_get_str(words, "id"));
+        if (!tl_json_get_bool(words, "collector") &&
+            !tl_json_get_bool(tl_json_get(words, "state"), "moved"))
+            tl_json_add(shown, words);
+        else
+            tl_json_free(words);
+    }
+    described =
+        page->ws->client != NULL &&
+        tl_invoice_fields_read(page->ws->client, shown, "portal", &(struct tl_why){0}) == TL_OK;
+    tl_json_free(shown);
+    return described;
+}
+
+static void add_one(struct tl_page *page, const struct tl_json *debt)
+{
+    struct tl_json *words = words_of(page, debt);
+    struct tl_json *all = tl_json_array();
+    struct tl_invoice_pdf pdf;
+    struct tl_id id;
+
+    tl_json_add(all, tl_json_keep(words));
+    if (describe(page, all) && page->ws->book.db != NULL &&
+        tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(debt, "case")) &&
+        tl_invoice_may_have_pdf(&page->ws->book, &id) &&
+        tl_invoice_pdf_find(page->ws, &id, &pdf, &(struct tl_why){0}) == TL_OK)
+        tl_json_set_int(words, "pdf", pdf.number);
+    tl_json_free(all);
+    tl_json_set(page->data, "debt", words);
 }
 
 static void add_several(struct tl_page *page, const struct tl_json *debts)
@@ -68,6 +116,7 @@ static void add_several(struct tl_page *page, const struct tl_json *debts)
         if (tl_json_get(debt, "may_prompt") != NULL)
             tl_json_set(page->data, "may_pay", tl_json_bool(true));
     }
+    (void)describe(page, open);
     tl_json_set(page->data, "total", total_of(debts));
     tl_json_set(page->data, "has_open", tl_json_bool(tl_json_count(open) > 0));
     tl_json_set(page->data, "has_closed", tl_json_bool(tl_json_count(closed) > 0));
@@ -85,7 +134,7 @@ static void show_account(struct tl_page *page)
     tl_json_set_str(page->data, "name", tl_portal_visitor(page)->name);
     tl_portal_credit_show(page);
     if (tl_json_count(debts) == 1)
-        tl_json_set(page->data, "debt", words_of(page, tl_json_at(debts, 0)));
+        add_one(page, tl_json_at(debts, 0));
     else
         add_several(page, debts);
     tl_page_show(page, "account/account", TL_IN(page, "Your account", "Su cuenta"));
@@ -97,6 +146,7 @@ static const char *posting_words(struct tl_page *page, const char *kind, bool lo
     static const char *const words[][5] = {
         {"invoice", "Original amount", "Credit", "Monto original", "Crédito"},
         {"payment", "Payment reversed", "Payment", "Pago anulado", "Pago"},
+        {"refunded_payment", "Payment reversed", "Payment", "Pago anulado", "Pago"},
         {"returned_payment", "Returned payment", "Payment", "Pago devuelto", "Pago"},
         {"credit_note", "Credit reversed", "Credit", "Crédito anulado", "Crédito"},
         {"credit_applied", "Credit moved", "Credit applied", "Crédito trasladado",
@@ -159,7 +209,7 @@ static void show_history(struct tl_page *page)
 
 static void show_debt(struct tl_page *page)
 {
-    tl_json_set(page->data, "debt", words_of(page, tl_portal_debt(page)));
+    add_one(page, tl_portal_debt(page));
     tl_portal_credit_show(page);
     tl_json_set(page->data, "several", tl_json_bool(tl_json_count(tl_portal_debts(page)) > 1));
     tl_json_set_str(page->data, "name", tl_portal_visitor(page)->name);

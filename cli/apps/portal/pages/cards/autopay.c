@@ -54,6 +54,8 @@ static void show_as(struct tl_page *page, bool anew)
     }
     starts = now.possible && may_start(page) && (request.anew || now.state == TL_AUTOPAY_OFF);
     tl_autopay_digest(digest, now.text);
+    if (!request.anew) /* else the debtor is mending it */
+        tl_json_set(page->data, "failed", tl_portal_failure_words(page, tl_portal_debt(page)));
     tl_json_set_str(page->data, "terms", digest);
     tl_json_set(page->data, "authorization", paragraphs_of(now.text));
     tl_json_set(page->data, "by_card", tl_json_bool(now.state == TL_AUTOPAY_BY_CARD));

@@ -1,10 +1,14 @@
-/* One payment: choose the debts and amounts, review them, and go to the processor. */
+/* One payment: choose the debts and amounts, review them, and go to the processor.
+ *
+ * Every page on the way has an address of its own, so Back never sends a form again.  That of the
+ * review has a random `visit`, which ties it to one hosted page, however often it is loaded. */
 #include "paying.h"
 
 #include "base/decimal.h"
 #include "base/mem.h"
 #include "web/words.h"
 
+#include "tl/file.h"
 #include "tl/offers.h"
 
 #include <inttypes.h>
@@ -12,6 +16,12 @@
 #include <string.h>
 
 #define HEX ((size_t)2 * TL_ID_BYTES)
+/* Of a debt's id in the review's address, which must hold 32 shares. */
+#define SHORT_HEX   12u
+#define VISIT_BYTES 12u
+#define KEY_TEXT    64u
+/* The fields of more debts would not fit into an address. */
+#define QUERY_DEBTS_MAX 100u
 
 /* The debts that one payment can cover, and what the debtor has chosen. */
 struct choice {
@@ -134,12 +144,14 @@ static void warn_of_coming(struct choice *c)
 
     for (size_t i = 0; i < c->debts; i++) {
         const struct tl_id id = id_of(c->debt[i]);
-        int64_t minor = 0;
+        struct tl_money_on_way money;
 
-        if (tl_card_or_debit_coming(c->page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK)
-            sum += minor;
-        if (tl_card_held(c->page->ws, &id, &minor, &(struct tl_why){0}) == TL_OK)
-            held += minor;
+        if (tl_money_on_way(c->page->ws, &id, &money, &(struct tl_why){0}) != TL_OK)
+            continue;
+        sum += money.coming_minor;
+        held += money.held_minor;
+        if (money.in_inbox)
+            tl_json_set(c->page->data, "in_inbox", tl_json_bool(true));
     }
     tl_portal_credit_show(c->page);
     if (held > 0)
@@ -160,6 +172,7 @@ static void show_one(struct choice *c)
         (strcmp(pick, "all") == 0 || strcmp(pick, "next") == 0 || strcmp(pick, "other") == 0))
         tl_json_set(picked, pick, tl_json_bool(true));
     tl_json_set(page->data, "picked", picked);
+    tl_json_set_str(page->data, "typed", tl_page_exact(page, "amount"));
     tl_json_set(page->data, "debt", tl_portal_debt_words(page, c->debt[0]));
     if (next > 0) {
         tl_json_set(page->data, "next", tl_say_money(next, c->currency));
@@ -197,6 +210,7 @@ static void show_several(struct choice *c)
         total += all_of(c, i);
     }
     tl_json_set(page->data, "rows", rows);
+    tl_json_set(page->data, "long", tl_json_bool(c->debts > QUERY_DEBTS_MAX));
     tl_json_set(page->data, "others", tl_json_bool(c->others));
     if (c->debts <= TL_CARD_DEBTS_MAX)
         tl_json_set(page->data, "total", tl_say_money(total, c->currency));
@@ -321,7 +335,23 @@ static void show_review(struct choice *c)
     tl_page_show(page, "cards/review", TL_IN(page, "Check your payment", "Revise su pago"));
 }
 
-static void review(struct tl_page *page)
+static void go_to_review(struct choice *c)
+{
+    const char *named = tl_json_get_chars(tl_portal_debt(c->page), "case");
+    char shares[TL_CARD_DEBTS_MAX * (SHORT_HEX + 10u) + 1u] = "";
+    char visit[2u * VISIT_BYTES + 1u];
+    uint8_t random[VISIT_BYTES];
+
+    for (size_t i = 0, len = 0; i < c->shares.count; i++, len = strlen(shares))
+        (void)snprintf(shares + len, sizeof shares - len, "%s%.*s-%" PRId64, i > 0 ? "." : "",
+                       (int)SHORT_HEX, hex_of(c->chosen[i]), c->shares.item[i].amount_minor);
+    tl_random(random, sizeof random);
+    tl_hex(visit, tl_bytes(random, sizeof random));
+    tl_page_go(c->page, "/pay/review?%s%s%sshares=%s&visit=%s", named != NULL ? "debt=" : "",
+               named != NULL ? named : "", named != NULL ? "&" : "", shares, visit);
+}
+
+static void check(struct tl_page *page)
 {
     const char *pick = tl_page_exact(page, "pick");
     struct choice c;
@@ -337,7 +367,119 @@ static void review(struct tl_page *page)
             add_typed(&c, c.debt[i], typed_for(&c, c.debt[i]));
     }
     check_sum(&c);
-    (c.failed ? show_form : show_review)(&c);
+    (c.failed ? show_form : go_to_review)(&c);
+}
+
+/* ---- reviewing ---- */
+
+/* Reads what go_to_review wrote.  A debt may have been paid since, so any of the debtor's fits. */
+static bool read_shares(struct tl_page *page, struct tl_card_shares *shares)
+{
+    const struct tl_debtor_visitor *who = tl_portal_visitor(page);
+    const char *at = tl_page_exact(page, "shares");
+
+    for (shares->count = 0; *at != '\0' && shares->count < TL_CARD_DEBTS_MAX; shares->count++) {
+        char hex[HEX + 1u] = "";
+        uint32_t debt = 0;
+        char *end;
+
+        for (; debt < who->debts; debt++) {
+            tl_hex(hex, tl_bytes(who->debt[debt].b, TL_ID_BYTES));
+            if (strncmp(at, hex, SHORT_HEX) == 0 && at[SHORT_HEX] == '-')
+                break;
+        }
+        if (debt == who->debts)
+            return false;
+        shares->item[shares->count] =
+            (struct tl_card_share){who->debt[debt], strtoll(at + SHORT_HEX + 1u, &end, 10)};
+        at = end + (*end == '.');
+    }
+    return *at == '\0' && shares->count > 0;
+}
+
+/* The key of the visit's checkout; NULL without a visit.  The processor would refuse a repeat in
+ * another language. */
+static const char *key_of(char key[KEY_TEXT], struct tl_page *page, const char *language)
+{
+    const char *visit = tl_page_value(page, "visit");
+
+    if (visit == NULL)
+        return NULL;
+    (void)snprintf(key, KEY_TEXT, "visit %.32s %u %s", visit,
+                   (unsigned)tl_portal_visitor(page)->debtor, language);
+    return key;
+}
+
+/* False: it has answered, as when the debtor has paid and then gone back. */
+static bool take_up_visit(struct tl_page *page, const struct tl_card_shares *shares)
+{
+    enum tl_status status = TL_OK;
+    bool usable = true;
+    struct tl_why why = {0};
+    char key[KEY_TEXT];
+    char id[TL_CARD_ID];
+
+    for (size_t i = 0; i < TL_PORTAL_LANGUAGES && key_of(key, page, tl_portal_languages[i]); i++) {
+        struct tl_json *outcome = NULL;
+        bool sent;
+
+        status = tl_card_checkout_id(page->ws, key, shares, id, &why);
+        if (status == TL_OK)
+            status = tl_card_outcome(page->ws, id, &outcome, &why);
+        if (status != TL_OK && status != TL_ERR_NOT_FOUND)
+            return tl_page_fail(page, status, &why);
+        sent = tl_json_has_str(outcome, "state", "paid") ||
+               tl_json_has_str(outcome, "state", "pending");
+        usable = usable && (outcome == NULL || tl_json_get_bool(outcome, "usable"));
+        if (sent) {
+            tl_json_set_str(page->data, "id", id);
+            tl_json_set(page->data, "amount",
+                        tl_say_amount(tl_json_get(outcome, "amount_minor"),
+                                      tl_json_get(outcome, "currency")));
+            tl_page_show(page, "cards/made", TL_IN(page, "Your payment", "Su pago"));
+        }
+        tl_json_free(outcome);
+        if (sent)
+            return false;
+    }
+    if (usable && tl_page_value(page, "visit") != NULL)
+        tl_json_set_str(page->data, "visit", tl_page_value(page, "visit"));
+    return true;
+}
+
+static bool add_share(struct choice *c, const struct tl_card_share *share)
+{
+    for (size_t i = 0; i < c->debts; i++) {
+        if (memcmp(id_of(c->debt[i]).b, share->case_id.b, TL_ID_BYTES) != 0)
+            continue;
+        if (share->amount_minor <= 0 ||
+            share->amount_minor > tl_json_get_int(c->debt[i], "payable_minor"))
+            return false;
+        add(c, c->debt[i], share->amount_minor);
+        return !c->failed;
+    }
+    return false;
+}
+
+static const char *changed_words(struct tl_page *page)
+{
+    return TL_IN(page, "Your account has changed since you chose. Please choose again.",
+                 "Su cuenta cambió desde que eligió. Elija de nuevo.");
+}
+
+static void review(struct tl_page *page)
+{
+    struct tl_card_shares shares;
+    bool fits = read_shares(page, &shares);
+    struct choice c;
+
+    if ((fits && !take_up_visit(page, &shares)) || !begin(&c, page))
+        return;
+    for (size_t i = 0; fits && i < shares.count; i++)
+        fits = add_share(&c, &shares.item[i]);
+    if (!fits)
+        tl_page_warn(page, "%s", changed_words(page));
+    (fits ? show_review : show_form)(&c);
 }
 
 /* ---- confirming ---- */
@@ -352,10 +494,7 @@ static bool add_reviewed(struct choice *c, const char *share)
         if (strncmp(share, hex_of(c->debt[i]), HEX) != 0 || share[HEX] != ':')
             continue;
         minor = strtoll(share + HEX + 1u, &end, 10);
-        if (*end != '\0' || minor <= 0 || minor > tl_json_get_int(c->debt[i], "payable_minor"))
-            return false;
-        add(c, c->debt[i], minor);
-        return !c->failed;
+        return *end == '\0' && add_share(c, &(struct tl_card_share){id_of(c->debt[i]), minor});
     }
     return false;
 }
@@ -366,6 +505,7 @@ static void confirm(struct tl_page *page)
     enum tl_status status = TL_OK;
     struct tl_card_page hosted;
     struct tl_leaving leaving;
+    char key[KEY_TEXT];
     struct tl_why why = {0};
     struct choice c;
 
@@ -374,22 +514,29 @@ static void confirm(struct tl_page *page)
     for (size_t i = 0; i < tl_json_count(shares) && status == TL_OK; i++)
         status = add_reviewed(&c, tl_json_chars(tl_json_at(shares, i))) ? TL_OK : TL_ERR_REFUSED;
     tl_paying_leave_for(&leaving, page, "/account");
+    if (key_of(key, page, leaving.visit.language) != NULL)
+        leaving.visit.key = key;
     if (status == TL_OK)
         status = tl_card_checkout(page->ws, tl_portal_settings(page)->processor, &leaving.visit,
                                   &c.shares, &hosted, &why);
     if (status == TL_OK) {
         tl_paying_go(page, &hosted);
     } else if (status == TL_ERR_REFUSED || status == TL_ERR_RANGE) {
-        fail(&c, NULL,
-             TL_IN(page, "Your account has changed since you chose. Please choose again.",
-                   "Su cuenta cambió desde que eligió. Elija de nuevo."));
+        fail(&c, NULL, changed_words(page));
+        show_form(&c);
+    } else if (status == TL_ERR_CONFLICT) {
+        fail(
+            &c, NULL,
+            TL_IN(
+                page, "Your last payment may have gone through. Check your balance in 15 minutes.",
+                "Es posible que su último pago se haya realizado. Revise su saldo en 15 minutos."));
         show_form(&c);
     } else {
         (void)tl_page_fail(page, status, &why);
     }
 }
 
-const struct tl_page_route tl_pay_routes[] = {{"GET", "/pay", choose, 0, 0},
-                                              {"POST", "/pay", review, 0, 0},
-                                              {"POST", "/pay/confirm", confirm, 0, 0},
-                                              {.method = NULL}};
+const struct tl_page_route tl_pay_routes[] = {
+    {"GET", "/pay", choose, 0, 0},           {"POST", "/pay", check, 0, 0},
+    {"GET", "/pay/check", check, 0, 0},      {"GET", "/pay/review", review, 0, 0},
+    {"POST", "/pay/confirm", confirm, 0, 0}, {.method = NULL}};

@@ -1,10 +1,15 @@
 /* The way to the processor's page and back, its events, and the chore that follows up. */
 #include "paying.h"
 
+#include "base/moment.h"
+#include "base/today.h"
 #include "call/say.h"
 #include "web/words.h"
 
 #include <string.h>
+
+/* For so long the address to which a payer returns shows the receipt without a session. */
+#define RECEIPT_S (INT64_C(7) * 86400)
 
 /* ---- there ---- */
 
@@ -28,6 +33,7 @@ void tl_paying_leave_for(struct tl_leaving *out, struct tl_page *page, const cha
 
 void tl_paying_go(struct tl_page *page, const struct tl_card_page *hosted)
 {
+    tl_portal_keep_language(page);
     if (hosted->url[0] != '\0')
         tl_page_leave(page, hosted->url);
     else
@@ -68,6 +74,36 @@ static void show_outcome(struct tl_page *page, const struct tl_json *outcome)
     tl_page_show(page, "cards/back", title);
 }
 
+/* The address is no sign-in, so the page names no person, debt, creditor or balance. */
+static void show_signed_out(struct tl_page *page, const struct tl_json *outcome)
+{
+    const char *deed = tl_json_get_chars(outcome, "deed");
+    const bool paid = tl_json_has_str(outcome, "state", "paid");
+    const int64_t paid_s = tl_json_get_int(outcome, "paid_s");
+
+    if (outcome == NULL || tl_json_get_bool(outcome, "automatic") ||
+        tl_json_get_int(outcome, "made_s") + RECEIPT_S < tl_now_s()) {
+        tl_page_go(page, "/?signed-out=1");
+        return;
+    }
+    if (deed == NULL || tl_json_has_str(outcome, "state", "stopped")) {
+        show_outcome(page, outcome);
+        return;
+    }
+    tl_json_set(page->data, "number", tl_say("%.8s", deed));
+    if (paid) {
+        tl_json_set(
+            page->data, "amount",
+            tl_say_amount(tl_json_get(outcome, "amount_minor"), tl_json_get(outcome, "currency")));
+        tl_json_set(page->data, "date",
+                    tl_portal_day(page, tl_moment_of(paid_s, tl_local_offset_min(paid_s)).date));
+    }
+    tl_page_show(
+        page, "cards/late",
+        paid ? TL_IN(page, "We received your payment", "Recibimos su pago")
+             : TL_IN(page, "You set up automatic payments", "Usted activó los pagos automáticos"));
+}
+
 /* Coming back proves nothing.  It only shows what the events have said. */
 static void come_back(struct tl_page *page)
 {
@@ -78,6 +114,11 @@ static void come_back(struct tl_page *page)
     int64_t debtor = -1;
     struct tl_id id;
 
+    if (tl_portal_visitor(page) == NULL && (status == TL_OK || status == TL_ERR_NOT_FOUND)) {
+        show_signed_out(page, outcome);
+        tl_json_free(outcome);
+        return;
+    }
     (void)tl_json_number(tl_json_get(outcome, "debtor"), &debtor);
     if (status == TL_OK &&
         (debtor != tl_portal_visitor(page)->debtor ||
@@ -132,7 +173,7 @@ bool tl_paying_chore(struct tl_workspace *ws)
 }
 
 const struct tl_page_route tl_processor_routes[] = {
-    {"GET", "/pay/back/{id}", come_back, 0, TL_PAGE_NO_BOOK},
+    {"GET", TL_PORTAL_BACK_PATH, come_back, 0, TL_PAGE_NO_BOOK},
     {"POST", "/events/stripe", take_event, 0,
      TL_PAGE_OPEN | TL_PAGE_ANY_ORIGIN | TL_PAGE_RAW | TL_PAGE_NO_BOOK},
     {.method = NULL}};

@@ -1,6 +1,7 @@
 /* The letters and emails that a debtor was sent, and the documents of their debts. */
 #include "pages/portal_areas.h"
 
+#include "vault/invoice_fields.h"
 #include "web/words.h"
 
 #include "tl/papers.h"
@@ -24,7 +25,9 @@ static const char *title_of(const struct tl_page *page, const char *word)
         {"correction", "Correction of an amount", "Corrección de un monto"},
         {"notice", "Notice", "Aviso"},
         {"debit_notice", "Notice of a debit", "Aviso de débito"},
+        {"payment_failed", "A payment did not go through", "Un pago no se realizó"},
         {"plan_notice", "About your payment agreement", "Sobre su acuerdo de pago"},
+        {"invoice", "Invoice", "Factura"},
         {"contract", "Contract", "Contrato"},
         {"statement", "Statement", "Estado de cuenta"},
         {"judgment", "Judgment", "Sentencia"}};
@@ -98,6 +101,11 @@ static bool is_shown(const struct tl_json *debt)
     return strcmp(tl_json_get_str(debt, "state"), "moved") != 0;
 }
 
+static const char *kind_of(const struct tl_json *row)
+{
+    return tl_invoice_is_pdf(row) ? "invoice" : tl_json_get_str(row, "kind");
+}
+
 static int64_t number_of(const struct tl_json *row)
 {
     int64_t number = 0;
@@ -116,7 +124,7 @@ static enum tl_status add_documents(struct tl_page *page, const struct tl_json *
         const struct tl_json *row = tl_json_at(rows, i);
         struct tl_json *words = tl_json_object();
 
-        tl_json_set_str(words, "title", title_of(page, tl_json_get_str(row, "kind")));
+        tl_json_set_str(words, "title", title_of(page, kind_of(row)));
         tl_json_set(words, "date", tl_portal_date(page, tl_json_get(row, "attached_on")));
         tl_json_set(words, "of", tl_portal_debt_words(page, debt));
         tl_json_set(
@@ -177,7 +185,7 @@ static void name_file(char out[64], const struct tl_json *row)
 {
     const char *ending = strrchr(tl_json_get_str(row, "name"), '.');
 
-    (void)snprintf(out, 64, "%.20s-%" PRId64 "%s", tl_json_get_str(row, "kind"), number_of(row),
+    (void)snprintf(out, 64, "%.20s-%" PRId64 "%s", kind_of(row), number_of(row),
                    ending != NULL && strlen(ending) <= 5 ? ending : "");
 }
 

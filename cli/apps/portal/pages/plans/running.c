@@ -63,6 +63,7 @@ static void show_plan(struct tl_page *page)
 
     if (!tl_plan_page_arranged(page, &plan))
         return;
+    tl_json_set(page->data, "failed", tl_portal_failure_words(page, tl_portal_debt(page)));
     if (plan.kind == TL_ARRANGED_NONE)
         tl_plan_page_menu(page);
     else

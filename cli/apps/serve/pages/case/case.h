@@ -25,6 +25,10 @@ enum tl_case_depth { TL_CASE_ANONYMOUS, TL_CASE_BRIEF, TL_CASE_WHOLE };
 bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth);
 /* For a page about the case's customer.  It also fails if that number stands for several people. */
 bool tl_case_open_customer(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth);
+/* The same for another case than the path's. */
+bool tl_case_open_customer_of(struct tl_open_case *c, struct tl_page *page, const char *id,
+                              enum tl_case_depth depth);
+bool tl_case_is_id(const char *text);
 void tl_case_close(struct tl_open_case *c);
 /* For the vault's log; NULL if the person may not see personal data. */
 const char *tl_case_purpose(const struct tl_page *page, const char *purpose);
@@ -55,7 +59,9 @@ enum {
     TL_IS_OWNED = 512,
     TL_IS_CONSUMERS = 1024,
     TL_IS_IN_CREDIT = 2048,
-    TL_IS_ONE_OF_SEVERAL = 4096
+    TL_IS_ONE_OF_SEVERAL = 4096,
+    TL_IS_CHARGED_A_FEE = 1 << 20,
+    TL_IS_WRITTEN_OFF = 8192
 };
 enum tl_form_group { TL_FORMS_COLLECT, TL_FORMS_MONEY, TL_FORMS_PROTECT, TL_FORMS_CASE };
 
@@ -63,6 +69,7 @@ struct tl_case_form {
     const char *path; /* NULL ends the list */
     const char *title;
     const char *about;
+    const char *shared; /* more about it, unless the member is alone on its ledger */
     const char *button;
     const char *done; /* NULL: `run` says it */
     const struct tl_form_field *fields;
@@ -87,6 +94,21 @@ void tl_case_form(struct tl_page *page, const char *path);
 
 enum tl_status tl_case_save_person(const struct tl_open_case *c, struct tl_why *why);
 enum tl_status tl_case_save_document(const struct tl_open_case *c, struct tl_why *why);
+
+/* ---- customer_record.c, customer_forms.c ---- */
+
+#define TL_CAN_CHANGE_CUSTOMERS (TL_CAN_PERSONAL | TL_CAN_COLLECT)
+/* Sends the record of the path's customer or case, with the details if the person may see them. */
+enum tl_status tl_customer_record_open(struct tl_page *page, struct tl_sink *sink,
+                                       struct tl_why *why);
+/* The caller gets its name, or else its number. */
+struct tl_json *tl_customer_title(const struct tl_json *record);
+/* Gives the template "record", "jobs" and "remove". */
+void tl_customer_record_add(struct tl_page *page, const struct tl_json *record);
+void tl_customer_add_page(struct tl_page *page);
+void tl_customer_details_page(struct tl_page *page);
+void tl_customer_contact_page(struct tl_page *page);
+void tl_customer_remove_page(struct tl_page *page);
 
 /* ---- portal_code.c ---- */
 

@@ -1,6 +1,7 @@
 /* The page of a customer. */
 #include "case.h"
 
+#include "tl/case_list.h"
 #include "tl/customers.h"
 
 #include <inttypes.h>
@@ -42,7 +43,7 @@ static struct tl_json *tags_of(const struct tl_json *invoice, const struct tl_js
 {
     struct tl_json *tags = tl_json_array();
 
-    tl_json_add(tags, tl_stage_tag(tl_json_get_str(invoice, "stage")));
+    tl_json_add(tags, tl_stage_tag(tl_page_stage(invoice)));
     for (size_t i = 0; i < tl_json_count(arrangements); i++) {
         const char *kind = tl_json_get_str(tl_json_at(arrangements, i), "kind");
         struct tl_json *tag;
@@ -80,6 +81,7 @@ static void add_invoices(struct tl_page *page, const char *path, const struct tl
     struct tl_json *items = tl_json_array();
     size_t place = 0;
 
+    tl_case_list_add_written_off(page->ws, rows);
     for (size_t i = 0; i < 2u * count; i++) {
         const struct tl_json *row = tl_json_at(rows, i < count ? i : 2u * count - 1u - i);
 
@@ -94,7 +96,8 @@ static void add_invoices(struct tl_page *page, const char *path, const struct tl
     tl_json_set(page->data, "invoices", items);
 }
 
-void tl_customer_page(struct tl_page *page)
+/* Without a record, the page has the details of the case. */
+static void show_with_cases(struct tl_page *page, const char *id, const struct tl_json *record)
 {
     struct tl_sink *sink;
     struct tl_open_case c;
@@ -102,7 +105,7 @@ void tl_customer_page(struct tl_page *page)
     enum tl_status status;
     char path[48];
 
-    if (!tl_case_open_customer(&c, page, TL_CASE_BRIEF))
+    if (!tl_case_open_customer_of(&c, page, id, record != NULL ? TL_CASE_ANONYMOUS : TL_CASE_BRIEF))
         return;
     sink = tl_sink_tree();
     status = tl_customer_show(
@@ -116,6 +119,8 @@ void tl_customer_page(struct tl_page *page)
         tl_row_copy(page->data, c.standing, "person");
         tl_row_copy(page->data, c.standing, "customer");
         tl_case_offer_forms(&c, "customer");
+        if (tl_json_get(record, "name") != NULL)
+            tl_json_set(page->data, "called", tl_customer_title(record));
     }
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);
@@ -123,4 +128,30 @@ void tl_customer_page(struct tl_page *page)
         tl_page_show(page, "case/customer", "Customer");
     tl_sink_free(sink);
     tl_case_close(&c);
+}
+
+/* The path names a record, or one of its cases. */
+void tl_customer_page(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_customer_record_open(page, sink, &why);
+    const struct tl_json *record = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
+    const char *id = record != NULL ? tl_json_get_chars(record, "case") : tl_page_value(page, "id");
+
+    if (tl_json_get_bool(record, "apart"))
+        record = NULL;
+    if (record != NULL)
+        tl_customer_record_add(page, record);
+    if (status != TL_OK && status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED &&
+        status != TL_ERR_USAGE) {
+        (void)tl_page_fail(page, status, &why);
+    } else if (record == NULL || id != NULL) {
+        show_with_cases(page, id, record);
+    } else {
+        tl_json_set(page->data, "called",
+                    tl_customer_title((page->can & TL_CAN_PERSONAL) != 0 ? record : NULL));
+        tl_page_show(page, "case/customer", "Customer");
+    }
+    tl_sink_free(sink);
 }

@@ -27,7 +27,7 @@
     }
 #define REFERENCE                                                                                  \
     {"ref", "Check or reference number", .look = TL_INPUT_SHORT,                                   \
-     .note = "Optional. Other members can see it, so enter no name or bank account number."},      \
+     .note = "Optional. It can never be erased, so enter no name or bank account number."},        \
     {                                                                                              \
         "not_personal", "This reference holds no personal data", .asked_by = " not_personal "      \
     }
@@ -85,6 +85,7 @@ static const struct tl_form_field payment_fields[] = {
                 "Direct debit", "cash", "Cash", "other", "Other")},
     {"date", "Paid on", .note = "Leave it empty for today."},
     REFERENCE,
+    TL_FORM_SAME_AS,
     IN_LIST,
     SCOPE,
     END};
@@ -106,6 +107,19 @@ static const struct tl_form_field credit_fields[] = {
     RARE_DATE("Given on"),
     END};
 
+static const struct tl_form_field write_off_fields[] = {
+    {"amount_minor", "Amount", .note = "Leave it empty for all that is left."},
+    {"ref", "Reference", .look = TL_INPUT_SHORT,
+     .note = "Optional. It can never be erased, so enter no name."},
+    IN_LIST,
+    RARE_DATE("Written off on"),
+    END};
+
+static const struct tl_form_field waiver_fields[] = {
+    {"amount_minor", "Amount", .note = "Leave it empty for all fees that are owed."}, END};
+
+static const struct tl_form_field write_off_undo_fields[] = {END};
+
 static const struct tl_form_field apply_fields[] = {
     {"amount_minor", "Amount", .note = "Leave it empty for as much as possible."},
     {"invoices", "Invoices",
@@ -119,6 +133,8 @@ static const struct tl_form_field refund_fields[] = {
     REFERENCE,
     SCOPE,
     END};
+
+static const struct tl_form_field skip_fields[] = {END};
 
 static const struct tl_form_field due_date_fields[] = {
     {"due_on", .label = "New due date"}, RARE_DATE("Agreed on"), END};
@@ -141,7 +157,7 @@ static const struct tl_form_field dispute_fields[] = {
     {"written", .label = "The dispute came in writing"},
     SCOPE,
     DATE,
-    {"regime", "Which law applies", .look = TL_INPUT_SELECT, .rare = true,
+    {"regime", "Which law applies", .look = TL_INPUT_SELECT, .rare = true, .consumer_law = true,
      TL_CHOICES("", "As usual for this debt", "contract", "The contract", "commercial",
                 "Commercial law", "fdcpa", "FDCPA", "fcba", "FCBA billing error", "fcra_direct",
                 "FCRA, from the consumer", "fcra_acdv", "FCRA, through a bureau", "appeal",
@@ -210,7 +226,7 @@ static const struct tl_form_field report_end_fields[] = {
 
 static const struct tl_form_field complaint_fields[] = {
     {"source", "Who complained?", .param = "from", .preset = "consumer",
-     TL_CHOICES("consumer", "The customer", "cfpb", "The CFPB", "state", "A state agency",
+     TL_CHOICES("consumer", "The customer", "cfpb", "The CFPB", "state", "A state regulator",
                 "creditor", "The creditor", "other", "Somebody else")},
     {"date", "Received on", .note = "Leave it empty for today."},
     {"answer_by", "Answer by", .note = "Leave it empty for 15 days later."},
@@ -222,6 +238,13 @@ static const struct tl_form_field complaint_answer_fields[] = {
     END};
 
 static const struct tl_form_field note_fields[] = {{"text", "Note", .look = TL_INPUT_LINES}, END};
+
+static const struct tl_form_field invoice_fields[] = {
+    {"po_number", "PO number", .look = TL_INPUT_SHORT},
+    {"description", "What it was for", .note = "The customer sees this."},
+    {"pdf", "The invoice as a PDF", .look = TL_INPUT_FILE, .note = "It replaces the earlier one."},
+    {"remove_pdf", .label = "Remove the earlier PDF"},
+    {.name = NULL}};
 
 static const struct tl_form_field document_fields[] = {
     {"file", "File", .look = TL_INPUT_FILE, .required = true, .note = "Up to 20 MB."},
@@ -247,7 +270,7 @@ static const struct tl_form_field address_fields[] = {
     {"zip", "ZIP code", .look = TL_INPUT_SHORT},
     {"moved", "Has the customer moved to another state?", .look = TL_INPUT_OFFERED,
      .preset = "false"},
-    SCOPE,
+    {"moves", "If so, for which cases?", .look = TL_INPUT_OFFERED, .preset = "customer"},
     END};
 
 static const struct tl_form_field place_fields[] = {
@@ -317,6 +340,21 @@ const struct tl_case_form tl_case_forms[] = {
      .button = "Save due date", .done = "The due date is changed.", .fields = due_date_fields,
      .operation = &tl_op_due_date, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
      .is = TL_IS_OPEN | TL_IS_OWNED},
+    {"waive-fee", "Waive the fee",
+     .about =
+         "The customer will no longer owe it. A monthly fee is charged again on its next date.",
+     .button = "Waive fee", .done = "The fee is waived.", .fields = waiver_fields,
+     .operation = &tl_op_fee_waive, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
+     .is = TL_IS_OWNED | TL_IS_CHARGED_A_FEE},
+    {"write-off", "Write off",
+     .about = "The amount becomes a loss, and nobody is asked for it again.", .button = "Write off",
+     .done = "The write-off is recorded.", .fields = write_off_fields,
+     .operation = &tl_op_write_off, .group = TL_FORMS_MONEY, .can = TL_CAN_BOOKKEEP,
+     .is = TL_IS_OWNED},
+    {"write-off-undo", "Undo the write-off", .about = "The last write-off is owed again.",
+     .button = "Undo write-off", .done = "The write-off is undone.",
+     .fields = write_off_undo_fields, .operation = &tl_op_write_off_undo, .group = TL_FORMS_MONEY,
+     .can = TL_CAN_BOOKKEEP, .is = TL_IS_OWNED | TL_IS_WRITTEN_OFF},
     {"void", "Void the invoice",
      .about = "For an invoice that was issued in error. Nothing is owed on it afterward.",
      .button = "Void invoice", .done = "The invoice is void.", .fields = void_fields,
@@ -368,17 +406,30 @@ const struct tl_case_form tl_case_forms[] = {
      .done = "The answer is recorded.", .fields = complaint_answer_fields,
      .operation = &tl_op_complaint_answer, .group = TL_FORMS_PROTECT, .can = TL_CAN_DECIDE,
      .is = TL_IS_COMPLAINED_OF},
-    {"note", "Add a note",
-     .about = "Notes are kept with the personal data, and go with the case to an agency.",
-     .button = "Save note", .done = "The note is saved.", .fields = note_fields,
-     .operation = &tl_op_note, .group = TL_FORMS_CASE, .can = TL_CAN_PERSONAL},
-    {"document", "Add a document",
-     .about = "It is stored encrypted, and goes with the case to an agency.",
-     .button = "Add document", .done = "The document is on file.", .fields = document_fields,
-     .run = tl_case_save_document, .group = TL_FORMS_CASE, .can = TL_CAN_PERSONAL},
-    {"address", "Change contact details", .button = "Save details",
-     .done = "The contact details are saved.", .fields = address_fields, .run = tl_case_save_person,
-     .group = TL_FORMS_CASE, .can = TL_CAN_COLLECT, .whole = true},
+    {"skip", "Skip the next step",
+     .about = "The reminder, demand, offer or call that is due, or else the next one, is left out. "
+              "Later steps come in their time, also after a skipped demand.",
+     .button = "Skip it", .done = "The step is skipped.", .fields = skip_fields,
+     .operation = &tl_op_step_skip, .group = TL_FORMS_COLLECT, .can = TL_CAN_COLLECT,
+     .is = TL_IS_OPEN},
+    {"note", "Add a note", .about = "Notes are kept with the personal data.",
+     .shared = "They go with the case to an agency.", .button = "Save note",
+     .done = "The note is saved.", .fields = note_fields, .operation = &tl_op_note,
+     .group = TL_FORMS_CASE, .can = TL_CAN_PERSONAL},
+    {"invoice", "Change PO number, description or PDF",
+     .about = "They appear in reminders and on the portal.",
+     .shared = "They go with the case to an agency.", .button = "Save invoice details",
+     .done = "The invoice's details are saved.", .fields = invoice_fields,
+     .operation = &tl_op_invoice_change, .group = TL_FORMS_CASE,
+     .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
+    {"document", "Add a document", .about = "It is stored encrypted.",
+     .shared = "It goes with the case to an agency.", .button = "Add document",
+     .done = "The document is on file.", .fields = document_fields, .run = tl_case_save_document,
+     .group = TL_FORMS_CASE, .can = TL_CAN_PERSONAL},
+    {"address", "Change contact details",
+     .about = "The change applies to all of this customer's open and future invoices.",
+     .button = "Save details", .done = "The contact details are saved.", .fields = address_fields,
+     .run = tl_case_save_person, .group = TL_FORMS_CASE, .can = TL_CAN_COLLECT},
     {"code", "New portal code",
      .about = "For a customer who lost their link or is locked out. Check who you are speaking to "
               "first. The log of reads shows that you made it.",

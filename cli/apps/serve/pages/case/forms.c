@@ -34,6 +34,8 @@ static const char *obstacle_of(const struct tl_case_form *form, const struct tl_
         {TL_IS_CONSUMERS, tl_json_get_bool(s, "consumer"), "This is only for a consumer's debt."},
         {TL_IS_PAID_ON, tl_json_count(tl_json_get(s, "payments")) > 0, "This case has no payment."},
         {TL_IS_IN_CREDIT, tl_json_get_int(s, "net_minor") < 0, "This case has no credit."},
+        {TL_IS_CHARGED_A_FEE, tl_json_get_int(s, "fee_minor") > 0, "No fee is owed."},
+        {TL_IS_WRITTEN_OFF, tl_json_get_int(s, "written_off_minor") > 0, "Nothing is written off."},
         {TL_IS_ONE_OF_SEVERAL, tl_json_get_int(s, "cases") > 1, "The customer has no other case."},
         {TL_IS_DISPUTED, has_flag(s, "dispute"), "No dispute is open."},
         {TL_IS_ON_HOLD, has_flag(s, "hold"), "Staff have set no hold on this case."},
@@ -79,7 +81,8 @@ static bool is_offered(const struct tl_open_case *c, const struct tl_case_form *
         return false;
     if (whole && tl_json_get_int(c->standing, "cases") > 1)
         return (takes_scope(form) || form->operation == &tl_op_note ||
-                form->operation == &tl_op_call || form->operation == &tl_op_credit_apply) &&
+                form->run == tl_case_save_person || form->operation == &tl_op_call ||
+                form->operation == &tl_op_credit_apply) &&
                (form->is & ~(unsigned)(TL_IS_OPEN | TL_IS_IN_CREDIT | TL_IS_ONE_OF_SEVERAL)) == 0;
     return obstacle_of(form, c->standing) == NULL;
 }
@@ -211,6 +214,8 @@ static struct tl_json *offered_for(struct tl_page *page, const struct tl_json *s
         offer(offered, "moved", "false", tl_json_str("No"));
         offer(offered, "moved", "true", tl_json_str("Yes: that state's rules apply from now on"));
     }
+    if (tl_json_get_bool(s, "consumer"))
+        tl_json_set(offered, "moves", tl_json_keep(tl_json_get(offered, "scope")));
     tl_json_free(number);
     return offered;
 }
@@ -271,16 +276,21 @@ static void show(const struct tl_open_case *c, const struct tl_case_form *form, 
     struct tl_form_fields room;
     char path[96];
 
-    for (const struct tl_form_field *f = form->fields; form->run != NULL && f->name != NULL; f++)
+    for (const struct tl_form_field *f = form->fields;
+         (form->run != NULL || form->operation == &tl_op_invoice_change) && f->name != NULL; f++)
         tl_row_copy(presets, tl_json_get(c->standing, "person"), f->name);
     tl_json_set_str(presets, "scope", form->whole || is_from_customer(c) ? "customer" : "case");
     (void)snprintf(path, sizeof path, "%s/%s", c->path, form->path);
     tl_json_set_str(data, "title", form->title);
     tl_json_set_str(data, "about", form->about != NULL ? form->about : "");
+    if (form->shared != NULL && !tl_page_is_alone(c->page))
+        tl_json_set(data, "about", tl_say("%s %s", form->about, form->shared));
     tl_json_set_str(data, "button", form->button);
     tl_json_set(data, "action", TL_LINK(path, "from", c->from));
     tl_json_set(data, "back", way_back(c));
-    tl_json_set(data, "upload", tl_json_bool(form->run == tl_case_save_document));
+    tl_json_set(data, "upload",
+                tl_json_bool(form->run == tl_case_save_document ||
+                             form->operation == &tl_op_invoice_change));
     tl_json_set(data, "form",
                 tl_form_tree(c->page,
                              &(struct tl_form){fields_of(&room, form), offered, presets, invalid}));
@@ -383,6 +393,10 @@ static struct tl_json *target_of(const struct tl_open_case *c, const struct tl_c
         tl_json_set_str(args, "step", form->step);
     if (form->operation == &tl_op_pay_reverse)
         set_paid_on(c, args);
+    if (form->operation == &tl_op_invoice_change) { /* a field that was emptied is removed */
+        tl_json_set_str(args, "po_number", "");
+        tl_json_set_str(args, "description", "");
+    }
     /* A customer may owe in several currencies, and the amount is in this case's.  A
      * customer's dispute has no amount, and covers all of them. */
     if (whole && form->operation != &tl_op_dispute &&

@@ -50,6 +50,13 @@ static struct tl_json *when_of(const struct tl_json *event)
     return both;
 }
 
+/* A policy's citation can also be the reason for one of its own steps. */
+static bool cites_law(const char *citation)
+{
+    return strstr(citation, "CFR") != NULL || strstr(citation, "U.S.C") != NULL ||
+           strstr(citation, "USC") != NULL || strstr(citation, "§") != NULL;
+}
+
 struct tl_json *tl_case_event(struct tl_page *page, const struct tl_json *event)
 {
     static const char *const plain[] = {"title", "detail",  "reason", "date",
@@ -57,11 +64,13 @@ struct tl_json *tl_case_event(struct tl_page *page, const struct tl_json *event)
     const char *by = tl_json_get(event, "person") != NULL
                          ? tl_json_get_str(event, "person")
                          : tl_page_member(page, tl_json_get_str(event, "member"));
+    const char *citation = tl_json_get_str(event, "citation");
     struct tl_json *item = tl_json_object();
 
     for (size_t i = 0; i < sizeof plain / sizeof plain[0]; i++)
         tl_row_copy(item, event, plain[i]);
-    tl_json_set(item, "citation", tl_say_sentence(tl_json_get_str(event, "citation")));
+    if (tl_json_get_bool(tl_json_get(page->data, "head"), "cites") || !cites_law(citation))
+        tl_json_set(item, "citation", tl_say_sentence(citation));
     set_icon(item, event);
     tl_json_set(item, "when", when_of(event));
     tl_json_set(item, "folded", tl_json_bool(strlen(tl_json_get_str(event, "words")) > LONG_WORDS));

@@ -96,7 +96,7 @@ static void add_controls(struct tl_page *page)
     add_stage(stages, "ended", "All closed cases", stage_of(page));
     add_stage(stages, "all", "Open and closed", stage_of(page));
     for (size_t i = 0; i < tl_stage_names.count; i++)
-        if (tl_stage_names.at[i] != NULL)
+        if (tl_stage_names.at[i] != NULL && (i != TL_STAGE_PLACED || !tl_page_is_alone(page)))
             add_stage(stages, tl_stage_names.at[i], tl_stage_title(tl_stage_names.at[i]),
                       stage_of(page));
     for (size_t i = 0; i < FILTERS; i++) {
@@ -133,11 +133,13 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
         tl_page_saw(page, tl_json_get_str(row, "case"));
     }
     tl_json_set(item, "number",
-                cases > 1 ? tl_say_count(cases, "case", "cases") : tl_case_number(row));
+                cases > 1
+                    ? tl_say_count(cases, "case", tl_page_is_alone(page) ? "invoices" : "cases")
+                    : tl_case_number(row));
     tl_json_set(item, "link",
                 tl_say("/%s/%s", cases > 1 ? "customers" : "cases", tl_json_get_str(row, "case")));
     if (tl_json_get_str(row, "stage")[0] != '\0')
-        tl_json_set(item, "stage", tl_stage_tag(tl_json_get_str(row, "stage")));
+        tl_json_set(item, "stage", tl_stage_tag(tl_page_stage(row)));
     tl_json_set(item, "days", days > 0 ? tl_say_count(days, "day", "days") : NULL);
     tl_json_set(item, "owed",
                 tl_say_amount(tl_json_get(row, "owed_minor"), tl_json_get(row, "currency")));
@@ -206,6 +208,7 @@ static void show_hits(struct tl_page *page, const struct tl_json *result)
         tl_page_go(page, "/cases/%s", tl_json_get_str(tl_json_at(hits, 0), "case"));
         return;
     }
+    tl_case_list_add_written_off(page->ws, hits);
     add_items(page, hits);
     tl_row_copy(page->data, result, "more");
     tl_json_set(page->data, "asked", tl_json_bool(true));

@@ -32,6 +32,13 @@ struct tl_json *tl_case_number(const struct tl_json *row)
                : tl_say("%.12s…", tl_json_get_str(row, "case"));
 }
 
+const char *tl_page_stage(const struct tl_json *row)
+{
+    return tl_json_has_str(row, "stage", "paid") && tl_json_get_int(row, "written_off_minor") > 0
+               ? "written_off"
+               : tl_json_get_chars(row, "stage");
+}
+
 struct tl_json *tl_stage_tag(const char *stage)
 {
     struct tl_json *tag = tl_json_object();
@@ -49,7 +56,7 @@ static struct tl_json *tags_of(const struct tl_json *standing)
     const struct tl_json *flags = tl_json_get(standing, "flags");
     struct tl_json *tags = tl_json_array();
 
-    tl_json_add(tags, tl_stage_tag(tl_json_get_str(standing, "stage")));
+    tl_json_add(tags, tl_stage_tag(tl_page_stage(standing)));
     for (size_t i = 0; i < tl_json_count(flags); i++) {
         const char *kind = tl_json_get_str(tl_json_at(flags, i), "kind");
         struct tl_json *tag = tl_json_object();
@@ -78,6 +85,7 @@ static struct tl_json *head_of(const struct tl_open_case *c)
 {
     const struct tl_json *s = c->standing;
     const char *name = tl_json_get_str(tl_json_get(s, "person"), "name");
+    const bool alone = tl_page_is_alone(c->page);
     struct tl_json *head = tl_json_object();
     char customer[48];
 
@@ -86,8 +94,13 @@ static struct tl_json *head_of(const struct tl_open_case *c)
     if (name[0] != '\0')
         tl_json_set_str(head, "name", name);
     tl_json_set(head, "erased", tl_json_bool(is_erased(s)));
-    tl_json_set(head, "number", is_erased(s) ? tl_json_str("Erased case") : tl_case_number(s));
+    tl_json_set(head, "number",
+                is_erased(s) ? tl_json_str(alone ? "Erased invoice" : "Erased case")
+                             : tl_case_number(s));
+    tl_json_set(head, "cites", tl_json_bool(!alone || tl_json_get_bool(s, "consumer")));
     tl_json_set_str(head, "path", c->path);
+    if (!is_erased(s))
+        tl_json_set(head, "write", tl_say("/outbox/write/%s", c->id));
     tl_json_set(head, "link", TL_LINK(c->path, "from", c->from));
     tl_json_set(head, "serving", tl_json_bool(c->from != NULL && strcmp(c->from, "next") == 0));
     tl_json_set(head, "tags", tags_of(s));
@@ -108,7 +121,14 @@ static struct tl_json *head_of(const struct tl_open_case *c)
     return head;
 }
 
-bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth)
+bool tl_case_is_id(const char *text)
+{
+    return text != NULL && strlen(text) == 2u * TL_ID_BYTES &&
+           strspn(text, "0123456789abcdef") == 2u * TL_ID_BYTES;
+}
+
+static bool open_case(struct tl_open_case *c, struct tl_page *page, const char *id,
+                      enum tl_case_depth depth)
 {
     const char *from = tl_page_value(page, "from");
     struct tl_standing_request request = {
@@ -117,13 +137,11 @@ bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_dep
     struct tl_why why = {0};
     enum tl_status status = TL_ERR_NOT_FOUND;
 
-    *c = (struct tl_open_case){
-        .page = page, .id = tl_page_value(page, "id"), .sink = tl_sink_tree()};
+    *c = (struct tl_open_case){.page = page, .id = id, .sink = tl_sink_tree()};
     request.name.name = c->id;
     if (from != NULL && (strcmp(from, "next") == 0 || strcmp(from, "customer") == 0))
         c->from = from;
-    if (c->id != NULL && strlen(c->id) == 2u * TL_ID_BYTES &&
-        strspn(c->id, "0123456789abcdef") == 2u * TL_ID_BYTES)
+    if (tl_case_is_id(c->id))
         status = tl_case_standing(page->ws, &request, c->sink, &why);
     if (status != TL_OK) {
         tl_case_close(c);
@@ -137,9 +155,20 @@ bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_dep
     return true;
 }
 
+bool tl_case_open(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth)
+{
+    return open_case(c, page, tl_page_value(page, "id"), depth);
+}
+
 bool tl_case_open_customer(struct tl_open_case *c, struct tl_page *page, enum tl_case_depth depth)
 {
-    if (!tl_case_open(c, page, depth))
+    return tl_case_open_customer_of(c, page, tl_page_value(page, "id"), depth);
+}
+
+bool tl_case_open_customer_of(struct tl_open_case *c, struct tl_page *page, const char *id,
+                              enum tl_case_depth depth)
+{
+    if (!open_case(c, page, id, depth))
         return false;
     if (!tl_json_get_bool(c->standing, "shared_number"))
         return true;

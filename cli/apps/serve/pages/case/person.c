@@ -3,14 +3,10 @@
 
 #include "base/email_address.h"
 #include "client/person_zones.h"
-#include "vault/personal.h"
-#include "workspace/find_case.h"
-#include "workspace/inside.h"
 
 #include "tl/attachments.h"
 #include "tl/consumer.h"
-#include "tl/customers.h"
-#include "tl/personal.h"
+#include "tl/customer_records.h"
 
 #include <string.h>
 
@@ -49,53 +45,12 @@ static bool has_moved(const struct tl_open_case *c)
     return strcmp(typed(c->page, "moved"), "true") == 0;
 }
 
-/* tl_personal_put would warn that the move is not recorded. */
-static enum tl_status put_before_move(struct tl_workspace *ws,
-                                      const struct tl_personal_put_request *request,
-                                      struct tl_why *why)
-{
-    struct tl_client *client;
-    struct tl_id id;
-    enum tl_status status = tl_workspace_case(ws, &request->case_name, &id, why);
-
-    if (status == TL_OK)
-        status = tl_workspace_client(ws, &client, why);
-    return status == TL_OK
-               ? tl_personal_add(client, &id, request->fields, request->field_count, why)
-               : status;
-}
-
-static enum tl_status put(const struct tl_open_case *c, struct tl_personal_put_request request,
-                          const char *id, struct tl_why *why)
+static enum tl_status put(const struct tl_open_case *c,
+                          const struct tl_personal_put_request *request, struct tl_why *why)
 {
     struct tl_sink *sink = tl_sink_tree();
-    enum tl_status status;
+    const enum tl_status status = tl_customer_person_put(c->page->ws, request, sink, why);
 
-    request.case_name.name = id;
-    status = has_moved(c) ? put_before_move(c->page->ws, &request, why)
-                          : tl_personal_put(c->page->ws, &request, sink, why);
-    tl_sink_free(sink);
-    return status;
-}
-
-static enum tl_status put_others(const struct tl_open_case *c,
-                                 const struct tl_personal_put_request *request, struct tl_why *why)
-{
-    struct tl_sink *sink = tl_sink_tree();
-    enum tl_status status = tl_customer_show(
-        c->page->ws,
-        &(struct tl_customer_show_request){.customer.text = c->id, .reader.anonymous = true}, sink,
-        why);
-    const struct tl_json *rows =
-        status == TL_OK ? tl_json_get(tl_sink_tree_value(sink), "invoices") : NULL;
-
-    for (size_t i = 0; status == TL_OK && i < tl_json_count(rows); i++) {
-        const struct tl_json *row = tl_json_at(rows, i);
-
-        if (tl_json_get_int(row, "net_minor") > 0 &&
-            strcmp(tl_json_get_str(row, "case"), c->id) != 0)
-            status = put(c, *request, tl_json_get_str(row, "case"), why);
-    }
     tl_sink_free(sink);
     return status;
 }
@@ -126,25 +81,26 @@ static enum tl_status check_email(const struct tl_named_value *changes, size_t c
     return TL_OK;
 }
 
-/* This case comes after the others: after a failure it still shows what is to change.  The move
- * comes last, because it takes its time zones from the stored address and phone number. */
+/* The move comes last, because it takes its time zones from the stored address and phone number. */
 enum tl_status tl_case_save_person(const struct tl_open_case *c, struct tl_why *why)
 {
-    const bool whole = strcmp(typed(c->page, "scope"), "customer") == 0;
+    const bool whole = strcmp(typed(c->page, "moves"), "customer") == 0;
     const bool moved = has_moved(c);
     struct tl_named_value changes[NAMES];
-    const struct tl_personal_put_request request = {
-        .fields = changes, .field_count = changes_of(c, changes), .add = true, .first = true};
+    const struct tl_personal_put_request request = {.case_name.name = c->id,
+                                                    .fields = changes,
+                                                    .field_count = changes_of(c, changes),
+                                                    .add = true,
+                                                    .first = true,
+                                                    .moved = moved};
     enum tl_status status = check_email(changes, request.field_count, why);
 
     if (moved && tl_state_code(tl_bytes_str(typed(c->page, "state"))) == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "state", "a move needs a US state, like NY");
     if (request.field_count == 0 && !moved)
         return tl_why_set(why, TL_ERR_USAGE, "you have not changed anything");
-    if (status == TL_OK && request.field_count > 0 && whole)
-        status = put_others(c, &request, why);
     if (status == TL_OK && request.field_count > 0)
-        status = put(c, request, c->id, why);
+        status = put(c, &request, why);
     return status == TL_OK && moved ? move(c, whole, why) : status;
 }
 

@@ -4,6 +4,7 @@
 #include "pages/areas.h"
 
 #include "tl/attachments.h"
+#include "tl/customer_records.h"
 #include "tl/customers.h"
 #include "tl/member_names.h"
 #include "tl/proofs.h"
@@ -153,6 +154,11 @@ static void post_document(struct tl_page *page)
     tl_case_form(page, "document");
 }
 
+static void post_invoice(struct tl_page *page)
+{
+    tl_case_form(page, "invoice");
+}
+
 /* It has a route of its own, because the log of reads names the route. */
 static void post_code(struct tl_page *page)
 {
@@ -172,18 +178,35 @@ bool tl_index_people(struct tl_workspace *ws)
     return tl_search_catch_up(ws, INDEX_STEP, &more, &(struct tl_why){0}) == TL_OK && more;
 }
 
+bool tl_make_customer_records(struct tl_workspace *ws)
+{
+    bool more;
+
+    return tl_customers_catch_up(ws, INDEX_STEP, &more, &(struct tl_why){0}) == TL_OK && more;
+}
+
 /* A form checks the abilities that it needs. */
 const struct tl_page_route tl_case_routes[] = {
     {"GET", "/search", tl_search_page, TL_CAN_VIEW, 0},
     {"GET", "/cases", tl_cases_page, TL_CAN_VIEW, 0},
     {"GET", "/cases.csv", tl_cases_file, TL_CAN_VIEW, 0},
+    {"GET", "/customers/new", tl_customer_add_page, TL_CAN_CHANGE_CUSTOMERS, 0},
+    {"POST", "/customers/new", tl_customer_add_page, TL_CAN_CHANGE_CUSTOMERS, 0},
     {"GET", "/customers/{id}", tl_customer_page, TL_CAN_VIEW, 0},
+    {"GET", "/customers/{id}/details", tl_customer_details_page, TL_CAN_CHANGE_CUSTOMERS, 0},
+    {"POST", "/customers/{id}/details", tl_customer_details_page, TL_CAN_CHANGE_CUSTOMERS, 0},
+    {"GET", "/customers/{id}/contact", tl_customer_contact_page, TL_CAN_CHANGE_CUSTOMERS, 0},
+    {"POST", "/customers/{id}/contact", tl_customer_contact_page, TL_CAN_CHANGE_CUSTOMERS, 0},
+    {"GET", "/customers/{id}/remove", tl_customer_remove_page, TL_CAN_CHANGE_CUSTOMERS, 0},
+    {"POST", "/customers/{id}/remove", tl_customer_remove_page, TL_CAN_CHANGE_CUSTOMERS, 0},
     {"GET", "/cases/{id}", tl_case_page, TL_CAN_VIEW, 0},
     {"GET", "/cases/{id}/statement", give_statement, TL_CAN_PERSONAL, 0},
     {"GET", "/cases/{id}/dossier", give_dossier, TL_CAN_VIEW, 0},
     {"GET", "/cases/{id}/proof/{record}", give_proof, TL_CAN_VIEW, 0},
     {"GET", "/cases/{id}/documents/{number}", give_document, TL_CAN_PERSONAL, 0},
     {"POST", "/cases/{id}/document", post_document, TL_CAN_PERSONAL, TL_PAGE_UPLOAD},
+    {"POST", "/cases/{id}/invoice", post_invoice, TL_CAN_BOOKKEEP | TL_CAN_PERSONAL,
+     TL_PAGE_UPLOAD},
     {"POST", "/cases/{id}/code", post_code, TL_CAN_PERSONAL, 0},
     {"GET", "/cases/{id}/{form}", use_form, TL_CAN_PERSONAL, 0},
     {"POST", "/cases/{id}/{form}", use_form, TL_CAN_PERSONAL, 0},

@@ -2,6 +2,7 @@
 #include "case.h"
 
 #include "base/moment.h"
+#include "vault/invoice_fields.h"
 
 #include "tl/attachments.h"
 
@@ -135,7 +136,9 @@ static void add_documents(const struct tl_open_case *c)
         tl_json_set_str(item, "file",
                         tl_json_get_str(row, "name")[0] != '\0' ? tl_json_get_str(row, "name")
                                                                 : "Document");
-        tl_json_set(item, "kind", tl_say_label(tl_json_get_str(row, "kind")));
+        tl_json_set(
+            item, "kind",
+            tl_say_label(tl_invoice_is_pdf(row) ? "invoice" : tl_json_get_str(row, "kind")));
         tl_json_set(item, "when", tl_say_date(tl_json_get(row, "attached_on")));
         if (strcmp(tl_json_get_str(row, "state"), "here") == 0)
             tl_json_set(item, "link",

@@ -7,6 +7,9 @@ static const struct tl_form_field invoice_fields[] = {
     {"date", "Invoice date",
      .note = "Leave it empty for today, or for the due date if that is past."},
     {"due_on", .label = "Due date"},
+    {"po_number", "PO number", .look = TL_INPUT_SHORT},
+    {"description", "What it was for", .note = "The customer sees this."},
+    {"pdf", "The invoice as a PDF", .look = TL_INPUT_FILE},
     {"customer", "Customer number", .look = TL_INPUT_SHORT,
      .note = "For a known customer, leave the rest empty."},
     {"name", .label = "Customer's name"},
@@ -24,6 +27,7 @@ static const struct tl_form_field payment_fields[] = {
     {"method", .label = "Paid by"},
     {"date", "Date", .note = "Leave it empty for today."},
     {"ref", "Reference", .look = TL_INPUT_SHORT, .note = "Such as the check number."},
+    TL_FORM_SAME_AS,
     {.name = NULL}};
 
 const struct tl_plain_form tl_plain_forms[] = {

@@ -12,6 +12,7 @@ static void show(struct tl_page *page, const struct tl_plain_form *form,
     tl_json_set_str(page->data, "about", form->about != NULL ? form->about : "");
     tl_json_set_str(page->data, "button", form->button);
     tl_json_set_str(page->data, "path", form->path);
+    tl_json_set(page->data, "upload", tl_json_bool(form->operation == &tl_op_invoice));
     tl_json_set_str(page->data, "back", form->back);
     tl_json_set(page->data, "form",
                 tl_form_tree(page, &(struct tl_form){.fields = fields, .invalid = invalid}));
@@ -54,9 +55,8 @@ static void save(struct tl_page *page, const struct tl_plain_form *form,
     tl_json_free(args);
 }
 
-static void use_form(struct tl_page *page)
+static void use_path(struct tl_page *page, const char *path)
 {
-    const char *path = tl_page_exact(page, "form");
     const struct tl_plain_form *form = tl_plain_forms;
     struct tl_form_fields room;
 
@@ -74,7 +74,19 @@ static void use_form(struct tl_page *page)
         show(page, form, tl_form_fields(&room, form->operation, form->fields, form->without), NULL);
 }
 
+static void use_form(struct tl_page *page)
+{
+    use_path(page, tl_page_exact(page, "form"));
+}
+
+static void post_invoice(struct tl_page *page)
+{
+    use_path(page, "invoice");
+}
+
 /* A form checks the abilities that it needs. */
-const struct tl_page_route tl_form_routes[] = {{"GET", "/forms/{form}", use_form, TL_CAN_VIEW, 0},
-                                               {"POST", "/forms/{form}", use_form, TL_CAN_VIEW, 0},
-                                               {.method = NULL}};
+const struct tl_page_route tl_form_routes[] = {
+    {"GET", "/forms/{form}", use_form, TL_CAN_VIEW, 0},
+    {"POST", "/forms/invoice", post_invoice, TL_CAN_BOOKKEEP | TL_CAN_PERSONAL, TL_PAGE_UPLOAD},
+    {"POST", "/forms/{form}", use_form, TL_CAN_VIEW, 0},
+    {.method = NULL}};

@@ -5,10 +5,17 @@
 
 #include <string.h>
 
-#define TARGETS     4u
-#define SHARES_MOST 8u /* of one entry in a list */
+#define TARGETS        4u
+#define REFERENCE_MOST 16u
+#define SHARES_MOST    8u /* of one entry in a list */
 
 /* ---- showing ---- */
+
+/* A check number or the like, and no name that a program made up. */
+static bool is_reference(const char *payment)
+{
+    return payment[0] != '\0' && strlen(payment) <= REFERENCE_MOST;
+}
 
 static void shares_set(struct tl_page *page, struct tl_json *to, const struct tl_json *holder,
                        const struct tl_json *entry)
@@ -22,19 +29,23 @@ static void shares_set(struct tl_page *page, struct tl_json *to, const struct tl
         const struct tl_json *share = tl_json_at(shares, i);
         const char *name =
             tl_json_get_str(share, tl_json_has_str(share, "name", "") ? "customer" : "name");
+        const struct tl_json *currency = tl_json_get(share, "currency");
         struct tl_json *item = tl_money_add(to, "shares");
 
         tl_page_saw(page, tl_json_get_str(share, "case"));
         tl_money_copy(item, share, "case");
         tl_money_copy(item, share, "number");
+        if (is_reference(tl_json_get_str(share, "payment")))
+            tl_money_copy(item, share, "payment");
         tl_json_set(item, "after", tl_json_bool(i > 0));
         if (strcmp(name, before) != 0)
             tl_json_set_str(item, "customer", name);
-        if (count > 1 ||
+        if (count > 1 || currency != NULL ||
             tl_json_get_int(share, "amount_minor") != tl_json_get_int(entry, "amount_minor"))
             tl_json_set(
                 item, "part",
-                tl_say_amount(tl_json_get(share, "amount_minor"), tl_json_get(entry, "currency")));
+                tl_say_amount(tl_json_get(share, "amount_minor"),
+                              currency != NULL ? currency : tl_json_get(entry, "currency")));
         before = name;
     }
     if (count > most)
@@ -76,6 +87,9 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
     tl_money_copy(to, row, "id");
     tl_json_set(to, "day", tl_say_date(tl_json_get(row, "date")));
     tl_json_set(to, "amount", tl_money_amount(row, "amount_minor"));
+    if (tl_json_get_int(row, "fee_minor") > 0)
+        tl_json_set(to, "fee", tl_money_amount(row, "fee_minor"));
+    tl_money_copy(to, row, "currency");
     tl_json_set(to, "out", tl_json_bool(out));
     tl_json_set_str(to, "payer",
                     payer[0] != '\0'  ? payer
@@ -269,6 +283,10 @@ void tl_money_assign(struct tl_page *page)
     struct tl_bank_target target[TARGETS];
     struct tl_bank_assign_request request = {.entry = tl_page_exact(page, "entry"),
                                              .targets = target,
+                                             .fee = {.text = tl_page_value(page, "fee")},
+                                             .same_as = tl_page_value(page, "same_as"),
+                                             .again = tl_page_value(page, "again") != NULL,
+                                             .rate = tl_page_value(page, "rate"),
                                              .rest_aside =
                                                  tl_page_value(page, "rest_aside") != NULL,
                                              .once = tl_page_value(page, "forget") != NULL,
@@ -286,7 +304,7 @@ void tl_money_assign(struct tl_page *page)
         if (typed.name != NULL)
             target[request.target_count++] = typed;
     }
-    if (request.target_count == 0)
+    if (request.target_count == 0 && request.same_as == NULL)
         refuse_field(page, "to1", "enter an invoice number or a customer");
     else
         assign(page, &request);

@@ -36,6 +36,8 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
 bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *more);
 void tl_money_inbox(struct tl_page *page);
 void tl_money_decided(struct tl_page *page);
+void tl_money_doubles(struct tl_page *page);
+void tl_money_doubles_file(struct tl_page *page);
 void tl_money_entry_page(struct tl_page *page);
 void tl_money_match(struct tl_page *page);
 void tl_money_assign(struct tl_page *page);
@@ -47,6 +49,23 @@ void tl_money_entry_undo(struct tl_page *page);
 void tl_money_overview(struct tl_page *page);
 void tl_money_loads(struct tl_page *page);
 void tl_money_release(struct tl_page *page);
+
+/* ---- dropped.c, invoice_pdfs.c ---- */
+
+void tl_money_dropped(struct tl_page *page);
+void tl_money_dropped_file(struct tl_page *page);
+void tl_money_dropped_check(struct tl_page *page);
+void tl_money_dropped_close(struct tl_page *page);
+void tl_money_dropped_replace(struct tl_page *page);
+void tl_money_pdfs(struct tl_page *page);
+void tl_money_pdfs_upload(struct tl_page *page);
+
+/* ---- month_end.c ---- */
+
+void tl_month_end_page(struct tl_page *page);
+void tl_month_end_file(struct tl_page *page);
+void tl_month_end_close(struct tl_page *page);
+void tl_month_end_reopen(struct tl_page *page);
 
 /* ---- upload_forms.c ---- */
 
@@ -64,6 +83,8 @@ void tl_money_upload_page(struct tl_page *page);
 void tl_money_question(struct tl_page *page, const struct tl_json *view);
 void tl_money_options(struct tl_page *page, const struct tl_json *view);
 void tl_money_result(struct tl_page *page, const struct tl_json *view);
+/* Copies a key's value from a list's layout; `out` stays if there is none. */
+void tl_money_layout_find(char out[128], const char *layout, const char *key);
 /* The caller's object of the options that the form has. */
 struct tl_json *tl_money_options_typed(struct tl_page *page);
 

@@ -2,6 +2,7 @@
 #include "money.h"
 
 #include "tl/bank.h"
+#include "tl/dropped.h"
 #include "tl/runs.h"
 #include "tl/uploads.h"
 
@@ -68,6 +69,18 @@ static void pending_set(struct tl_page *page)
     tl_json_free(uploads);
 }
 
+/* The page of those files reports a failure. */
+static void dropped_set(struct tl_page *page)
+{
+    struct tl_json *files;
+
+    if (tl_dropped_files(page->ws, &files, &(struct tl_why){0}) == TL_OK &&
+        tl_json_count(files) > 0)
+        tl_json_set(page->data, "dropped",
+                    tl_say_count((int64_t)tl_json_count(files), "file needs", "files need"));
+    tl_json_free(files);
+}
+
 void tl_money_overview(struct tl_page *page)
 {
     struct tl_why why = {0};
@@ -83,6 +96,7 @@ void tl_money_overview(struct tl_page *page)
         !tl_money_entries(page, false, FIRST_ENTRIES, &more))
         return;
     pending_set(page);
+    dropped_set(page);
     tl_json_set(page->data, "held", tl_json_bool(held));
     tl_json_set(page->data, "more_entries", tl_json_bool(more));
     tl_json_set(page->data, "at_overview", tl_json_bool(true));

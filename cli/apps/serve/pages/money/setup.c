@@ -33,6 +33,8 @@ static const char *const steps_words[] = {"predue_reminder",
                                           "Notice of a debit",
                                           "plan_notice",
                                           "Notice about a plan",
+                                          "payment_failed",
+                                          "Notice of a failed payment",
                                           "call",
                                           "Recorded call",
                                           NULL};

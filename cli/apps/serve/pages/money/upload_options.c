@@ -44,6 +44,8 @@ static const struct option {
     {LAYOUT "open_amount", "list", "Column of the open amount", NULL, NULL, NULL},
     {LAYOUT "amount", "list", "Column of the original amount", NULL, NULL, NULL},
     {LAYOUT "paid_amount", "list", "Column of the amount paid", NULL, NULL, NULL},
+    {LAYOUT "po_number", "list", "Column of the PO number", NULL, NULL, NULL},
+    {LAYOUT "description", "list", "Column of what it was for", "Customers see it.", NULL, NULL},
     {LAYOUT "currency", "list", "Column of the currency", NULL, NULL, NULL},
     {LAYOUT "type", "list", "Column of the row's type", NULL, NULL, NULL},
     {LAYOUT "status", "list", "Column of the status", NULL, NULL, NULL},
@@ -74,7 +76,7 @@ struct tl_json *tl_money_options_typed(struct tl_page *page)
 /* ---- the form ---- */
 
 /* A layout has lines of "KEY = VALUE". */
-static void layout_find(char out[128], const char *layout, const char *key)
+void tl_money_layout_find(char out[128], const char *layout, const char *key)
 {
     for (const char *line = layout; *line != '\0'; line += strspn(line, "\n")) {
         const size_t len = strcspn(line, "\n");
@@ -97,7 +99,8 @@ static void field_add(struct tl_page *page, const struct tl_json *view, const st
     if (option->found != NULL)
         (void)snprintf(found, sizeof found, "%s", tl_json_get_str(result, option->found));
     else if (strncmp(option->name, LAYOUT, strlen(LAYOUT)) == 0)
-        layout_find(found, tl_json_get_str(result, "layout"), option->name + strlen(LAYOUT));
+        tl_money_layout_find(found, tl_json_get_str(result, "layout"),
+                             option->name + strlen(LAYOUT));
     tl_json_set_int(field, "place", option - options);
     tl_json_set_str(field, "name", option->name);
     tl_json_set_str(field, "label", option->label);

@@ -40,7 +40,7 @@ static const struct {
     {"allow_later", "allow_later", "Letters or other steps have followed on these cases.",
      "Withdraw them too"},
     {"allow_protected", "allow_protected",
-     "These invoices are with an agency, disputed, in court, under another customer, or carry your "
+     "These invoices are handed over, disputed, in court, under another customer, or carry your "
      "own charges. The rest of the list can be recorded without them.",
      "Change them too"}};
 #define CHECKS (sizeof checks / sizeof checks[0])

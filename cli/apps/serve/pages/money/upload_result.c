@@ -124,6 +124,18 @@ static void skipped_set(struct tl_page *page, const struct tl_json *skipped)
     tl_json_set(page->data, "has_skipped", tl_json_bool(tl_json_count(skipped) > 0));
 }
 
+/* A column whose texts customers will see. */
+static void seen_set(struct tl_page *page, const struct tl_json *result, const char *key)
+{
+    char heading[128] = "none";
+
+    tl_money_layout_find(heading, tl_json_get_str(result, "layout"), key);
+    if (strcmp(heading, "none") == 0)
+        return;
+    tl_json_set_str(tl_money_add(page->data, "seen_columns"), "heading", heading);
+    tl_json_set(page->data, "has_seen", tl_json_bool(true));
+}
+
 static void list_set(struct tl_page *page, const struct tl_json *view, const struct tl_json *result)
 {
     static const char *const ties[] = {"none",    "The file has no total to check",
@@ -147,6 +159,13 @@ static void list_set(struct tl_page *page, const struct tl_json *view, const str
     skipped_set(page, tl_json_get(result, "skipped"));
     tl_json_set(page->data, "as_of", tl_say_date(tl_json_get(result, "as_of")));
     tl_money_copy(page->data, result, "source");
+    tl_money_copy(page->data, result, "unused_columns");
+    tl_money_copy(page->data, result, "unused_customer_columns");
+    tl_json_set(page->data, "has_unused",
+                tl_json_bool(tl_json_get(result, "unused_columns") != NULL ||
+                             tl_json_get(result, "unused_customer_columns") != NULL));
+    seen_set(page, result, "po_number");
+    seen_set(page, result, "description");
     if (tl_json_get_int(result, "outside") > 0)
         tl_json_set(page->data, "outside",
                     tl_say_count(tl_json_get_int(result, "outside"), "other open debt is",

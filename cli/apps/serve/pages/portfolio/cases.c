@@ -3,6 +3,7 @@
 
 #include "web/words.h"
 
+#include "tl/case_list.h"
 #include "tl/case_names.h"
 #include "tl/case_timeline.h"
 #include "tl/staff.h"
@@ -125,9 +126,9 @@ static struct tl_json *cells_of(const struct list *l, const struct tl_json *row,
         tl_json_add(cells,
                     tl_portfolio_cell("Name", false, tl_json_keep(tl_json_get(row, "name")), NULL));
     tl_json_add(cells, tl_portfolio_cell("Stage", false,
-                                         ours || row == NULL ? tl_say_label(tl_stage_title(
-                                                                   tl_json_get_chars(row, "stage")))
-                                                             : tl_say("No longer with you"),
+                                         ours || row == NULL
+                                             ? tl_say_label(tl_stage_title(tl_page_stage(row)))
+                                             : tl_say("No longer with you"),
                                          NULL));
     tl_json_add(
         cells, tl_portfolio_cell("Days past due at last close", true,
@@ -173,9 +174,10 @@ static struct tl_json *table_of(const struct list *l, const struct tl_json *show
     tl_json_add(headings, tl_portfolio_cell("Case", false, NULL, NULL));
     for (size_t i = 0; i < tl_json_count(cells); i++)
         tl_json_add(headings, tl_json_keep(tl_json_at(cells, i)));
-    tl_json_add(rows, row_of(tl_portfolio_cell("", false, tl_say("All cases"), NULL), cells));
+    tl_json_add(rows, row_of(tl_portfolio_cell("", false, tl_say("All"), NULL), cells));
     tl_json_set(sums, "rows", rows);
     rows = tl_json_array();
+    tl_case_list_add_written_off(l->page->ws, shown);
     for (size_t i = 0; i < tl_json_count(shown); i++)
         tl_json_add(rows, case_row(l, tl_json_at(shown, i)));
     tl_json_set_str(table, "caption", "Cases behind this figure");

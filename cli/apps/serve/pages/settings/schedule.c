@@ -3,6 +3,8 @@
 
 #include "pages/areas.h"
 
+#include "tl/schedules.h"
+
 #include <string.h>
 
 #define HERE          "/settings/schedule"
@@ -10,7 +12,7 @@
 
 /* ---- words ---- */
 
-static struct tl_json *course_words(const struct tl_json *shown)
+static struct tl_json *course_words(struct tl_page *page, const struct tl_json *shown)
 {
     const struct tl_json *steps = tl_json_get(shown, "course");
     struct tl_json *course = tl_json_object();
@@ -21,11 +23,18 @@ static struct tl_json *course_words(const struct tl_json *shown)
         struct tl_json *step = tl_json_keep(tl_json_at(steps, i));
 
         tl_json_set(step, "date", tl_say_date(tl_json_get(step, "on")));
-        tl_json_add(tl_json_get(step, "on") != NULL ? dated : other, step);
+        if (tl_json_get_bool(step, "agency") && tl_page_is_alone(page))
+            tl_json_free(step);
+        else
+            tl_json_add(tl_json_get(step, "on") != NULL ? dated : other, step);
     }
     tl_json_set(course, "due", tl_say_date(tl_json_get(shown, "due_on")));
     tl_json_set(course, "has_other", tl_json_bool(tl_json_count(other) > 0));
     tl_json_set(course, "dated", dated);
+    tl_json_set(course, "gentle", tl_json_bool(tl_json_get(shown, "gentle_every") != NULL));
+    if (tl_json_get_int(shown, "gentle_every") > 0)
+        tl_json_set(course, "again",
+                    tl_say_count(tl_json_get_int(shown, "gentle_every"), "day", "days"));
     tl_json_set(course, "other", other);
     return course;
 }
@@ -64,6 +73,21 @@ static struct tl_json *effect_words(const struct tl_json *effect)
         tl_json_add(rows, row);
     }
     return rows;
+}
+
+/* With a single policy, people know its schedules by their short names. */
+static struct tl_json *title_of(const struct tl_json *all, const struct tl_json *one)
+{
+    const char *family = tl_json_get_str(one, "family");
+    bool alone = true;
+
+    for (size_t i = 0; i < tl_json_count(all); i++)
+        alone = alone && tl_json_has_str(tl_json_at(all, i), "family", family);
+    if (alone)
+        return tl_json_str(tl_json_get_str(one, "schedule"));
+    return tl_json_has_str(one, "policy", family)
+               ? tl_json_str(tl_json_get_str(one, "title"))
+               : tl_say("%s (%s)", tl_json_get_str(one, "schedule"), family);
 }
 
 /* ---- the form ---- */
@@ -110,9 +134,55 @@ static void form_set(struct tl_page *page, const struct tl_json *schedule, bool 
                         tl_json_bool(is_ticked(page, tl_json_get_str(agency, "id"))));
         tl_json_free(agency);
     }
+    tl_json_set(form, "flat", tl_json_bool(tl_json_has_str(form, "fee_kind", "flat")));
+    tl_json_set(form, "monthly", tl_json_bool(tl_json_has_str(form, "fee_kind", "monthly")));
+    tl_json_set(form, "consumer",
+                tl_json_keep(tl_json_get(tl_json_get(schedule, "values"), "consumer")));
     tl_json_set(page->data, "form", form);
     tl_json_set(page->data, "agencies", tl_json_keep(agencies));
     tl_json_set(page->data, "has_agencies", tl_json_bool(tl_json_count(agencies) > 0));
+}
+
+/* The form of a new schedule, if the link asks for one.  `schedule` is the one to start from. */
+static void new_set(struct tl_page *page, const struct tl_json *schedule)
+{
+    const char *word = tl_page_value(page, "like");
+    struct tl_json *values;
+    uint8_t like;
+
+    if (word == NULL || !tl_name_find(&tl_ready_made_names, tl_bytes_str(word), &like))
+        return;
+    values = tl_json_keep(tl_json_get(schedule, "values"));
+    tl_schedule_ready_made(values, (enum tl_ready_made)like);
+    tl_json_free(values);
+    tl_json_set_str(page->data, "like", word);
+}
+
+/* Links to the form of a new schedule, without the ready-made ones that the member has. */
+static struct tl_json *additions_of(const struct tl_json *all, const char *family)
+{
+    static const char *const kinds[][3] = {
+        {"gentle", "Gentle", "Friendly reminders every few weeks. Never a demand or an agency."},
+        {"no-reminders", "No reminders", "No automatic reminders at all."},
+        {"standard", "Your own", "Start from the standard schedule."}};
+    struct tl_json *rows = tl_json_array();
+
+    for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
+        struct tl_json *row;
+        bool has = false;
+
+        for (size_t i = 0; i < tl_json_count(all); i++)
+            has = has || (tl_json_has_str(tl_json_at(all, i), "family", family) &&
+                          tl_json_has_str(tl_json_at(all, i), "schedule", kinds[k][1]));
+        if (has)
+            continue;
+        row = tl_json_object();
+        tl_json_set(row, "link", TL_LINK(HERE, "policy", family, "like", kinds[k][0]));
+        tl_json_set_str(row, "name", kinds[k][1]);
+        tl_json_set_str(row, "about", kinds[k][2]);
+        tl_json_add(rows, row);
+    }
+    return rows;
 }
 
 static enum tl_status one_set(struct tl_page *page, const char *name, bool typed,
@@ -123,13 +193,19 @@ static enum tl_status one_set(struct tl_page *page, const char *name, bool typed
 
     if (status != TL_OK)
         return status;
-    tl_json_set(page->data, "title", tl_json_keep(tl_json_get(schedule, "title")));
+    tl_json_set(page->data, "title", title_of(tl_json_get(page->data, "choices"), schedule));
+    tl_json_set(page->data, "for_some", tl_json_bool(strchr(name, ':') != NULL));
     tl_json_set(page->data, "version", tl_json_keep(tl_json_get(schedule, "version")));
-    tl_json_set(page->data, "course", course_words(schedule));
+    tl_json_set(page->data, "course", course_words(page, schedule));
     if (tl_json_get(schedule, "fixed") != NULL)
         tl_json_set(page->data, "fixed", tl_say_sentence(tl_json_get_str(schedule, "fixed")));
-    else
+    if (tl_json_get(schedule, "values") != NULL) {
+        new_set(page, schedule);
         form_set(page, schedule, typed);
+        tl_json_set(
+            page->data, "additions",
+            additions_of(tl_json_get(page->data, "choices"), tl_json_get_str(schedule, "family")));
+    }
     tl_json_free(schedule);
     return TL_OK;
 }
@@ -141,7 +217,9 @@ static void choices_set(struct tl_page *page, const struct tl_json *all, const c
         const char *policy = tl_json_get_str(row, "policy");
 
         tl_json_set(row, "link", TL_LINK(HERE, "policy", policy));
-        tl_json_set(row, "current", tl_json_bool(strcmp(policy, name) == 0));
+        tl_json_set(row, "called", title_of(all, row));
+        tl_json_set(row, "current",
+                    tl_json_bool(strcmp(policy, name) == 0 && tl_page_value(page, "like") == NULL));
         tl_json_free(row);
     }
     tl_json_set(page->data, "choices", tl_json_keep(all));
@@ -188,59 +266,82 @@ static void hidden_add(struct tl_json *fields, const char *name, const char *val
 }
 
 /* So that what is saved is what was shown. */
-static struct tl_json *hidden_of(struct tl_page *page)
+static struct tl_json *hidden_of(struct tl_page *page, const char *const *keys)
 {
     struct tl_json *fields = tl_json_array();
 
-    for (const char *const *key = tl_setting_keys(TL_SETTING_SCHEDULE); *key != NULL; key++) {
+    for (const char *const *key = keys; *key != NULL; key++) {
         const struct tl_json *texts = tl_page_values(page, *key);
 
         for (size_t i = 0; i < tl_json_count(texts); i++)
             hidden_add(fields, *key, tl_json_chars(tl_json_at(texts, i)));
     }
+    if (tl_page_value(page, "like") != NULL)
+        hidden_add(fields, "like", tl_page_value(page, "like"));
     return fields;
+}
+
+void tl_effect_show(struct tl_page *page, const struct tl_json *effect, const char *action,
+                    const char *const *keys)
+{
+    struct tl_json *shown = tl_settings_frame(page, "schedule");
+    const int64_t under = tl_json_get_int(effect, "under_minimum");
+    const int64_t past_fee = tl_json_get_int(effect, "past_fee");
+
+    if (shown == NULL)
+        return;
+    tl_json_free(shown);
+    tl_json_set_str(page->data, "action", action);
+    tl_json_set(page->data, "hidden", hidden_of(page, keys));
+    tl_json_set(page->data, "course", course_words(page, effect));
+    tl_json_set(page->data, "effect", effect_words(tl_json_get(effect, "effect")));
+    tl_json_set(page->data, "same", tl_json_keep(tl_json_get(effect, "same")));
+    tl_json_set_int(page->data, "weeks", tl_json_get_int(effect, "weeks"));
+    tl_json_set(page->data, "open",
+                tl_say_count(tl_json_get_int(effect, "open"), "open debt", "open debts"));
+    if (under > 0)
+        tl_json_set(page->data, "under", tl_say_count(under, "debt is", "debts are"));
+    tl_json_set(page->data, "has_fee", tl_json_bool(tl_json_get(effect, "past_fee") != NULL));
+    if (past_fee > 0 && tl_json_get(page->data, "adds") == NULL)
+        tl_json_set(page->data, "past_fee", tl_say_count(past_fee, "invoice is", "invoices are"));
+    tl_page_show(page, "settings/effect", "Effect of the new schedule");
 }
 
 static void preview(struct tl_page *page)
 {
     struct tl_json *values = values_of(page);
     struct tl_json *effect = NULL;
-    struct tl_json *shown = NULL;
     struct tl_why why = {0};
     const enum tl_status status = tl_schedule_preview(page->ws, values, &effect, &why);
 
-    if (status != TL_OK) {
+    if (status == TL_OK) {
+        if (tl_page_value(page, "new_name") != NULL)
+            tl_json_set_str(page->data, "adds", tl_page_value(page, "new_name"));
+        tl_effect_show(page, effect, HERE, tl_setting_keys(TL_SETTING_SCHEDULE));
+    } else {
         tl_page_error_of(page, status, &why);
         show(page, true);
-    } else if ((shown = tl_settings_frame(page, "schedule")) != NULL) {
-        const int64_t under = tl_json_get_int(effect, "under_minimum");
-
-        tl_json_set(page->data, "hidden", hidden_of(page));
-        tl_json_set(page->data, "course", course_words(effect));
-        tl_json_set(page->data, "effect", effect_words(tl_json_get(effect, "effect")));
-        tl_json_set(page->data, "same", tl_json_keep(tl_json_get(effect, "same")));
-        tl_json_set(page->data, "weeks", tl_json_keep(tl_json_get(effect, "weeks")));
-        tl_json_set(page->data, "open",
-                    tl_say_count(tl_json_get_int(effect, "open"), "open debt", "open debts"));
-        if (under > 0)
-            tl_json_set(page->data, "under", tl_say_count(under, "debt is", "debts are"));
-        tl_page_show(page, "settings/effect", "Effect of the new schedule");
     }
-    tl_json_free(shown);
     tl_json_free(effect);
     tl_json_free(values);
 }
 
 void tl_schedule_post(struct tl_page *page)
 {
-    if (tl_page_value(page, "back") == NULL && tl_page_value(page, "save") == NULL) {
+    const bool adds = tl_page_value(page, "new_name") != NULL;
+
+    if (!adds && tl_page_value(page, "like") != NULL) { /* or it would change the standard one */
+        tl_page_error(page, "new_name", "give the new schedule a name");
+        show(page, true);
+    } else if (tl_page_value(page, "back") == NULL && tl_page_value(page, "save") == NULL) {
         preview(page);
     } else if (tl_page_value(page, "save") != NULL &&
                tl_change_tell(page, TL_SETTING_SCHEDULE, values_of(page),
-                              "The schedule is saved.")) {
+                              adds ? "The schedule is added. Now choose who follows it."
+                                   : "The schedule is saved.")) {
         struct tl_json *link = TL_LINK(HERE, "policy", tl_page_value(page, "policy"));
 
-        tl_page_go(page, "%s", tl_json_chars(link));
+        tl_page_go(page, "%s", adds ? HERE "/customers" : tl_json_chars(link));
         tl_json_free(link);
     } else {
         show(page, true);

@@ -11,8 +11,7 @@
 /* After an error, the form that was sent has what was typed.  No password is ever shown. */
 static struct tl_json *form_of(struct tl_page *page, const struct tl_json *asked, int sent)
 {
-    static const enum tl_setting shown[] = {TL_SETTING_SENDER, TL_SETTING_MAIL, TL_SETTING_LOGIN,
-                                            TL_SETTING_MODE};
+    static const enum tl_setting shown[] = {TL_SETTING_MAIL, TL_SETTING_LOGIN, TL_SETTING_MODE};
     struct tl_json *form = tl_json_object();
     const char *mode =
         sent == TL_SETTING_MODE ? tl_page_exact(page, "mode") : tl_json_get_str(asked, "mode");
@@ -67,7 +66,7 @@ static void show(struct tl_page *page, int sent)
     tl_json_set(page->data, "form", form_of(page, tl_json_get(shown, "asked"), sent));
     if (tl_email_is_address(page->me.login))
         tl_json_set_str(page->data, "my_address", page->me.login);
-    if (tl_last_change_set(page, "last_sender", TL_SETTING_SENDER, NULL) &&
+    if (tl_declared_forms_set(page, "sending") &&
         tl_last_change_set(page, "last_mail", TL_SETTING_MAIL, NULL) &&
         tl_last_change_set(page, "last_sign_in", TL_SETTING_SIGN_IN, NULL) &&
         tl_last_change_set(page, "last_login", TL_SETTING_LOGIN, NULL) &&
@@ -89,12 +88,6 @@ static void post(struct tl_page *page, enum tl_setting setting, struct tl_json *
         tl_page_go(page, HERE);
     else
         show(page, (int)setting);
-}
-
-void tl_sender_post(struct tl_page *page)
-{
-    post(page, TL_SETTING_SENDER, tl_form_values(page, TL_SETTING_SENDER),
-         "Your business's details are saved.");
 }
 
 void tl_mail_post(struct tl_page *page)

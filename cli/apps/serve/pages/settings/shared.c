@@ -64,10 +64,11 @@ struct tl_json *tl_form_values(struct tl_page *page, enum tl_setting setting)
     return values;
 }
 
-bool tl_change_ask(struct tl_page *page, enum tl_setting setting, struct tl_json *take_values,
-                   struct tl_json **change)
+static bool ask(struct tl_page *page, enum tl_setting setting, const char *subject,
+                struct tl_json *take_values, struct tl_json **change)
 {
     const struct tl_setting_request request = {.setting = setting,
+                                               .subject = subject,
                                                .values = take_values,
                                                .reference = tl_page_ref(page),
                                                .staff = page->me.id,
@@ -79,16 +80,30 @@ bool tl_change_ask(struct tl_page *page, enum tl_setting setting, struct tl_json
     tl_json_free(take_values);
     if (status != TL_OK)
         tl_page_error_of(page, status, &why);
+    if (status != TL_OK && why.field != NULL)
+        tl_json_set_str(page->data, "wrong", why.field);
     return status == TL_OK;
+}
+
+bool tl_change_ask(struct tl_page *page, enum tl_setting setting, struct tl_json *take_values,
+                   struct tl_json **change)
+{
+    return ask(page, setting, NULL, take_values, change);
 }
 
 bool tl_change_tell(struct tl_page *page, enum tl_setting setting, struct tl_json *take_values,
                     const char *done)
 {
+    return tl_change_tell_of(page, setting, NULL, take_values, done);
+}
+
+bool tl_change_tell_of(struct tl_page *page, enum tl_setting setting, const char *subject,
+                       struct tl_json *take_values, const char *done)
+{
     struct tl_json *change = NULL;
     const char *outcome;
 
-    if (!tl_change_ask(page, setting, take_values, &change))
+    if (!ask(page, setting, subject, take_values, &change))
         return false;
     outcome = tl_json_get_str(change, "outcome");
     if (change == NULL)
@@ -100,4 +115,12 @@ bool tl_change_tell(struct tl_page *page, enum tl_setting setting, struct tl_jso
                            "later to see how it went");
     tl_json_free(change);
     return true;
+}
+
+bool tl_task_tell(struct tl_page *page, const char *task, const char *value, const char *done)
+{
+    struct tl_json *values = tl_json_object();
+
+    tl_json_set_str(values, "value", value);
+    return tl_change_tell_of(page, TL_SETTING_TASK, task, values, done);
 }

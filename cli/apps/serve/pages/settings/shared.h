@@ -2,7 +2,9 @@
 #ifndef TL_SERVE_SETTINGS_SHARED_H
 #define TL_SERVE_SETTINGS_SHARED_H
 
+#include "settings/forms.h"
 #include "web/page.h"
+#include "web/stops.h"
 #include "web/words.h"
 
 #include "tl/settings.h"
@@ -24,9 +26,30 @@ bool tl_change_ask(struct tl_page *page, enum tl_setting setting, struct tl_json
 /* The same, and says what happened.  `done` is the sentence for a change that is in force. */
 bool tl_change_tell(struct tl_page *page, enum tl_setting setting, struct tl_json *take_values,
                     const char *done);
+/* The same of a declared form or a task. */
+bool tl_change_tell_of(struct tl_page *page, enum tl_setting setting, const char *subject,
+                       struct tl_json *take_values, const char *done);
+bool tl_task_tell(struct tl_page *page, const char *task, const char *value, const char *done);
+
+/* tl_declared_forms_set sets `forms` to those of the page /settings/NAME, for settings/parts/form.
+ * False: it failed, and the page says so. */
+bool tl_declared_forms_set(struct tl_page *page, const char *name);
+/* The caller's text of what the form had for that field. */
+struct tl_json *tl_declared_typed(struct tl_page *page, const struct tl_setting_field *field);
+void tl_declared_show(struct tl_page *page, const char *name);
+void tl_declared_page(struct tl_page *page);
+void tl_declared_post(struct tl_page *page);
+void tl_test_post(struct tl_page *page);
+
+void tl_backups_page(struct tl_page *page);
+void tl_backup_key_post(struct tl_page *page);
+void tl_backup_start_post(struct tl_page *page);
+void tl_backup_now_post(struct tl_page *page);
+
+void tl_debit_files_page(struct tl_page *page);
+void tl_debit_file_sent_post(struct tl_page *page);
 
 void tl_sending_page(struct tl_page *page);
-void tl_sender_post(struct tl_page *page);
 void tl_mail_post(struct tl_page *page);
 void tl_mail_login_post(struct tl_page *page);
 void tl_mail_sign_in_post(struct tl_page *page);
@@ -35,6 +58,14 @@ void tl_mode_post(struct tl_page *page);
 
 void tl_schedule_page(struct tl_page *page);
 void tl_schedule_post(struct tl_page *page);
+/* Shows a preview (tl/settings.h).  Its form posts the values that `keys` names to `action`. */
+void tl_effect_show(struct tl_page *page, const struct tl_json *effect, const char *action,
+                    const char *const *keys);
+void tl_followers_page(struct tl_page *page);
+void tl_assign_page(struct tl_page *page);
+void tl_assign_post(struct tl_page *page);
+void tl_days_off_page(struct tl_page *page);
+void tl_days_off_post(struct tl_page *page);
 
 void tl_templates_page(struct tl_page *page);
 void tl_template_page(struct tl_page *page);

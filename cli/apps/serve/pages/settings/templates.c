@@ -3,6 +3,20 @@
 
 #include <string.h>
 
+static void hide_consumer_law(const struct tl_json *groups)
+{
+    for (size_t g = 0; g < tl_json_count(groups); g++) {
+        const struct tl_json *rows = tl_json_get(tl_json_at(groups, g), "templates");
+
+        for (size_t i = 0; i < tl_json_count(rows); i++) {
+            struct tl_json *row = tl_json_keep(tl_json_at(rows, i));
+
+            tl_json_set(row, "hidden", tl_json_keep(tl_json_get(row, "consumer_law")));
+            tl_json_free(row);
+        }
+    }
+}
+
 void tl_templates_page(struct tl_page *page)
 {
     struct tl_json *shown = tl_settings_frame(page, "templates");
@@ -14,6 +28,8 @@ void tl_templates_page(struct tl_page *page)
         return;
     tl_json_free(shown);
     status = tl_templates_list(page->ws, &groups, &why);
+    if (status == TL_OK && !tl_page_shows_consumer_law(page))
+        hide_consumer_law(groups);
     tl_json_set(page->data, "groups", groups);
     if (status != TL_OK)
         (void)tl_page_fail(page, status, &why);

@@ -109,7 +109,7 @@ static void fill(struct tl_page *page, const struct tl_json *node)
     tl_json_set_str(data, "ledger", tl_json_get_str(node, "ledger"));
     tl_json_set_str(data, "version", tl_json_get_str(node, "version"));
     tl_json_set_str(data, "cause", tl_json_get_str(node, "cause"));
-    if (!tl_json_has_str(node, "state", "down"))
+    if (tl_json_get(node, "height") != NULL)
         tl_json_set(data, "figures", figures_of(node));
     if (tl_json_get(node, "voters") != NULL)
         tl_json_set(data, "tolerance", tolerance_of(node));

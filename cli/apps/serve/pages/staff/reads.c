@@ -17,10 +17,11 @@
 static struct tl_json *say_page(const char *path)
 {
     static const char *const pages[][2] = {
-        {"/cases/{", "Case"},       {"/cases", "List of cases"},
-        {"/customers", "Customer"}, {"/search", "Search"},
-        {"/next", "Next account"},  {"/work", "Work list"},
-        {"/sending", "Messages"},   {"/settings", "Preview of a message"}};
+        {"/cases/{", "Case"},        {"/cases", "List of cases"},
+        {"/customers/", "Customer"}, {"/customers", "List of customers"},
+        {"/search", "Search"},       {"/next", "Next account"},
+        {"/work", "Work list"},      {"/sending", "Messages"},
+        {"/outbox", "Outbox"},       {"/settings", "Preview of a message"}};
     const char *last = strrchr(path, '/');
     char word[40];
 

@@ -25,6 +25,8 @@ static const struct tl_desk_kind kinds[] = {
     {"campaign", "Campaign call", "Campaign calls", "", "Call about the old debt."},
     {"demand", "Demand letter", "Demand letters", "", "Send the demand letter."},
     {"settlement_offer", "Settlement offer", "Settlement offers", "", "Send the offer."},
+    {"own_message", "Your email", "Your emails", "", ""},
+    {"own_answer", "Your answer", "Your answers", "", ""},
     {"reminder", "Reminder", "Reminders", "", "Send a reminder."},
     {"predue_reminder", "Early reminder", "Early reminders", "",
      "Remind the customer before the due date."},

@@ -129,8 +129,11 @@ static void add_hours(struct tl_json *out, const struct tl_json *rows)
     tl_json_set(out, "hours", table);
 }
 
-static struct tl_json *blocked_of(const struct tl_json *blocked, size_t causes_max)
+static struct tl_json *blocked_of(struct tl_page *page, const struct tl_json *survey,
+                                  size_t causes_max)
 {
+    const struct tl_json *blocked = tl_json_get(survey, "blocked");
+    const bool cites = tl_json_get_int(blocked, "count") > 0 && tl_page_shows_consumer_law(page);
     const struct tl_json *causes = tl_json_get(blocked, "causes");
     struct tl_json *shown = tl_json_object();
     struct tl_json *rows = tl_json_array();
@@ -140,7 +143,8 @@ static struct tl_json *blocked_of(const struct tl_json *blocked, size_t causes_m
         struct tl_json *row = tl_json_object();
 
         tl_desk_copy(row, cause, "key");
-        tl_desk_copy(row, cause, "citation");
+        if (cites)
+            tl_desk_copy(row, cause, "citation");
         tl_json_set(row, "text", tl_desk_cause(tl_json_get_str(cause, "text")));
         tl_json_set(row, "count", tl_say_number(tl_json_get_int(cause, "count")));
         tl_json_add(rows, row);
@@ -174,7 +178,7 @@ void tl_desk_add_outgoing(struct tl_page *page, const struct tl_json *survey, si
     if (tl_json_count(tl_json_get(survey, "hours")) > 0)
         add_hours(out, tl_json_get(survey, "hours"));
     tl_json_set(page->data, "out", out);
-    tl_json_set(page->data, "blocked", blocked_of(tl_json_get(survey, "blocked"), causes_max));
+    tl_json_set(page->data, "blocked", blocked_of(page, survey, causes_max));
 }
 
 /* ---- the cases behind a cause ---- */
@@ -204,7 +208,8 @@ void tl_desk_blocked(struct tl_page *page)
 
         (void)snprintf(path, sizeof path, "/sending/blocked/%s", tl_json_get_str(cause, "key"));
         tl_json_set(page->data, "cause", tl_desk_cause(tl_json_get_str(cause, "text")));
-        tl_desk_copy(page->data, cause, "citation");
+        if (tl_page_shows_consumer_law(page))
+            tl_desk_copy(page->data, cause, "citation");
         tl_json_set(page->data, "debts",
                     tl_say_count(tl_json_get_int(list, "total"), "debt", "debts"));
         tl_json_set(page->data, "rows", tl_desk_rows(page, tl_json_get(list, "rows"), fill_owed));

@@ -51,6 +51,7 @@ static struct tl_json *answers_of(const struct tl_json *answered)
         tl_desk_date(to, row, "at");
         tl_desk_copy(to, row, "text");
         tl_desk_copy(to, row, "delivery");
+        tl_desk_copy(to, row, "draft");
         tl_json_add(list, to);
     }
     return list;
@@ -75,6 +76,26 @@ static struct tl_json *suggestions_of(const struct tl_json *suggested)
     return list;
 }
 
+static struct tl_json *files_of(const struct tl_json *names)
+{
+    struct tl_json *list = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(names); i++) {
+        struct tl_json *to = tl_json_object();
+
+        tl_json_set(to, "name", tl_json_keep(tl_json_at(names, i)));
+        tl_json_set_int(to, "number", (int64_t)i + 1);
+        tl_json_add(list, to);
+    }
+    return list;
+}
+
+static bool takes_email(const struct tl_json *reply)
+{
+    return tl_json_has_str(reply, "channel", "email") && tl_json_get(reply, "case") != NULL &&
+           tl_json_get(reply, "address") != NULL && !tl_json_get_bool(reply, "stopped");
+}
+
 static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     const struct tl_desk_about about = tl_desk_about(row);
@@ -87,6 +108,8 @@ static void fill_reply(struct tl_page *page, struct tl_json *to, const struct tl
     tl_json_set(to, "legal", tl_json_bool(about.legal));
     tl_json_set(to, "portal", tl_json_bool(strcmp(tl_json_get_str(row, "channel"), "portal") == 0));
     tl_desk_deadline(to, row, about.safety);
+    tl_json_set(to, "by_email", tl_json_bool(takes_email(row)));
+    tl_json_set(to, "files", files_of(tl_json_get(row, "files")));
     tl_desk_copy(to, row, "note");
     tl_desk_copy(to, row, "did");
     tl_desk_copy(to, row, "can_undo");
@@ -120,6 +143,8 @@ void tl_desk_reply(struct tl_page *page)
 
     if (reply == NULL)
         return;
+    if (takes_email(reply))
+        (void)tl_desk_add_documents(page, tl_json_get_str(reply, "case"));
     rows = tl_json_array();
     tl_json_add(rows, reply);
     tl_json_set(page->data, "reply", tl_desk_rows(page, rows, fill_reply));
@@ -135,21 +160,6 @@ void tl_desk_reply_done(struct tl_page *page)
         return;
     tl_page_notice(page, "the reply is marked done, and holds no reminders any more");
     tl_page_go(page, "/replies");
-}
-
-void tl_desk_reply_answer(struct tl_page *page)
-{
-    struct tl_why why = {0};
-    const enum tl_status status =
-        tl_ask_answer(page->ws, tl_page_exact(page, "id"), tl_page_value(page, "text"), &why);
-
-    if (status == TL_OK) {
-        tl_page_notice(page, "your answer is on the portal, and the reply is done");
-        tl_page_go(page, "/replies");
-    } else {
-        tl_page_error_of(page, status, &why);
-        tl_desk_reply(page);
-    }
 }
 
 static void show_outcome(struct tl_page *page, enum tl_status status, const struct tl_why *why,

@@ -5,6 +5,7 @@
 
 #include "tl/case_names.h"
 #include "tl/law.h"
+#include "tl/outbox.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -97,7 +98,7 @@ void tl_desk_show(struct tl_page *page, const char *tab, const char *name, const
     tl_page_show(page, path, title);
 }
 
-static struct tl_json *who_of(const struct tl_json *row)
+static struct tl_json *who_of(struct tl_page *page, const struct tl_json *row)
 {
     const char *id = tl_json_get_str(row, "case");
     const char *name = tl_json_get_str(row, "name");
@@ -110,9 +111,10 @@ static struct tl_json *who_of(const struct tl_json *row)
     }
     tl_json_set(who, "link", tl_say("/cases/%s", id));
     tl_json_set(who, "title",
-                name[0] != '\0'     ? tl_json_str(name)
-                : number[0] != '\0' ? tl_page_account(number)
-                                    : tl_say("Case %.8s", id));
+                name[0] != '\0' ? tl_json_str(name)
+                : number[0] != '\0'
+                    ? tl_page_account(number)
+                    : tl_say("%s %.8s", tl_page_is_alone(page) ? "Invoice" : "Case", id));
     if (name[0] != '\0' && number[0] != '\0')
         tl_json_set(who, "number", tl_page_account(number));
     return who;
@@ -134,12 +136,24 @@ struct tl_json *tl_desk_rows(struct tl_page *page, const struct tl_json *rows, t
 
         if (personal)
             tl_page_saw(page, tl_json_chars(tl_json_get(row, "case")));
-        tl_json_set(to, "who", who_of(row));
+        tl_json_set(to, "who", who_of(page, row));
         fill(page, to, row);
         tl_json_add(shown, to);
     }
     tl_json_free(named);
     return shown;
+}
+
+/* The form is of use without them, so other failures do not count. */
+bool tl_desk_add_documents(struct tl_page *page, const char *case_id)
+{
+    struct tl_why ignored = {0};
+    struct tl_json *documents;
+    const enum tl_status status = tl_outbox_documents(page->ws, case_id, &documents, &ignored);
+
+    if (status == TL_OK)
+        tl_json_set(page->data, "documents", documents);
+    return status != TL_ERR_NOT_FOUND;
 }
 
 static int64_t page_number(struct tl_page *page)

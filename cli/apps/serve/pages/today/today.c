@@ -2,7 +2,10 @@
 #include "today.h"
 
 #include "base/today.h"
+#include "pages/areas.h"
+#include "settings/alerts.h"
 #include "settings/rules.h"
+#include "web/stops.h"
 
 #include "tl/entry.h"
 
@@ -41,12 +44,80 @@ static struct tl_json *figures_of(const struct tl_json *survey)
     return figures;
 }
 
-static void fill_need(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+static void fill_one(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
 {
     if (strcmp(tl_json_get_str(row, "kind"), "reply") == 0)
         tl_desk_fill_reply(page, to, row);
     else
         tl_desk_fill_work(page, to, row);
+}
+
+static struct tl_json *others_of(struct tl_page *page, const struct tl_json *others,
+                                 const char *said)
+{
+    struct tl_json *items = tl_json_array();
+    struct tl_json *seen = tl_json_object();
+
+    tl_json_set(seen, said, tl_json_bool(true));
+    for (size_t i = 0; i < tl_json_count(others); i++) {
+        struct tl_json *item = tl_json_object();
+
+        fill_one(page, item, tl_json_at(others, i));
+        if (tl_json_get(item, "open") != NULL ||
+            tl_json_get(seen, tl_json_get_str(item, "label")) == NULL)
+            tl_json_add(items, tl_json_keep(item));
+        tl_json_set(seen, tl_json_get_str(item, "label"), tl_json_bool(true));
+        tl_json_free(item);
+    }
+    tl_json_free(seen);
+    return items;
+}
+
+/* The row of a customer with several debts leads to all of them. */
+static void fill_need(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    const struct tl_json *whole = tl_json_get(row, "whole");
+    struct tl_json *who;
+
+    fill_one(page, to, row);
+    tl_json_set(to, "others",
+                others_of(page, tl_json_get(row, "others"), tl_json_get_str(to, "label")));
+    if (whole == NULL)
+        return;
+    who = tl_json_keep(tl_json_get(to, "who"));
+    tl_json_set(who, "link", tl_say("/customers/%s", tl_json_get_str(row, "case")));
+    tl_json_set(who, "number",
+                tl_say_count(tl_json_get_int(whole, "open"), "open invoice",
+                             tl_page_is_alone(page) ? "open invoices" : "open cases"));
+    tl_json_set(to, "owed",
+                tl_say_amount(tl_json_get(whole, "net_minor"), tl_json_get(whole, "currency")));
+    tl_json_set(to, "past_due", tl_json_bool(false));
+    tl_json_free(who);
+}
+
+static void add_overdue(struct tl_page *page)
+{
+    const struct tl_json *roll = tl_page_roll(page);
+    const struct tl_json *totals = tl_json_get(roll, "totals");
+    struct tl_json *overdue;
+    struct tl_json *amounts;
+    int64_t customers = 0;
+
+    if (roll == NULL)
+        return;
+    overdue = tl_json_object();
+    amounts = tl_json_array();
+    for (size_t i = 0; i < tl_json_count(totals); i++) {
+        const struct tl_json *sum = tl_json_at(totals, i);
+
+        customers += tl_json_get_int(sum, "overdue");
+        if (tl_json_get_int(sum, "overdue") > 0)
+            tl_json_add(amounts, tl_say_amount(tl_json_get(sum, "past_due_minor"),
+                                               tl_json_get(sum, "currency")));
+    }
+    tl_json_set(overdue, "amounts", amounts);
+    tl_json_set(overdue, "customers", tl_desk_count(customers, "customer", "customers"));
+    tl_json_set(page->data, "overdue", overdue);
 }
 
 /* The routine's texts name files and causes, and no people. */
@@ -59,11 +130,17 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
 
     for (size_t i = 0; i < tl_json_count(problems) && i < NEEDS_SHOWN; i++) {
         const struct tl_json *problem = tl_json_at(problems, i);
+        const char *mended = tl_alerts_page_of(tl_json_get_str(problem, "job"));
         struct tl_json *row = tl_json_object();
 
         tl_desk_copy(row, problem, "failed");
+        tl_json_set(row, "cards",
+                    tl_json_bool(strncmp(tl_json_get_str(problem, "job"), "card ", 5) == 0));
         tl_json_set(row, "text", tl_say_sentence(tl_json_get_str(problem, "text")));
+        if ((page->can & TL_CAN_ADMIN) != 0 && strcmp(mended, "/") != 0)
+            tl_json_set_str(row, "mended", mended);
         tl_json_set(row, "at", tl_say_time(tl_json_get_int(problem, "at_s")));
+        tl_desk_describe_dropped(page, row, problem);
         tl_json_add(shown, row);
     }
     tl_json_set(page->data, "problems", shown);
@@ -82,6 +159,29 @@ static void add_troubles(struct tl_page *page, const struct tl_json *survey,
                 tl_desk_count(tl_json_get_int(survey, "set_aside"), "debt is", "debts are"));
 }
 
+static void add_unbooked(struct tl_page *page, const struct tl_json *needs)
+{
+    const struct tl_json *rows = tl_json_get(needs, "unbooked");
+    const int64_t count = tl_json_get_int(needs, "unbooked_count");
+    struct tl_json *shown = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *from = tl_json_at(rows, i);
+        struct tl_json *row = tl_json_object();
+
+        tl_desk_copy(row, from, "case");
+        tl_desk_copy(row, from, "number");
+        tl_json_set(
+            row, "amount",
+            tl_say_amount(tl_json_get(from, "amount_minor"), tl_json_get(from, "currency")));
+        tl_json_add(shown, row);
+    }
+    tl_json_set(page->data, "unbooked", tl_desk_count(count, "loss is", "losses are"));
+    tl_json_set(page->data, "unbooked_cases", shown);
+    tl_json_set(page->data, "more_unbooked",
+                tl_desk_count(count - (int64_t)tl_json_count(rows), "more", "more"));
+}
+
 static bool add_needs(struct tl_page *page, const struct tl_json *survey)
 {
     struct tl_why why = {0};
@@ -93,9 +193,8 @@ static bool add_needs(struct tl_page *page, const struct tl_json *survey)
     total = tl_json_get_int(needs, "total");
     tl_json_set(page->data, "needs", tl_desk_rows(page, tl_json_get(needs, "rows"), fill_need));
     tl_json_set(page->data, "waiting", tl_desk_count(total, "item needs", "items need"));
-    tl_json_set(
-        page->data, "more",
-        tl_desk_count(total - (int64_t)tl_json_count(tl_json_get(needs, "rows")), "more", "more"));
+    tl_json_set(page->data, "more",
+                tl_desk_count(total - tl_json_get_int(needs, "shown"), "more", "more"));
     tl_json_set(page->data, "replies",
                 tl_desk_count(tl_json_get_int(needs, "replies"), "reply", "replies"));
     tl_json_set(page->data, "receipts",
@@ -103,6 +202,7 @@ static bool add_needs(struct tl_page *page, const struct tl_json *survey)
                               "receipts match no debt"));
     tl_desk_date(page->data, needs, "receipts_since");
     add_troubles(page, survey, needs);
+    add_unbooked(page, needs);
     tl_json_free(needs);
     return true;
 }
@@ -139,10 +239,14 @@ void tl_desk_today(struct tl_page *page)
     }
     survey = tl_desk_survey(page);
     if (!add_needs(page, survey) || !tl_desk_add_sender(page) || !tl_desk_add_claim(page) ||
-        !tl_desk_add_reviews(page))
+        !tl_desk_add_reviews(page) || !tl_desk_add_overpayments(page))
+        return;
+    add_overdue(page);
+    if (!tl_desk_add_outbox(page))
         return;
     tl_desk_add_guesses(page);
     add_older_rules(page);
+    tl_stops_set(page, false);
     approvals = tl_desk_add_approvals(
         page, &(struct tl_today_part){.survey = survey, .count = APPROVALS_SHOWN});
     if (approvals < 0)

@@ -78,6 +78,14 @@ int64_t tl_desk_add_approvals(struct tl_page *page, const struct tl_today_part *
 void tl_desk_add_guesses(struct tl_page *page);
 /* Sets `reviews`, `to_review` and `undone` for parts/reviews. */
 bool tl_desk_add_reviews(struct tl_page *page);
+/* Sets `overpayments` and `overpaid` for parts/overpayments. */
+bool tl_desk_add_overpayments(struct tl_page *page);
+/* Sets `outbox_waits` for parts/outbox. */
+bool tl_desk_add_outbox(struct tl_page *page);
+/* Sets `documents` for parts/attach.  False: the member has no such case; it does not answer. */
+bool tl_desk_add_documents(struct tl_page *page, const char *case_id);
+/* What to tell of a message after a decision: `done`, unless something holds it. */
+const char *tl_desk_outbox_news(const struct tl_json *message, const char *done);
 /* Sets `exports`. */
 void tl_desk_add_exports(struct tl_page *page, const struct tl_json *survey);
 /* Sets `claim` if the person has an account. */
@@ -105,10 +113,24 @@ void tl_desk_guesses_decide(struct tl_page *page);
 void tl_desk_reviews(struct tl_page *page);
 void tl_desk_reviews_undone(struct tl_page *page);
 void tl_desk_review_answer(struct tl_page *page);
+void tl_desk_overpayments(struct tl_page *page);
+void tl_desk_overpayment_refund(struct tl_page *page);
 void tl_desk_approvals(struct tl_page *page);
 void tl_desk_approval(struct tl_page *page);
 void tl_desk_approval_answer(struct tl_page *page);
 void tl_desk_offers_accept(struct tl_page *page);
+void tl_desk_reply_file(struct tl_page *page);
+void tl_desk_outbox(struct tl_page *page);
+void tl_desk_outbox_approval(struct tl_page *page);
+void tl_desk_outbox_message(struct tl_page *page);
+void tl_desk_outbox_look(struct tl_page *page);
+void tl_desk_outbox_edit(struct tl_page *page);
+void tl_desk_outbox_approve(struct tl_page *page);
+void tl_desk_outbox_now(struct tl_page *page);
+void tl_desk_outbox_skip(struct tl_page *page);
+void tl_desk_outbox_reset(struct tl_page *page);
+void tl_desk_write(struct tl_page *page);
+void tl_desk_write_send(struct tl_page *page);
 void tl_desk_sending(struct tl_page *page);
 void tl_desk_pause(struct tl_page *page);
 void tl_desk_resume(struct tl_page *page);
@@ -119,5 +141,9 @@ void tl_desk_batch(struct tl_page *page);
 void tl_desk_batch_file(struct tl_page *page);
 void tl_desk_batch_pull(struct tl_page *page);
 void tl_desk_batch_end(struct tl_page *page);
+
+/* dropped_notices.c: adds "mended", "dropped" and "invoices" if the problem is about a file. */
+void tl_desk_describe_dropped(struct tl_page *page, struct tl_json *to,
+                              const struct tl_json *problem);
 
 #endif

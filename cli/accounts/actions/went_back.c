@@ -1,0 +1,178 @@
+/* Ties a typed reversal or refund to what other routes have reported (ADR 98). */
+#include "act.h"
+
+#include "move_payment.h"
+
+#include "base/mem.h"
+#include "records/sightings.h"
+
+#include <string.h>
+
+/* So far apart may two routes date one refund. */
+#define NEAR_DAYS 30
+
+static enum tl_route own_route(const struct tl_action_session *a)
+{
+    return a->target->by_program ? TL_ROUTE_API : TL_ROUTE_STAFF;
+}
+
+void tl_act_note_went_back(struct tl_action_session *a, uint16_t type)
+{
+    const bool refund = type == TL_ENTRY_REFUND_PAID;
+
+    if (a->status == TL_OK)
+        a->status = tl_sightings_need(a->records, a->why);
+    if (a->status != TL_OK)
+        return;
+    tl_db_begin(a->records->db);
+    for (const struct tl_act_step *step = a->step; step != NULL && step < a->step + a->steps;
+         step++)
+        if (step->type == type && step->outcome != TL_STEP_DENIED && step->ref[0] != '\0' &&
+            (step->bytes != NULL || !refund || strcmp(step->ref, a->ref) != 0))
+            tl_sighting_put(
+                a->records->db,
+                &(struct tl_sighting){.route = own_route(a),
+                                      .id = step->ref,
+                                      .kind = refund ? TL_SIGHTED_REFUND : TL_SIGHTED_REVERSAL,
+                                      .case_id = a->debt[step->debt].c.id,
+                                      .payment = step->ref,
+                                      .day = a->on,
+                                      .currency = a->debt[step->debt].c.currency,
+                                      .gross_minor = step->amount_minor,
+                                      .reference = refund ? a->target->ref : NULL,
+                                      .named = !a->whole,
+                                      .linked = step->bytes == NULL});
+    a->status = tl_records_commit(a->records->db, a->why);
+}
+
+/* ---- payments ---- */
+
+struct seeing {
+    const char *ref;
+    enum tl_route own;
+    bool by_ref;   /* a route knows it by that reference */
+    bool by_own;   /* this route has reported it */
+    bool by_other; /* another has */
+};
+
+static void see(void *host, const struct tl_sighting *s)
+{
+    struct seeing *seeing = host;
+
+    seeing->by_ref = seeing->by_ref ||
+                     (seeing->ref != NULL &&
+                      (strcmp(s->id, seeing->ref) == 0 || strcmp(s->reference, seeing->ref) == 0));
+    seeing->by_own = seeing->by_own || s->route == seeing->own;
+    seeing->by_other = seeing->by_other || s->route != seeing->own;
+}
+
+static struct seeing seen(const struct tl_action_session *a, const struct tl_act_entry *one,
+                          const char *kind)
+{
+    struct seeing seeing = {.ref = a->target->ref, .own = own_route(a)};
+    char hex[TL_ACT_HEX];
+    const struct tl_cell cells[] = {tl_cell_text(tl_act_hex(hex, &a->debt[one->debt])),
+                                    tl_cell_text(one->name), tl_cell_text(kind)};
+
+    tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = ?", cells, 3,
+                       &(struct tl_sighting_visitor){see, &seeing});
+    return seeing;
+}
+
+bool tl_act_goes_by_ref(const struct tl_action_session *a, const struct tl_act_entries *payments,
+                        const struct tl_act_entry *one)
+{
+    char moved[TL_ACT_REF];
+
+    (void)snprintf(moved, sizeof moved, "%.*s" TL_MOVED_SUFFIX,
+                   (int)(sizeof moved - sizeof TL_MOVED_SUFFIX), a->target->ref);
+    for (size_t i = 0; i < payments->count; i++)
+        if (strcmp(payments->item[i].name, moved) == 0)
+            return strcmp(one->name, moved) == 0;
+    for (size_t i = 0; i < payments->count; i++)
+        if (strcmp(payments->item[i].name, a->target->ref) == 0)
+            return strcmp(one->name, a->target->ref) == 0;
+    return seen(a, one, "payment").by_ref;
+}
+
+/* ---- refunds ---- */
+
+static bool has_credit(const struct tl_action_session *a, int64_t amount)
+{
+    int64_t credit = 0;
+
+    for (size_t i = 0; i < a->debts; i++)
+        credit -= tl_case_net(&a->debt[i].c) < 0 ? tl_case_net(&a->debt[i].c) : 0;
+    return credit > 0 && credit >= amount;
+}
+
+static bool is_unseen(const struct tl_action_session *a, const struct tl_act_entries *refunds,
+                      const struct tl_act_entry *one, int64_t amount)
+{
+    struct seeing seeing;
+
+    if (one->reversed || one->name[0] == '\0' || one->on < a->on - NEAR_DAYS ||
+        one->on > a->on + NEAR_DAYS ||
+        (amount != 0 ? tl_act_entries_sum(refunds, one) != amount : has_credit(a, 0)))
+        return false;
+    seeing = seen(a, one, "refund");
+    return !seeing.by_own && (seeing.by_other || tl_route_of_name(one->name) == TL_ROUTE_CARD);
+}
+
+/* The refund that this reference was taken for before, or else the last that may be this one. */
+static const struct tl_act_entry *refund_like(const struct tl_action_session *a,
+                                              const struct tl_act_entries *refunds, int64_t amount,
+                                              bool *repeat)
+{
+    const struct tl_act_entry *like = NULL;
+
+    for (size_t i = 0; i < refunds->count; i++) {
+        const struct tl_act_entry *one = &refunds->item[i];
+
+        if (a->target->ref != NULL && strcmp(one->name, a->target->ref) == 0)
+            return NULL;
+        *repeat = seen(a, one, "refund").by_ref;
+        if (*repeat)
+            return one;
+        like = is_unseen(a, refunds, one, amount) ? one : like;
+    }
+    return like;
+}
+
+static void add_known(struct tl_action_session *a, const struct tl_act_entries *refunds,
+                      const struct tl_act_entry *like, struct tl_act_step step)
+{
+    (void)memcpy(step.ref, like->name, sizeof step.ref);
+    for (size_t i = 0; i < refunds->count; i++) {
+        step.debt = refunds->item[i].debt;
+        step.amount_minor = refunds->item[i].amount_minor;
+        if (strcmp(refunds->item[i].name, like->name) == 0)
+            tl_act_add(a, step, NULL);
+    }
+}
+
+bool tl_act_is_new_refund(struct tl_action_session *a, struct tl_act_step step, bool again)
+{
+    const struct tl_act_entries refunds = tl_act_entries(a, TL_ENTRY_REFUND_PAID);
+    bool repeat = false;
+    const struct tl_act_entry *like = refund_like(a, &refunds, step.amount_minor, &repeat);
+    const bool known = like != NULL && (repeat || !again);
+    const int64_t sum = like != NULL ? tl_act_entries_sum(&refunds, like) : 0;
+    char money[TL_MONEY_TEXT];
+    char day[11];
+
+    if (known) {
+        tl_date_text(day, like->on);
+        if (repeat && step.amount_minor != 0 && step.amount_minor != sum)
+            tl_act_fail(a, TL_ERR_CONFLICT, "ref",
+                        "reference '%s' is already recorded, for %s on %s", a->ref,
+                        tl_act_money(money, a, sum), day);
+        else if (!repeat && has_credit(a, step.amount_minor))
+            tl_act_fail(a, TL_ERR_CONFLICT, "again",
+                        "'%s' already has a refund of %s on %s, so nothing was recorded",
+                        tl_act_target_name(a), tl_act_money(money, a, sum), day);
+        add_known(a, &refunds, like, step);
+    }
+    tl_mem_free(refunds.item);
+    return !known && tl_act_is_new(a, step, again && (like == NULL || a->target->ref == NULL));
+}

@@ -1,0 +1,175 @@
+/* Finds a debt's failed payment among card payments (cards/store.c) and debits. */
+#include "failures.h"
+
+#include "store.h"
+
+#include "base/moment.h"
+#include "base/today.h"
+#include "records/labels.h"
+
+#include "tl/return_codes.h"
+#include "tl/stored_values.h"
+
+#define KEPT_DAYS 30
+#define DAY_S     INT64_C(86400)
+
+struct finding {
+    struct tl_failed_payment failed;
+    int64_t at_s;
+};
+
+bool tl_failure_is_ours(enum tl_failure failure)
+{
+    return failure >= TL_FAILURE_ACCOUNT;
+}
+
+const char *tl_failure_flag(enum tl_failure failure)
+{
+    static const char *const flags[] = {[TL_FAILURE_DECLINED] = "card_refused",
+                                        [TL_FAILURE_EXPIRED] = "card_expired",
+                                        [TL_FAILURE_AUTHENTICATION] = "card_unconfirmed",
+                                        [TL_FAILURE_REFUSED] = "bank_refused",
+                                        [TL_FAILURE_RETURNED] = "bank_returned",
+                                        [TL_FAILURE_RETRIED] = "debit_retried",
+                                        [TL_FAILURE_REVOKED] = "autopay_ended",
+                                        [TL_FAILURE_ACCOUNT] = "our_fault",
+                                        [TL_FAILURE_NETWORK] = "our_fault"};
+
+    return (size_t)failure < sizeof flags / sizeof flags[0] ? flags[failure] : NULL;
+}
+
+static struct tl_cell since_s(void)
+{
+    return tl_cell_int(tl_now_s() - KEPT_DAYS * DAY_S);
+}
+
+static bool take_card(void *host, const struct tl_db_row *row)
+{
+    struct finding *f = host;
+    const int64_t amount = row->cell[3].number;
+
+    f->at_s = row->cell[2].number;
+    f->failed = (struct tl_failed_payment){
+        .reason = (enum tl_failure)row->cell[1].number,
+        .on = tl_moment_of(f->at_s, tl_local_offset_min(f->at_s)).date,
+        .amount_minor = amount > 0 && amount < row->cell[4].number ? amount : row->cell[4].number,
+        .debtor = (uint8_t)row->cell[5].number,
+        .charge = row->cell[6].number != 0 && amount == 0,
+        .made_s = row->cell[7].number};
+    tl_cell_copy(f->failed.id, sizeof f->failed.id, &row->cell[0]);
+    return false;
+}
+
+static enum tl_failure reason_of(struct tl_bytes code)
+{
+    const enum tl_return_class kind = tl_return_class(code);
+
+    if (kind == TL_RETURN_DEATH)
+        return TL_FAILURE_NONE;
+    if (kind == TL_RETURN_FUNDS)
+        return TL_FAILURE_RETRIED;
+    return tl_return_reason(kind) == TL_REVERSAL_UNAUTHORISED ? TL_FAILURE_REVOKED
+                                                              : TL_FAILURE_RETURNED;
+}
+
+static bool take_debit(void *host, const struct tl_db_row *row)
+{
+    struct finding *f = host;
+    const int32_t on = (int32_t)row->cell[2].number;
+
+    if (f->failed.reason != TL_FAILURE_NONE && f->failed.on >= on)
+        return false;
+    f->at_s = on * DAY_S - INT64_C(60) * tl_local_offset_min(on * DAY_S);
+    f->failed = (struct tl_failed_payment){
+        .reason = reason_of(row->cell[1].bytes), .on = on, .amount_minor = row->cell[3].number};
+    tl_cell_copy(f->failed.id, sizeof f->failed.id, &row->cell[0]);
+    return false;
+}
+
+/* Card payments come from the records, which know the time of day and what is pending. */
+static int64_t paid_since(struct tl_db *db, struct tl_casebook *book, struct tl_cell debt,
+                          const struct finding *f)
+{
+    const struct tl_cell by_day[] = {debt, tl_cell_int(f->failed.on)};
+    const struct tl_cell by_time[] = {debt, tl_cell_text(f->failed.id), tl_cell_int(f->at_s),
+                                      tl_cell_int(f->at_s)};
+    int64_t sum = tl_db_number(
+        book->db,
+        "SELECT CAST(coalesce(sum(amount_minor), 0) AS BIGINT) FROM payment WHERE case_id = ? AND"
+        " paid_day >= ? AND coalesce(payment, '') NOT LIKE '" TL_CARD_PREFIX "%'",
+        by_day, 2, 0);
+
+    if (tl_debits_in_use(db))
+        sum += tl_db_number(db,
+                            "SELECT CAST(coalesce(sum(amount_minor), 0) AS INTEGER) FROM debit"
+                            " WHERE case_id = ? AND settle_on >= ? AND state = 0 AND posted = 0",
+                            by_day, 2, 0);
+    if (tl_db_has(db, "card_share"))
+        sum += tl_db_number(
+            db,
+            "SELECT CAST(coalesce(sum(s.amount_minor), 0) AS INTEGER) FROM card_share s JOIN"
+            " card_checkout c ON c.id = s.checkout WHERE s.case_id = ? AND c.id <> ? AND c.state IN"
+            " (1, 4) AND c.charged_back_minor = 0 AND (c.made_s > ? OR c.paid_s > ?)",
+            by_time, 4, 0);
+    return sum;
+}
+
+struct tl_failed_payment tl_failed_payment_of(struct tl_db *records, struct tl_casebook *book,
+                                              const struct tl_id *case_id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell debt = tl_cell_case(hex, case_id);
+    const bool cards = tl_db_has(records, "card_failure");
+    struct finding f = {.at_s = 0};
+
+    if (cards)
+        tl_db_few(records,
+                  "SELECT c.id, f.reason, f.at_s, f.back_minor, s.amount_minor, c.debtor,"
+                  " c.automatic, c.made_s FROM card_share s JOIN card_checkout c ON c.id ="
+                  " s.checkout JOIN card_failure f ON f.checkout = c.id WHERE s.case_id = ? AND"
+                  " f.at_s >= ? ORDER BY f.at_s DESC, c.made_s DESC, c.id LIMIT 1",
+                  (const struct tl_cell[]){debt, since_s()}, 2,
+                  &(struct tl_db_visitor){take_card, &f});
+    if (tl_debits_in_use(records))
+        tl_db_few(records,
+                  "SELECT id, code, returned_on, amount_minor FROM debit WHERE case_id = ? AND"
+                  " state = 1 AND returned_on >= ? ORDER BY returned_on DESC, serial DESC LIMIT 1",
+                  (const struct tl_cell[]){debt, tl_cell_int(tl_today() - KEPT_DAYS)}, 2,
+                  &(struct tl_db_visitor){take_debit, &f});
+    if (f.failed.reason == TL_FAILURE_NONE ||
+        paid_since(records, book, debt, &f) >= f.failed.amount_minor)
+        return (struct tl_failed_payment){.reason = TL_FAILURE_NONE};
+    f.failed.new_card =
+        cards && tl_db_number(records,
+                              "SELECT count(*) FROM card_mandate WHERE case_id = ? AND state = 1"
+                              " AND made_s > ?",
+                              (const struct tl_cell[]){debt, tl_cell_int(f.at_s)}, 2, 0) > 0;
+    return f.failed;
+}
+
+static bool take_case(void *cases, const struct tl_db_row *row)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_cell_copy(hex, sizeof hex, &row->cell[0]);
+    tl_json_set(cases, hex, tl_json_bool(true));
+    return true;
+}
+
+struct tl_json *tl_failed_payment_cases(struct tl_db *records)
+{
+    struct tl_json *cases = tl_json_object();
+    const struct tl_db_visitor visitor = {take_case, cases};
+
+    if (tl_db_has(records, "card_failure"))
+        tl_db_each(records,
+                   "SELECT s.case_id FROM card_failure f JOIN card_share s ON s.checkout ="
+                   " f.checkout WHERE f.at_s >= ? ORDER BY s.case_id",
+                   (const struct tl_cell[]){since_s()}, 1, &visitor);
+    if (tl_debits_in_use(records))
+        tl_db_each(
+            records,
+            "SELECT case_id FROM debit WHERE state = 1 AND returned_on >= ? ORDER BY case_id",
+            (const struct tl_cell[]){tl_cell_int(tl_today() - KEPT_DAYS)}, 1, &visitor);
+    return cases;
+}

@@ -1,0 +1,256 @@
+/* What staff ask the routine to do once: try a server, make a backup, delete a debit file. */
+#include "tasks.h"
+
+#include "jobs.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+#include "base/write_all.h"
+#include "http/http_client.h"
+#include "settings/backups.h"
+#include "settings/forms.h"
+#include "setup/portal.h"
+#include "workspace/inside.h"
+
+#include "tl/cards.h"
+#include "tl/debits.h"
+#include "tl/originator.h"
+
+#include <fcntl.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define PAGE_BYTES   ((size_t)1 << 20)
+#define PAGE_WAIT_MS 8000u
+#define HANDOUT_S    86400
+#define DEBIT_FIELDS 16u
+
+/* ---- servers ---- */
+
+/* The sender fetches them again. */
+static enum tl_status reply_ignore(void *host, const struct tl_inbound *inbound, struct tl_why *why)
+{
+    (void)host;
+    (void)inbound;
+    (void)why;
+    return TL_OK;
+}
+
+static enum tl_status provider_try(const struct tl_task *t, struct tl_why *why)
+{
+    struct tl_provider *provider = t->host->round->settings->provider;
+
+    if (!tl_provider_has(provider, TL_WAY_TEXTS))
+        return tl_why_set(why, TL_ERR_USAGE, "the test needs a provider of texts; save one first");
+    tl_run_append(t->outcome, "The provider accepts your login. No text was sent.");
+    return tl_provider_replies(provider, tl_now_s(), &(struct tl_inbound_taker){reply_ignore, NULL},
+                               why);
+}
+
+static enum tl_status portal_open(const struct tl_task *t, struct tl_fields *fields,
+                                  struct tl_why *why)
+{
+    char path[TL_PATH_MAX];
+
+    if (!tl_round_beside(path, t->host->round, TL_PORTAL_SETTINGS) || !tl_file_exists(path))
+        return tl_why_set(why, TL_ERR_USAGE, "first save the portal's address");
+    return tl_fields_open(fields, path, why);
+}
+
+/* Nothing of the answer is passed on, because the address may be anybody's. */
+static enum tl_status page_try(const char *url, struct tl_why *why)
+{
+    char *page = tl_mem_new(PAGE_BYTES + 1u, 1);
+    struct tl_http_response response = {.body = tl_buf((uint8_t *)page, PAGE_BYTES)};
+    enum tl_status status =
+        tl_http_send(&(struct tl_http_request){.url = url, .get = true, .timeout_ms = PAGE_WAIT_MS},
+                     &response, why);
+
+    if (status == TL_OK && (response.code != 200 || strstr(page, "name=\"code\"") == NULL))
+        status = tl_why_set(why, TL_ERR_REFUSED, "something else is at that address");
+    tl_mem_free(page);
+    return tl_why_wrap(why, status,
+                       "the portal does not answer, so ask your operator to install it");
+}
+
+static enum tl_status portal_try(const struct tl_task *t, struct tl_why *why)
+{
+    struct tl_fields fields = {.status = TL_OK};
+    const char *url = NULL;
+    enum tl_status status = portal_open(t, &fields, why);
+
+    if (status != TL_OK)
+        return status;
+    tl_fields_text(&fields, fields.doc.root, "url", &url);
+    status = url != NULL ? page_try(url, why)
+                         : tl_why_set(why, TL_ERR_USAGE, "first save the portal's address");
+    tl_run_append(t->outcome, "The portal answers at its address.");
+    tl_fields_close(&fields);
+    return status;
+}
+
+static enum tl_status cards_try(const struct tl_task *t, struct tl_why *why)
+{
+    struct tl_fields fields = {.status = TL_OK};
+    struct tl_processor *processor;
+    bool live = false;
+    enum tl_status status = portal_open(t, &fields, why);
+
+    if (status != TL_OK)
+        return status;
+    processor = tl_processor_parse(&fields, fields.doc.root);
+    if (processor == NULL)
+        status = tl_why_set(why, TL_ERR_USAGE, "%s",
+                            fields.status != TL_OK ? fields.why.text : "first save the key");
+    if (status == TL_OK)
+        status = tl_why_wrap(why, tl_processor_is_live(processor, &live, why),
+                             "cannot use the key, so enter it here");
+    if (status == TL_OK)
+        status = tl_processor_try(processor, why);
+    tl_run_append(t->outcome, "The card processor accepts the key. Nothing was charged.%s",
+                  live ? "" : " It is a test key, whose made-up payments would reach your ledger.");
+    tl_processor_free(processor);
+    tl_fields_close(&fields);
+    return status;
+}
+
+/* ---- backups ---- */
+
+static bool handout_path(char out[TL_PATH_MAX], const struct tl_workspace *ws)
+{
+    return ws->place.folder[0] != '\0' &&
+           tl_path_join(out, TL_PATH_MAX, ws->place.folder, TL_BACKUP_HANDOUT);
+}
+
+static void handout_drop(const struct tl_changes_host *host)
+{
+    char path[TL_PATH_MAX];
+
+    tl_routine_job_write(host->round->records, TL_ROUTINE_HANDOUT, &(struct tl_routine_job){0});
+    if (handout_path(path, host->ws))
+        (void)unlink(path);
+}
+
+void tl_handout_expire(const struct tl_changes_host *host)
+{
+    struct tl_routine_job job;
+
+    tl_routine_job_read(host->round->records, TL_ROUTINE_HANDOUT, &job);
+    if (job.at_s != 0 && tl_now_s() - job.at_s > HANDOUT_S)
+        handout_drop(host);
+}
+
+/* The portal can write to that folder, so the file must be a new one. */
+static bool handout_copy(int from, const char *path)
+{
+    const int to = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    char piece[16384];
+    ssize_t got;
+
+    if (to < 0)
+        return false;
+    do
+        got = read(from, piece, sizeof piece);
+    while (got > 0 && tl_write_all(to, tl_bytes(piece, (size_t)got)));
+    got = fsync(to) == 0 ? got : -1;
+    return close(to) == 0 && got == 0;
+}
+
+static enum tl_status hand_out(const struct tl_task *t, const char *backup, struct tl_why *why)
+{
+    const int from = open(backup, O_RDONLY | O_CLOEXEC);
+    const char *slash = strrchr(backup, '/');
+    struct tl_routine_job job = {.at_s = tl_now_s()};
+    char path[TL_PATH_MAX];
+    struct stat info;
+    enum tl_status status = TL_OK;
+
+    handout_drop(t->host);
+    if (from >= 0 && fstat(from, &info) == 0 && (uint64_t)info.st_size > TL_BACKUP_HANDOUT_BYTES)
+        tl_run_append(t->outcome, "It is too large to download, so your operator copies it.");
+    else if (from >= 0 && handout_path(path, t->host->ws) && handout_copy(from, path))
+        tl_run_append(job.text, "%s", slash != NULL ? slash + 1 : backup);
+    else
+        status = tl_why_errno(why, TL_ERR_IO, "the backup is made, but cannot be downloaded");
+    tl_routine_job_write(t->host->round->records, TL_ROUTINE_HANDOUT, &job);
+    if (from >= 0)
+        (void)close(from);
+    return status;
+}
+
+static enum tl_status back_up(const struct tl_task *t, struct tl_why *why)
+{
+    struct tl_round round = *t->host->round;
+    struct tl_routine_job job;
+    char file[TL_PATH_MAX];
+
+    if (round.plan->backup.key == NULL)
+        return tl_why_set(why, TL_ERR_USAGE, "backups need a key; make one first");
+    tl_round_begin(&round);
+    tl_backup_make(&round, false, file);
+    tl_routine_job_read(round.records, TL_JOB_BACKUP, &job);
+    if (job.state != TL_ROUTINE_OK || file[0] == '\0')
+        return tl_why_set(why, TL_ERR_IO, "%s",
+                          job.state != TL_ROUTINE_OK ? job.text : "the backup was interrupted");
+    return hand_out(t, file, why);
+}
+
+/* ---- debits ---- */
+
+static enum tl_status debit_file_delete(const struct tl_task *t, struct tl_why *why)
+{
+    const char *name = tl_json_get_str(t->change->values, "value");
+    char path[TL_PATH_MAX];
+    const int len = snprintf(path, sizeof path, "%s/debits/%s", t->host->round->plan->out, name);
+    enum tl_status status;
+
+    if (!tl_debit_file_is_named(name) || len < 0 || (size_t)len >= sizeof path)
+        return tl_why_set(why, TL_ERR_USAGE, "there is no such debit file");
+    status = tl_file_remove(path, why);
+    tl_files_copy_keep(t->host->round);
+    return status;
+}
+
+/* The library's sentence begins with the setting's name in quotes. */
+enum tl_status tl_originator_change(const struct tl_task *t, struct tl_why *why)
+{
+    const struct tl_setting_form *form = tl_change_form(t->change);
+    struct tl_named_value values[DEBIT_FIELDS];
+    struct tl_debit_setup_request request = {.scheme = form->name, .settings = values};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why fault = {0};
+    enum tl_status status;
+
+    for (const struct tl_setting_field *f = form->fields; f->key != NULL; f++) {
+        const char *text = tl_json_get_chars(t->change->values, tl_setting_field_name(f));
+
+        if (text != NULL && request.setting_count < DEBIT_FIELDS)
+            values[request.setting_count++] =
+                (struct tl_named_value){tl_setting_field_name(f), text};
+    }
+    status = tl_debit_setup(t->host->ws, &request, sink, &fault);
+    tl_sink_free(sink);
+    for (const struct tl_setting_field *f = form->fields; f->key != NULL && status != TL_OK; f++)
+        if (fault.field != NULL && strcmp(fault.field, tl_setting_field_name(f)) == 0 &&
+            strstr(fault.text, "' needs ") != NULL)
+            return tl_setting_field_refuse(f, strstr(fault.text, "' needs ") + 2, why);
+    return status == TL_OK ? TL_OK : tl_why_set(why, status, "%s", fault.text);
+}
+
+enum tl_status tl_task_do(const struct tl_task *t, struct tl_why *why)
+{
+    static const struct {
+        const char *name;
+        enum tl_status (*act)(const struct tl_task *t, struct tl_why *why);
+    } tasks[] = {{"provider-test", provider_try},
+                 {"portal-test", portal_try},
+                 {"cards-test", cards_try},
+                 {"backup", back_up},
+                 {"debit-sent", debit_file_delete}};
+
+    for (size_t i = 0; i < sizeof tasks / sizeof tasks[0]; i++)
+        if (strcmp(tasks[i].name, t->change->subject) == 0)
+            return tasks[i].act(t, why);
+    return tl_why_set(why, TL_ERR_USAGE, "there is no such task");
+}

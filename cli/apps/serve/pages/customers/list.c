@@ -1,0 +1,128 @@
+/* The list of customers, and its file. */
+#include "customers.h"
+
+#include <inttypes.h>
+
+#define PAGES_MAX 1000000
+
+static struct tl_json *tags_of(const struct tl_json *row)
+{
+    static const char *const flags[][3] = {{"on_hold", "On hold", "bad"},
+                                           {"disputed", "Disputed", "bad"},
+                                           {"promised", "Promised", "good"},
+                                           {"no_email", "No email", "warn"}};
+    struct tl_json *tags = tl_json_array();
+
+    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) {
+        struct tl_json *tag;
+
+        if (!tl_json_get_bool(row, flags[i][0]))
+            continue;
+        tag = tl_json_object();
+        tl_json_set_str(tag, "text", flags[i][1]);
+        tl_json_set_str(tag, "tone", flags[i][2]);
+        tl_json_add(tags, tag);
+    }
+    return tags;
+}
+
+static struct tl_json *money_of(const struct tl_json *row, const char *key)
+{
+    return tl_say_amount(tl_json_get(row, key), tl_json_get(row, "currency"));
+}
+
+static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
+{
+    const int64_t open = tl_json_get_int(row, "open");
+    struct tl_json *item = tl_customers_who(page, row);
+
+    tl_json_set(item, "open", open > 0 ? tl_say_count(open, "open case", "open cases") : NULL);
+    tl_json_set(item, "tags", tags_of(row));
+    tl_json_set(item, "group", tl_json_keep(tl_json_get(row, "group")));
+    tl_json_set(item, "staff", tl_json_keep(tl_json_get(row, "staff_name")));
+    if (tl_json_get(row, "creditor") != NULL)
+        tl_json_set_str(item, "creditor", tl_page_member(page, tl_json_get_str(row, "creditor")));
+    tl_json_set(item, "balance", money_of(row, "net_minor"));
+    if (tl_json_get_int(row, "past_due_minor") > 0) {
+        tl_json_set(item, "overdue", money_of(row, "past_due_minor"));
+        tl_json_set(item, "days",
+                    tl_say_count(tl_json_get_int(row, "days_past_due"), "day", "days"));
+    }
+    return item;
+}
+
+static void add_rows(struct tl_page *page, const struct tl_json *result, int64_t number)
+{
+    const struct tl_json *rows = tl_json_get(result, "customers");
+    const struct tl_json *totals = tl_json_get(result, "totals");
+    const int64_t matches = tl_json_get_int(result, "matches");
+    struct tl_json *items = tl_json_array();
+    struct tl_json *sums = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        tl_json_add(items, item_of(page, tl_json_at(rows, i)));
+    for (size_t i = 0; i < tl_json_count(totals); i++) {
+        struct tl_json *sum = tl_json_object();
+
+        tl_json_set(sum, "overdue", money_of(tl_json_at(totals, i), "past_due_minor"));
+        tl_json_set(sum, "balance", money_of(tl_json_at(totals, i), "net_minor"));
+        tl_json_add(sums, sum);
+    }
+    tl_json_set(page->data, "has_rows", tl_json_bool(tl_json_count(items) > 0));
+    tl_json_set(page->data, "rows", items);
+    tl_json_set(page->data, "sums", sums);
+    tl_json_set(page->data, "matches", tl_say_count(matches, "customer", "customers"));
+    tl_json_set(page->data, "several",
+                tl_json_bool(matches > 1 && matches <= (int64_t)TL_MANY_MAX));
+    tl_json_set(page->data, "csv", tl_customers_link(page, "/customers.csv", 1));
+    if (number > 1)
+        tl_json_set(page->data, "before", tl_customers_link(page, "/customers", number - 1));
+    if (number * (int64_t)TL_PAGE_ROWS < matches)
+        tl_json_set(page->data, "after", tl_customers_link(page, "/customers", number + 1));
+    tl_json_set(page->data, "paged", tl_json_bool(number > 1 || matches > (int64_t)TL_PAGE_ROWS));
+    tl_json_set(page->data, "at", tl_say("Page %" PRId64, number));
+}
+
+static void show_list(struct tl_page *page)
+{
+    const int64_t asked = tl_page_number(page, "page", 1);
+    const int64_t number = asked < 1 ? 1 : asked > PAGES_MAX ? PAGES_MAX : asked;
+    struct tl_roll_request request;
+    struct tl_json *choices = NULL;
+    struct tl_why why = {0};
+    struct tl_sink *sink;
+    enum tl_status status;
+
+    if (!tl_customers_request(page, &request))
+        return;
+    request.from = (uint64_t)(number - 1) * TL_PAGE_ROWS;
+    request.count = TL_PAGE_ROWS;
+    sink = tl_sink_tree();
+    status = tl_roll_choices(page->ws, &choices, &why);
+    if (status != TL_OK) {
+        (void)tl_page_fail(page, status, &why);
+    } else if (tl_customers_read(page, &request, sink)) {
+        tl_customers_add_controls(page, choices);
+        add_rows(page, tl_sink_tree_value(sink), number);
+        tl_many_offer(page);
+        tl_page_show(page, "customers/list", "Customers");
+    }
+    tl_json_free(choices);
+    tl_sink_free(sink);
+}
+
+static void send_list(struct tl_page *page)
+{
+    struct tl_roll_request request;
+
+    if (tl_customers_request(page, &request) &&
+        tl_customers_read(page, &request, tl_page_csv(page, "customers.csv")) && !request.anonymous)
+        tl_page_saw(page, NULL);
+}
+
+/* An action checks the abilities that it needs. */
+const struct tl_page_route tl_customer_list_routes[] = {
+    {"GET", "/customers", show_list, TL_CAN_VIEW, 0},
+    {"GET", "/customers.csv", send_list, TL_CAN_VIEW, 0},
+    {"POST", "/customers", tl_many_page, TL_CAN_PERSONAL, 0},
+    {.method = NULL}};

@@ -1,0 +1,357 @@
+/* The page Month end: a period's payments and roll-forward, their files, and closing a month. */
+#include "money.h"
+
+#include "base/today.h"
+
+#include "tl/case_names.h"
+#include "tl/entry.h"
+#include "tl/months.h"
+#include "tl/reports.h"
+
+#include <string.h>
+
+#define PATH "/money/month-end"
+/* The figures stay in memory, so they have only the first rows.  The files have all. */
+#define KEPT_ROWS 1000u
+
+struct period {
+    int32_t since;
+    int32_t until;
+    char since_text[11];
+    char until_text[11];
+};
+
+static struct tl_report_request request_of(enum tl_report_kind report, int32_t since, int32_t until)
+{
+    return (struct tl_report_request){
+        .report = report, .has_since = true, .since = since, .has_until = true, .until = until};
+}
+
+/* ---- counting ---- */
+
+struct listing {
+    struct tl_sink sink;
+    struct tl_json *rows;
+    int64_t count;
+    struct tl_payments_lines lines;
+};
+
+/* All staff share the figures, so they leave out the customer, which can be a name. */
+static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
+                               struct tl_why *why)
+{
+    static const char *const keys[] = {"day",      "dated",  "invoice",          "case",
+                                       "kind",     "method", "gross_minor",      "fee_minor",
+                                       "currency", "routes", "written_off_minor"};
+    struct listing *l = (struct listing *)sink;
+    struct tl_json *kept;
+
+    (void)section;
+    (void)why;
+    tl_payments_lines_add(&l->lines, row);
+    if (++l->count > KEPT_ROWS)
+        return TL_OK;
+    kept = tl_json_object();
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        tl_money_copy(kept, row, keys[i]);
+    tl_json_add(l->rows, kept);
+    return TL_OK;
+}
+
+static enum tl_status count(struct tl_workspace *ws, const struct tl_json *args,
+                            struct tl_json **out, struct tl_why *why)
+{
+    struct tl_report_request request =
+        request_of(TL_REPORT_PAYMENTS, (int32_t)tl_json_get_int(args, "since"),
+                   (int32_t)tl_json_get_int(args, "until"));
+    struct listing l = {.sink = {.row = take_row}, .rows = tl_json_array()};
+    struct tl_sink *tree = tl_sink_tree();
+    enum tl_status status = tl_report(ws, &request, &l.sink, why);
+
+    request.report = TL_REPORT_ROLL_FORWARD;
+    if (status == TL_OK)
+        status = tl_report(ws, &request, tree, why);
+    if (status == TL_OK) {
+        *out = tl_json_object();
+        tl_json_set(*out, "rows", tl_json_keep(l.rows));
+        tl_json_set_int(*out, "count", l.count);
+        tl_json_set(*out, "quickbooks", tl_payments_files(&l.lines, TL_ACCOUNTING_QUICKBOOKS));
+        tl_json_set(*out, "xero", tl_payments_files(&l.lines, TL_ACCOUNTING_XERO));
+        tl_json_set(*out, "months", tl_json_keep(tl_sink_tree_value(tree)));
+    }
+    tl_json_free(l.rows);
+    tl_sink_free(tree);
+    return status;
+}
+
+/* ---- the page ---- */
+
+static bool day_read(struct tl_page *page, const char *name, int32_t *day)
+{
+    const char *text = tl_page_value(page, name);
+
+    return text == NULL || tl_date_parse(tl_bytes_str(text), day);
+}
+
+static int32_t first_of_month(int32_t day)
+{
+    char text[11];
+
+    tl_date_text(text, day);
+    memcpy(text + 8, "01", 3);
+    return tl_date_parse(tl_bytes_str(text), &day) ? day : TL_DATE_MIN;
+}
+
+/* The default is the last month that is over.  False: it has answered. */
+static bool period_read(struct tl_page *page, struct period *p)
+{
+    bool read;
+
+    p->until = first_of_month(tl_today()) - 1;
+    read = day_read(page, "until", &p->until);
+    p->since = first_of_month(p->until);
+    if (!read || !day_read(page, "since", &p->since) || p->since > p->until)
+        return tl_page_refuse(page, 422, "Give two dates like 2026-03-31, the earlier one first.");
+    tl_date_text(p->since_text, p->since);
+    tl_date_text(p->until_text, p->until);
+    return true;
+}
+
+static void set_unless_zero(struct tl_json *to, const char *name, const struct tl_json *row,
+                            const char *key)
+{
+    if (tl_json_get_int(row, key) != 0)
+        tl_json_set(to, name, tl_money_amount(row, key));
+}
+
+static void row_add(struct tl_page *page, const struct tl_json *row)
+{
+    struct tl_json *item = tl_money_add(page->data, "rows");
+
+    tl_page_saw(page, tl_json_get_str(row, "case"));
+    tl_money_copy(item, row, "invoice");
+    tl_money_copy(item, row, "case");
+    tl_money_copy(item, row, "method");
+    tl_money_copy(item, row, "routes");
+    tl_json_set(item, "day", tl_say_date(tl_json_get(row, "day")));
+    if (!tl_json_has_str(row, "dated", tl_json_get_str(row, "day")))
+        tl_json_set(item, "dated", tl_say_date(tl_json_get(row, "dated")));
+    tl_json_set(item, "kind", tl_say_label(tl_json_get_str(row, "kind")));
+    set_unless_zero(item, "gross", row, "gross_minor");
+    set_unless_zero(item, "fee", row, "fee_minor");
+    set_unless_zero(item, "written_off", row, "written_off_minor");
+}
+
+static struct tl_json *page_link(const struct period *p, uint64_t offset)
+{
+    char number[24];
+
+    (void)snprintf(number, sizeof number, "%llu", (unsigned long long)offset / TL_PAGE_ROWS + 1u);
+    return TL_LINK(PATH, "since", p->since_text, "until", p->until_text, "page", number);
+}
+
+static void rows_set(struct tl_page *page, const struct period *p, const struct tl_json *found)
+{
+    const struct tl_json *rows = tl_json_get(found, "rows");
+    const uint64_t offset = tl_money_offset(page);
+    struct tl_json *pager = tl_json_object();
+
+    for (uint64_t i = offset; i < offset + TL_PAGE_ROWS && i < tl_json_count(rows); i++)
+        row_add(page, tl_json_at(rows, i));
+    tl_json_set(page->data, "has_rows", tl_json_bool(offset < tl_json_count(rows)));
+    tl_json_set(page->data, "cut", tl_json_bool(tl_json_get_int(found, "count") > KEPT_ROWS));
+    tl_json_set_int(page->data, "page_number", (int64_t)(offset / TL_PAGE_ROWS + 1u));
+    if (offset != 0)
+        tl_json_set(pager, "previous", page_link(p, offset - TL_PAGE_ROWS));
+    if (offset + TL_PAGE_ROWS < tl_json_count(rows))
+        tl_json_set(pager, "next", page_link(p, offset + TL_PAGE_ROWS));
+    if (offset != 0 || tl_json_count(rows) > TL_PAGE_ROWS)
+        tl_json_set(page->data, "pager", tl_json_keep(pager));
+    tl_json_free(pager);
+}
+
+static void month_add(struct tl_page *page, const struct tl_json *row)
+{
+    const struct tl_section *section =
+        tl_report_shape(TL_REPORT_ROLL_FORWARD, TL_REPORT_BY_DEFAULT)->section;
+    struct tl_json *month = tl_money_add(page->data, "months");
+
+    tl_json_set(month, "from", tl_say_date(tl_json_get(row, "since")));
+    tl_json_set(month, "through", tl_say_date(tl_json_get(row, "until")));
+    for (const struct tl_column *c = section->columns; c->key != NULL; c++) {
+        const bool balance =
+            strcmp(c->key, "opening_minor") == 0 || strcmp(c->key, "closing_minor") == 0;
+        struct tl_json *line;
+
+        if (c->kind != TL_COLUMN_MONEY || (!balance && tl_json_get_int(row, c->key) == 0))
+            continue;
+        line = tl_money_add(month, "lines");
+        tl_json_set(line, "label", tl_say_label(c->title));
+        tl_json_set(line, "amount", tl_money_amount(row, c->key));
+        tl_json_set(line, "balance", tl_json_bool(balance));
+    }
+}
+
+static void files_add(struct tl_page *page, const struct period *p, const struct tl_json *found,
+                      const char *system, const char *title)
+{
+    const struct tl_json *files = tl_json_get(found, system);
+
+    for (size_t i = 0; i < tl_json_count(files); i++) {
+        const struct tl_json *file = tl_json_at(files, i);
+        const char *currency = tl_json_get_str(file, "currency");
+        struct tl_json *item = tl_money_add(page->data, "files");
+        char part[24];
+
+        (void)snprintf(part, sizeof part, "%lld", (long long)tl_json_get_int(file, "part"));
+        tl_json_set(item, "title",
+                    tl_json_get_int(file, "parts") > 1
+                        ? tl_say("%s, %s, part %s", title, currency, part)
+                        : tl_say("%s, %s", title, currency));
+        tl_json_set(item, "link",
+                    TL_LINK(PATH "/file.csv", "since", p->since_text, "until", p->until_text, "for",
+                            system, "currency", currency, "part", part, "day_first",
+                            tl_page_value(page, "day_first")));
+    }
+}
+
+/* It offers to close or reopen the month in which the period ends. */
+static void state_set(struct tl_page *page, const struct period *p, const struct tl_json *months)
+{
+    const bool closed = strcmp(p->until_text, tl_json_get_str(months, "closed_through")) <= 0;
+    struct tl_json *month = tl_say("%.7s", p->until_text);
+
+    tl_json_set_str(page->data, "since", p->since_text);
+    tl_json_set_str(page->data, "until", p->until_text);
+    tl_json_set(page->data, "day_first", tl_json_bool(tl_page_value(page, "day_first") != NULL));
+    tl_json_set(page->data, "month_name", tl_say_date(month));
+    tl_json_set(page->data, "month", month);
+    tl_json_set(page->data, "closed", tl_json_bool(closed));
+    tl_json_set(page->data, "may_reopen", tl_json_bool(closed && (page->can & TL_CAN_MANAGE) != 0));
+    tl_json_set(
+        page->data, "may_close",
+        tl_json_bool(!closed && strcmp(p->until_text, tl_json_get_str(months, "may_close")) <= 0));
+    tl_json_set(page->data, "at_month_end", tl_json_bool(true));
+}
+
+static void figures_set(struct tl_page *page, const struct period *p, const struct tl_json *months)
+{
+    static const struct tl_figures_kind kind = {"month-end", count};
+    struct tl_json *args = tl_json_object();
+    const struct tl_json *found;
+
+    tl_json_set_int(args, "since", p->since);
+    tl_json_set_int(args, "until", p->until);
+    tl_money_copy(args, months, "closed_through"); /* so that kept figures end with a close */
+    found = tl_page_figures(page, &kind, args);
+    tl_json_set(page->data, "counted", tl_json_bool(found != NULL));
+    rows_set(page, p, found);
+    for (size_t i = 0; i < tl_json_count(tl_json_get(found, "months")); i++)
+        month_add(page, tl_json_at(tl_json_get(found, "months"), i));
+    files_add(page, p, found, "quickbooks", "QuickBooks Online");
+    files_add(page, p, found, "xero", "Xero");
+}
+
+void tl_month_end_page(struct tl_page *page)
+{
+    struct period p;
+    struct tl_why why = {0};
+    struct tl_sink *tree;
+    bool ignored = false;
+    enum tl_status status;
+
+    if (!period_read(page, &p) || !tl_money_entries(page, false, 0, &ignored))
+        return;
+    tree = tl_sink_tree();
+    status = tl_months_show(page->ws, tree, &why);
+    if (status == TL_OK) {
+        state_set(page, &p, tl_sink_tree_value(tree));
+        figures_set(page, &p, tl_sink_tree_value(tree));
+        tl_page_show(page, "money/month_end", "Month end");
+    } else {
+        (void)tl_page_fail(page, status, &why);
+    }
+    tl_sink_free(tree);
+}
+
+/* ---- files ---- */
+
+static enum tl_status import_file(struct tl_page *page, const struct period *p, uint8_t system,
+                                  struct tl_why *why)
+{
+    const int64_t part = tl_page_number(page, "part", 0);
+    const struct tl_payments_file_request request = {
+        .accounting = system,
+        .add_names = tl_case_names_add,
+        .since = {.given = true, .days = p->since},
+        .until = {.given = true, .days = p->until},
+        .currency = tl_page_value(page, "currency"),
+        .part = (uint32_t)(part < TL_PAYMENTS_PARTS_MAX ? part : TL_PAYMENTS_PARTS_MAX),
+        .day_first = tl_page_value(page, "day_first") != NULL};
+    char name[96];
+
+    (void)snprintf(name, sizeof name, "%s-%s-%u.csv", tl_name_of(&tl_accounting_words, system),
+                   p->until_text, request.part != 0 ? (unsigned)request.part : 1u);
+    return tl_payments_file(page->ws, &request, tl_page_file(page, "text/csv; charset=utf-8", name),
+                            why);
+}
+
+void tl_month_end_file(struct tl_page *page)
+{
+    const char *what = tl_page_exact(page, "for");
+    const bool rolls = strcmp(what, "roll-forward") == 0;
+    struct tl_why why = {0};
+    struct period p;
+    uint8_t system;
+    enum tl_status status;
+
+    if (!period_read(page, &p))
+        return;
+    tl_page_saw(page, NULL);
+    if (tl_name_find(&tl_accounting_words, tl_bytes_str(what), &system)) {
+        status = import_file(page, &p, system, &why);
+    } else if (rolls || what[0] == '\0') {
+        const struct tl_report_request request =
+            request_of(rolls ? TL_REPORT_ROLL_FORWARD : TL_REPORT_PAYMENTS, p.since, p.until);
+
+        status = tl_report(page->ws, &request,
+                           tl_page_csv(page, rolls ? "roll-forward.csv" : "payments.csv"), &why);
+    } else {
+        status = TL_ERR_NOT_FOUND;
+    }
+    if (status != TL_OK)
+        (void)tl_page_fail(page, status, &why);
+}
+
+/* ---- closing ---- */
+
+static void change(struct tl_page *page, bool close)
+{
+    const char *month = tl_page_value(page, "month");
+    struct tl_why why = {0};
+    struct tl_sink *tree;
+    struct period p;
+    enum tl_status status;
+
+    if (!period_read(page, &p))
+        return;
+    tree = tl_sink_tree();
+    status = (close ? tl_month_close : tl_month_reopen)(page->ws, month, tree, &why);
+    tl_sink_free(tree);
+    if (status != TL_OK) {
+        (void)tl_page_fail(page, status, &why);
+        return;
+    }
+    tl_page_notice(page, close ? "the month is closed" : "the month is open again");
+    tl_page_go(page, PATH "?since=%s&until=%s", p.since_text, p.until_text);
+}
+
+void tl_month_end_close(struct tl_page *page)
+{
+    change(page, true);
+}
+
+void tl_month_end_reopen(struct tl_page *page)
+{
+    change(page, false);
+}

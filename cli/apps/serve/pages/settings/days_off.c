@@ -1,0 +1,105 @@
+/* The holidays and days off, on which no automatic messages go out. */
+#include "shared.h"
+
+#include "web/fields.h"
+
+#include "tl/schedules.h"
+
+#include <string.h>
+
+static const struct tl_form_field wording[] = {
+    {"from", .label = "First day"},
+    {"until", "Last day", .note = "Leave it empty for a single day."},
+    {.name = NULL}};
+
+static struct tl_json *range_words(const struct tl_json *range)
+{
+    struct tl_json *first = tl_say_date(tl_json_get(range, "from_on"));
+    struct tl_json *last = tl_say_date(tl_json_get(range, "until_on"));
+    struct tl_json *words = tl_json_get_int(range, "days") == 1
+                                ? tl_json_keep(first)
+                                : tl_say("%s to %s", tl_json_chars(first), tl_json_chars(last));
+
+    tl_json_free(first);
+    tl_json_free(last);
+    return words;
+}
+
+static void days_set(struct tl_page *page, const struct tl_json *all)
+{
+    const struct tl_json *ranges = tl_json_get(all, "days_off");
+    const struct tl_json *holidays = tl_json_get(all, "holidays");
+
+    for (size_t i = 0; i < tl_json_count(ranges); i++) {
+        struct tl_json *row = tl_json_keep(tl_json_at(ranges, i));
+
+        tl_json_set(row, "when", range_words(row));
+        tl_json_set(row, "length", tl_say_count(tl_json_get_int(row, "days"), "day", "days"));
+        tl_json_free(row);
+    }
+    for (size_t i = 0; i < tl_json_count(holidays); i++) {
+        struct tl_json *row = tl_json_keep(tl_json_at(holidays, i));
+
+        tl_json_set(row, "when", tl_say_date(tl_json_get(row, "date")));
+        tl_json_free(row);
+    }
+    tl_json_set(page->data, "ranges", tl_json_keep(ranges));
+    tl_json_set(page->data, "holidays", tl_json_keep(holidays));
+}
+
+static void show(struct tl_page *page, const char *invalid)
+{
+    struct tl_json *shown = tl_settings_frame(page, "days_off");
+    struct tl_form_fields room;
+    struct tl_why why = {0};
+    struct tl_sink *sink;
+    enum tl_status status;
+
+    if (shown == NULL)
+        return;
+    tl_json_free(shown);
+    sink = tl_sink_tree();
+    status = tl_days_off_show(page->ws, sink, &why);
+    if (status == TL_OK) {
+        const struct tl_form form = {
+            .fields = tl_form_fields(&room, &tl_op_days_off_set, wording, "remove"),
+            .invalid = invalid};
+
+        days_set(page, tl_sink_tree_value(sink));
+        tl_json_set(page->data, "form", tl_form_tree(page, &form));
+        tl_page_show(page, "settings/days-off", "Days off");
+    } else {
+        (void)tl_page_fail(page, status, &why);
+    }
+    tl_sink_free(sink);
+}
+
+void tl_days_off_page(struct tl_page *page)
+{
+    show(page, NULL);
+}
+
+void tl_days_off_post(struct tl_page *page)
+{
+    const bool removes = tl_page_value(page, "remove") != NULL;
+    struct tl_json *args = tl_json_object();
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_form_fields room;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    tl_json_set(args, "remove", tl_json_bool(removes));
+    status = tl_form_run(page, tl_form_fields(&room, &tl_op_days_off_set, wording, "remove"),
+                         &tl_op_days_off_set, args, sink, &why);
+    if (status == TL_OK) {
+        tl_page_notice(page, "%s",
+                       removes ? "Messages go out on those days again."
+                               : "No reminders go out on those days.");
+        tl_page_go(page, "/settings/days-off");
+    } else {
+        tl_page_error_of(page, status, &why);
+        show(page, why.field);
+    }
+    tl_sink_free(sink);
+    tl_json_free(args);
+}

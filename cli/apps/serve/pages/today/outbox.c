@@ -1,0 +1,318 @@
+/* The outbox, one of its messages, and staff's decisions about it. */
+#include "today.h"
+
+#include "base/today.h"
+
+#include "tl/entry.h"
+#include "tl/outbox.h"
+
+#include <string.h>
+
+static const struct state {
+    const char *state;
+    const char *label;
+    const char *tone;
+    bool needs_person;
+} states[] = {{"now", "Sending now", "good", false},
+              {"approval", "Needs approval", "warn", true},
+              {"changed", "Check your words", "warn", true},
+              {"blocked", "Cannot go out", "bad", true},
+              {"skipped", "Skipped", "", false},
+              {NULL, "Planned", "info", false}};
+
+static const struct state *state_of(const struct tl_json *row)
+{
+    const struct state *state = states;
+
+    while (state->state != NULL && !tl_json_has_str(row, "state", state->state))
+        state++;
+    return state;
+}
+
+static struct tl_json *title_of(const struct tl_json *row)
+{
+    static const char *const levels[] = {"Reminder", "First reminder", "Second reminder",
+                                         "Later reminder"};
+    const char *step = tl_json_get_str(row, "step");
+    const struct tl_desk_kind *kind = tl_desk_kind(step);
+
+    if (strcmp(step, "reminder") == 0)
+        return tl_json_str(levels[(uint64_t)tl_json_get_int(row, "level") % 4u]);
+    return kind->kind[0] != '\0' ? tl_json_str(kind->one) : tl_say_label(step);
+}
+
+static void fill_row(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    const struct state *state = state_of(row);
+    int32_t day = tl_today();
+
+    (void)page;
+    if (!tl_date_parse(tl_bytes_str(tl_json_get_str(row, "on")), &day) || day <= tl_today())
+        tl_json_set_str(to, "day", "Today");
+    else
+        tl_json_set(to, "day", day == tl_today() + 1 ? tl_json_str("Tomorrow") : tl_say_day(day));
+    tl_desk_copy(to, row, "id");
+    tl_desk_copy(to, row, "version");
+    tl_desk_copy(to, row, "edited");
+    tl_json_set(to, "what", title_of(row));
+    tl_json_set(to, "channel", tl_say_label(tl_json_get_str(row, "channel")));
+    tl_json_set(to, "total",
+                tl_say_amount(tl_json_get(row, "total_minor"), tl_json_get(row, "currency")));
+    tl_json_set(to, "others", tl_desk_count(tl_json_get_int(row, "debts") - 1, "more", "more"));
+    tl_json_set_str(to, "label",
+                    state->state == NULL && tl_json_get_bool(row, "approved") ? "Approved"
+                                                                              : state->label);
+    tl_json_set_str(to, "tone", state->tone);
+    tl_json_set(to, "unapproved", tl_json_bool(tl_json_has_str(row, "state", "approval")));
+    tl_json_set(to, "waits", tl_desk_cause(tl_json_get_str(row, "waits")));
+}
+
+/* ---- the list ---- */
+
+static enum tl_status survey(struct tl_workspace *ws, const struct tl_json *args,
+                             struct tl_json **out, struct tl_why *why)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    enum tl_status status = tl_outbox_list(ws, false, sink, why);
+
+    (void)args;
+    if (status == TL_OK || status == TL_ERR_REFUSED) {
+        *out = tl_json_object();
+        tl_json_set(*out, "rows", tl_json_keep(tl_sink_tree_value(sink)));
+        tl_json_set(*out, "not_set_up", tl_json_bool(status == TL_ERR_REFUSED));
+        status = TL_OK;
+    }
+    tl_sink_free(sink);
+    return status;
+}
+
+/* A decision makes it a new count. */
+static const struct tl_json *outbox_of(struct tl_page *page, const struct tl_outbox_standing *now)
+{
+    static const struct tl_figures_kind kind = {.name = "outbox", .count = survey};
+
+    return tl_page_figures(page, &kind, tl_json_int(now->changes));
+}
+
+static int64_t count_waiting(const struct tl_json *rows, bool today)
+{
+    int64_t count = 0;
+    char day[11];
+
+    tl_date_text(day, tl_today());
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        count += state_of(tl_json_at(rows, i))->needs_person &&
+                 (!today || strcmp(tl_json_get_str(tl_json_at(rows, i), "on"), day) <= 0);
+    return count;
+}
+
+bool tl_desk_add_outbox(struct tl_page *page)
+{
+    struct tl_outbox_standing now;
+    struct tl_why why = {0};
+
+    if (!tl_desk_went_well(page, tl_outbox_standing(page->ws, &now, &why), &why))
+        return false;
+    if (now.may_wait)
+        tl_json_set(page->data, "outbox_waits",
+                    tl_desk_count(count_waiting(tl_json_get(outbox_of(page, &now), "rows"), true),
+                                  "message waits", "messages wait"));
+    return true;
+}
+
+void tl_desk_outbox(struct tl_page *page)
+{
+    const bool only = strcmp(tl_page_exact(page, "only"), "waiting") == 0;
+    const uint64_t from = tl_desk_from(page);
+    struct tl_outbox_standing now;
+    struct tl_why why = {0};
+    const struct tl_json *outbox;
+    const struct tl_json *all;
+    struct tl_json *rows;
+    uint64_t total = 0;
+
+    if (!tl_desk_went_well(page, tl_outbox_standing(page->ws, &now, &why), &why) ||
+        !tl_desk_add_sender(page))
+        return;
+    outbox = outbox_of(page, &now);
+    all = tl_json_get(outbox, "rows");
+    rows = tl_json_array();
+    for (size_t i = 0; i < tl_json_count(all); i++) {
+        if (only && !state_of(tl_json_at(all, i))->needs_person)
+            continue;
+        if (total >= from && total < from + TL_PAGE_ROWS)
+            tl_json_add(rows, tl_json_keep(tl_json_at(all, i)));
+        total++;
+    }
+    tl_json_set(page->data, "rows", tl_desk_rows(page, rows, fill_row));
+    tl_json_free(rows);
+    tl_desk_copy(page->data, outbox, "not_set_up");
+    tl_json_set(page->data, "only_waiting", tl_json_bool(only));
+    tl_json_set(page->data, "cut", tl_json_bool(tl_json_count(all) >= TL_OUTBOX_ROWS));
+    tl_json_set(page->data, "waiting",
+                tl_desk_count(count_waiting(all, false), "message waits", "messages wait"));
+    tl_json_set(page->data, "approves_none", tl_json_bool(now.approval == TL_APPROVE_NONE));
+    tl_json_set(page->data, "approves_demands", tl_json_bool(now.approval == TL_APPROVE_DEMANDS));
+    tl_json_set(page->data, "approves_all", tl_json_bool(now.approval == TL_APPROVE_ALL));
+    tl_desk_pager(page, &(struct tl_desk_list){.path = "/outbox",
+                                               .name = "only",
+                                               .value = only ? "waiting" : NULL,
+                                               .total = (int64_t)total});
+    tl_desk_show(page, "outbox", "outbox", "Outbox");
+}
+
+void tl_desk_outbox_approval(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    uint8_t approval = UINT8_MAX;
+    enum tl_status status;
+
+    if (!tl_name_find(&tl_outbox_approval_words, tl_bytes_str(tl_page_exact(page, "approval")),
+                      &approval))
+        approval = UINT8_MAX;
+    status = tl_outbox_approval_set(page->ws, (enum tl_outbox_approval)approval, &why);
+    if (status != TL_OK) {
+        tl_page_error_of(page, status, &why);
+        tl_desk_outbox(page);
+        return;
+    }
+    tl_page_notice(page, approval == TL_APPROVE_NONE  ? "messages go out without approval"
+                         : approval == TL_APPROVE_ALL ? "every message now waits for approval"
+                                                      : "demands now wait for approval");
+    tl_page_go(page, "/outbox");
+}
+
+/* ---- one message ---- */
+
+static void fill_message(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    static const char *const keys[] = {"to", "subject", "text", "own_text", "files", "reply"};
+    static const char *const decisions[][2] = {{"edit", "may_edit"},
+                                               {"approve", "may_approve"},
+                                               {"now", "may_now"},
+                                               {"skip", "may_skip"},
+                                               {"reset", "may_reset"}};
+    const struct tl_json *can = tl_json_get(row, "can");
+    bool fixed = true;
+
+    fill_row(page, to, row);
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        tl_desk_copy(to, row, keys[i]);
+    for (size_t i = 0; i < sizeof decisions / sizeof decisions[0]; i++) {
+        tl_json_set(to, decisions[i][1], tl_json_bool(tl_json_get_bool(can, decisions[i][0])));
+        fixed = fixed && !tl_json_get_bool(can, decisions[i][0]);
+    }
+    tl_json_set(to, "fixed", tl_json_bool(fixed));
+    tl_json_set(to, "own", tl_json_bool(strncmp(tl_json_get_str(row, "step"), "own_", 4) == 0));
+    tl_json_set(to, "demand", tl_json_bool(tl_json_has_str(row, "step", "demand")));
+    tl_json_set(to, "changed", tl_json_bool(tl_json_has_str(row, "state", "changed")));
+    tl_json_set(to, "skipped", tl_json_bool(tl_json_has_str(row, "state", "skipped")));
+    tl_json_set(to, "has_look", tl_json_bool(tl_json_get(row, "html") != NULL));
+}
+
+/* The tree is the caller's.  NULL: the page has answered. */
+static struct tl_json *message_asked(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_outbox_show(page->ws, tl_page_exact(page, "id"), sink, &why);
+    struct tl_json *message = status == TL_OK ? tl_json_keep(tl_sink_tree_value(sink)) : NULL;
+
+    tl_sink_free(sink);
+    if (status == TL_ERR_NOT_FOUND || status == TL_ERR_REFUSED)
+        (void)tl_page_refuse(page, 404,
+                             "this message is no longer in the outbox; if it has gone out, it is "
+                             "in the customer's history");
+    else
+        (void)tl_desk_went_well(page, status, &why);
+    return message;
+}
+
+void tl_desk_outbox_message(struct tl_page *page)
+{
+    struct tl_json *message = message_asked(page);
+    struct tl_json *rows;
+
+    if (message == NULL)
+        return;
+    rows = tl_json_array();
+    tl_json_add(rows, message);
+    tl_json_set(page->data, "message", tl_desk_rows(page, rows, fill_message));
+    tl_json_free(rows);
+    tl_desk_show(page, "outbox", "planned", "Message");
+}
+
+void tl_desk_outbox_look(struct tl_page *page)
+{
+    struct tl_json *message = message_asked(page);
+
+    if (message != NULL && tl_json_get(message, "html") == NULL) {
+        (void)tl_page_refuse(page, 404, "this message is plain text");
+    } else if (message != NULL) {
+        tl_page_saw(page, tl_json_get_str(message, "case"));
+        (void)fputs(tl_json_get_str(message, "html"), tl_page_document(page));
+    }
+    tl_json_free(message);
+}
+
+const char *tl_desk_outbox_news(const struct tl_json *message, const char *done)
+{
+    if (tl_json_has_str(message, "state", "approval"))
+        return "it is saved, and waits for a manager's approval";
+    return tl_json_get(message, "waits") != NULL && tl_json_has_str(message, "state", "now")
+               ? "it is saved, but cannot go out yet; the outbox says why"
+               : done;
+}
+
+static void decide(struct tl_page *page, enum tl_outbox_act act, const char *done)
+{
+    const char *text = tl_page_value(page, "text");
+    const struct tl_outbox_decision decision = {.id = tl_page_exact(page, "id"),
+                                                .act = act,
+                                                .seen = tl_page_value(page, "version"),
+                                                .subject = tl_page_value(page, "subject"),
+                                                .text = text != NULL ? text : "",
+                                                .approve = act == TL_OUTBOX_NOW &&
+                                                           (page->can & TL_CAN_MANAGE) != 0};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_outbox_decide(page->ws, &decision, sink, &why);
+    const struct tl_json *now = tl_sink_tree_value(sink);
+
+    if (status != TL_OK) {
+        tl_page_error_of(page, status, &why);
+        tl_desk_outbox_message(page);
+    } else if (act == TL_OUTBOX_EDIT && !tl_json_has_str(now, "state", "now")) {
+        tl_page_notice(page, "%s", done);
+        tl_page_go(page, "/outbox/%s", tl_json_get_str(now, "id"));
+    } else {
+        tl_page_notice(page, "%s", act == TL_OUTBOX_RESET ? done : tl_desk_outbox_news(now, done));
+        tl_page_go(page, "/outbox");
+    }
+    tl_sink_free(sink);
+}
+
+void tl_desk_outbox_edit(struct tl_page *page)
+{
+    decide(page, TL_OUTBOX_EDIT, "your words are saved");
+}
+
+void tl_desk_outbox_approve(struct tl_page *page)
+{
+    decide(page, TL_OUTBOX_APPROVE, "the message is approved");
+}
+
+void tl_desk_outbox_now(struct tl_page *page)
+{
+    decide(page, TL_OUTBOX_NOW, "the message goes out in a moment");
+}
+
+void tl_desk_outbox_skip(struct tl_page *page)
+{
+    decide(page, TL_OUTBOX_SKIP, "that message will not go out");
+}
+
+void tl_desk_outbox_reset(struct tl_page *page)
+{
+    decide(page, TL_OUTBOX_RESET, "the message is as the schedule has it");
+}

@@ -1,0 +1,87 @@
+/* Debts that were paid twice or too much, each with a button that refunds it. */
+#include "today.h"
+
+#include "tl/operations.h"
+#include "tl/overpayments.h"
+
+#define SHOWN_ON_TODAY 3u
+
+static void fill(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    const struct tl_json *currency = tl_json_get(row, "currency");
+
+    /* A case that only holds credit has no name, and a customer's number may be one. */
+    if ((page->can & TL_CAN_PERSONAL) != 0 && tl_json_get(tl_json_get(to, "who"), "number") == NULL)
+        tl_desk_copy(to, row, "customer");
+    tl_desk_copy(to, row, "case");
+    tl_desk_date(to, row, "paid_on");
+    tl_json_set(to, "minor", tl_say("%lld", (long long)tl_json_get_int(row, "amount_minor")));
+    tl_json_set(to, "amount", tl_say_amount(tl_json_get(row, "amount_minor"), currency));
+    tl_json_set(to, "excess", tl_say_amount(tl_json_get(row, "overpaid_minor"), currency));
+    tl_json_set(to, "others", tl_say_amount(tl_json_get(row, "other_debts_minor"), currency));
+    tl_json_set(to, "by_card", tl_json_bool(tl_json_has_str(row, "refund", "card")));
+    tl_json_set(to, "by_other", tl_json_bool(tl_json_has_str(row, "refund", "other")));
+    tl_json_set(to, "refunding", tl_json_bool(tl_json_has_str(row, "refund", "refunding")));
+}
+
+/* Returns how many there are in all; -1 after a refusal. */
+static int64_t add_rows(struct tl_page *page, struct tl_overpayments_request request)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    enum tl_status status;
+    int64_t total = 0;
+
+    request.total = &total;
+    status = tl_overpayments(page->ws, &request, sink, &why);
+    if (status == TL_OK && total > 0)
+        tl_json_set(page->data, "overpayments", tl_desk_rows(page, tl_sink_tree_value(sink), fill));
+    tl_sink_free(sink);
+    tl_json_set(page->data, "overpaid", tl_desk_count(total, "overpayment", "overpayments"));
+    return tl_desk_went_well(page, status, &why) ? total : -1;
+}
+
+bool tl_desk_add_overpayments(struct tl_page *page)
+{
+    return add_rows(page, (struct tl_overpayments_request){.count = SHOWN_ON_TODAY}) >= 0;
+}
+
+void tl_desk_overpayments(struct tl_page *page)
+{
+    const int64_t total =
+        add_rows(page, (struct tl_overpayments_request){
+                           .all = true, .from = tl_desk_from(page), .count = TL_PAGE_ROWS});
+
+    if (total < 0)
+        return;
+    tl_desk_pager(page, &(struct tl_desk_list){.path = "/overpayments", .total = total});
+    tl_desk_show(page, "today", "overpayments", "Paid twice or too much");
+}
+
+void tl_desk_overpayment_refund(struct tl_page *page)
+{
+    struct tl_json *args = tl_json_object();
+    const struct tl_arguments in = {
+        .operation = &tl_op_overpayment_refund, .args = args, .ref = tl_page_ref(page)};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    tl_json_set_str(args, "case", tl_page_exact(page, "case"));
+    tl_json_set_int(args, "amount_minor", tl_page_number(page, "amount_minor", 0));
+    status = tl_operation_check(&in, &why);
+    if (status == TL_OK)
+        status = tl_operation_run(page->ws, &in, sink, NULL, &why);
+    if (status == TL_OK) {
+        tl_page_notice(page, "%s",
+                       tl_json_has_str(tl_sink_tree_value(sink), "refund", "recorded")
+                           ? "the refund is recorded"
+                           : "the refund is on its way to the card");
+        tl_page_go(page, "/overpayments");
+    } else {
+        tl_page_error_of(page, status, &why);
+        tl_desk_overpayments(page);
+    }
+    tl_sink_free(sink);
+    tl_json_free(args);
+}

@@ -1,0 +1,67 @@
+/* Words the stops that the library foresees. */
+#include "stops.h"
+
+#include "base/today.h"
+#include "dry_run/stops_ahead.h"
+#include "settings/alerts.h"
+#include "settings/forms.h"
+#include "workspace/inside.h"
+
+static bool nobody_is_told(struct tl_page *page)
+{
+    char address[TL_ALERT_ADDRESS];
+    struct tl_json *values = NULL;
+    struct tl_why ignored = {0};
+    const bool nobody = (page->can & TL_CAN_MANAGE) != 0 &&
+                        tl_setting_form_values(page->ws, tl_setting_form_named("alerts"), "",
+                                               &values, &ignored) == TL_OK &&
+                        tl_json_has_str(values, "staff", "") &&
+                        !tl_alerts_default(page->ws, address);
+
+    tl_json_free(values);
+    return nobody;
+}
+
+static struct tl_json *banner_of(const struct tl_page *page, const struct tl_json *stop, bool all)
+{
+    const bool by_file = tl_json_has_str(stop, "page", "/money");
+    const bool manages = (page->can & TL_CAN_MANAGE) != 0;
+    struct tl_json *banner = tl_json_object();
+
+    tl_json_set_str(banner, "text", tl_json_get_str(stop, "text"));
+    tl_json_set_str(banner, "action", tl_json_get_str(stop, "action"));
+    tl_json_set_str(banner, "link",
+                    manages || (by_file && (page->can & TL_CAN_BOOKKEEP) != 0)
+                        ? tl_json_get_str(stop, "page")
+                        : "");
+    tl_json_set(banner, "longer", tl_json_bool(by_file && manages && !all));
+    tl_json_set(banner, "urgent",
+                tl_json_bool(tl_json_get_bool(stop, "near") || tl_json_get_bool(stop, "begun")));
+    return banner;
+}
+
+void tl_stops_set(struct tl_page *page, bool all)
+{
+    struct tl_records *records;
+    struct tl_why ignored = {0};
+    struct tl_json *stops;
+    struct tl_json *banners;
+
+    if (tl_workspace_records(page->ws, &records, &ignored) != TL_OK)
+        return;
+    stops = tl_stops_ahead(records, tl_today());
+    banners = tl_json_array();
+    for (size_t i = 0; i < tl_json_count(stops); i++) {
+        const struct tl_json *stop = tl_json_at(stops, i);
+
+        /* The sender's own banner tells of every other stop that has begun. */
+        if (all || tl_json_get_bool(stop, "near") ||
+            (tl_json_get_bool(stop, "begun") &&
+             tl_json_has_str(stop, "page", "/settings/channels")))
+            tl_json_add(banners, banner_of(page, stop, all));
+    }
+    tl_json_set(page->data, "stops", banners);
+    tl_json_set(page->data, "untold",
+                tl_json_bool(tl_json_count(stops) > 0 && nobody_is_told(page)));
+    tl_json_free(stops);
+}

@@ -1,0 +1,134 @@
+/* Replaces our terms by those of a small business. */
+#include "vocabulary.h"
+
+#include "base/ascii.h"
+
+#include <string.h>
+
+/* The first that fits is taken.  One without a replacement has another meaning, and stays. */
+static const struct term {
+    const char *ours;
+    const char *theirs;
+} terms[] = {{"in case", NULL},
+             {"in any case", NULL},
+             {"in that case", NULL},
+             {"letter case", NULL},
+             {"upper case", NULL},
+             {"lower case", NULL},
+             {"court case", NULL},
+             {"a case", "an invoice"},
+             {"case or invoice", "invoice"},
+             {"case", "invoice"},
+             {"cases", "invoices"},
+             {"dossier", "full record"},
+             {"node", "system"},
+             {"general ledger", NULL},
+             {"on the ledger", "on record"},
+             {"on this ledger", "on record"},
+             {"ledger", "system"},
+             {"in the vault", "on file"},
+             {"policy of the consortium", "your policy"},
+             {"the consortium", "your business"},
+             {"your member", "your business"},
+             {"the member", "your business"},
+             {"this member", "your business"},
+             {"a member confirmed", "your business confirmed"}};
+
+static bool is_capital(uint8_t c)
+{
+    return c >= 'A' && c <= 'Z';
+}
+
+static bool is_in_word(uint8_t c)
+{
+    return tl_is_digit(c) || is_capital(c) || (c >= 'a' && c <= 'z');
+}
+
+/* A blank outside the text. */
+static uint8_t char_at(struct tl_bytes text, size_t at)
+{
+    return at < text.len ? text.ptr[at] : ' ';
+}
+
+static bool has_at(struct tl_bytes text, size_t at, const char *part)
+{
+    return strlen(part) <= text.len - at && memcmp(text.ptr + at, part, strlen(part)) == 0;
+}
+
+/* As in case_id, cases.csv and ap@node.example. */
+static bool is_joint(uint8_t sign, uint8_t beyond)
+{
+    return is_in_word(sign) || tl_is_one_of(sign, "_/@=") ||
+           (tl_is_one_of(sign, ".-") && is_in_word(beyond));
+}
+
+static const struct term *term_at(struct tl_bytes text, size_t at)
+{
+    if (!is_in_word(text.ptr[at]) || is_joint(char_at(text, at - 1u), char_at(text, at - 2u)))
+        return NULL;
+    for (const struct term *term = terms; term < terms + sizeof terms / sizeof terms[0]; term++) {
+        size_t end;
+
+        if ((text.ptr[at] | 0x20) != term->ours[0] || !has_at(text, at + 1u, term->ours + 1))
+            continue;
+        end = at + strlen(term->ours);
+        if (!is_joint(char_at(text, end), char_at(text, end + 1u)))
+            return term;
+    }
+    return NULL;
+}
+
+/* As in Justin Case, and Case Tractors. */
+static bool is_in_name(struct tl_bytes text, size_t at, size_t end)
+{
+    size_t before = at;
+
+    while (before > 0 && text.ptr[before - 1u] == ' ')
+        before--;
+    return is_capital(text.ptr[at]) &&
+           ((before > 0 && !tl_is_one_of(text.ptr[before - 1u], ".?!")) ||
+            (char_at(text, end) == ' ' &&
+             (is_capital(char_at(text, end + 1u)) || char_at(text, end + 1u) == '&')));
+}
+
+/* The length of the quotation that begins here, or 0.  One that is never closed has the rest. */
+static size_t quotation_at(struct tl_bytes text, size_t at)
+{
+    static const char *const marks[][2] = {{"&quot;", "&quot;"}, {"&#39;", "&#39;"}, {"“", "”"}};
+
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++) {
+        const size_t closing = strlen(marks[i][1]);
+        size_t end = at + strlen(marks[i][0]);
+
+        if (is_in_word(char_at(text, at - 1u)) || !has_at(text, at, marks[i][0]))
+            continue;
+        while (end < text.len &&
+               (!has_at(text, end, marks[i][1]) || is_in_word(char_at(text, end + closing))))
+            end++;
+        return (end < text.len ? end + closing : text.len) - at;
+    }
+    return 0;
+}
+
+void tl_vocabulary_put(struct tl_draft *to, struct tl_bytes text, enum tl_wording wording)
+{
+    const bool mixed = wording == TL_WORDING_MIXED;
+    size_t done = 0;
+
+    for (size_t at = 0, len; at < text.len; at += len) {
+        const size_t quoted = mixed ? quotation_at(text, at) : 0;
+        const struct term *term = quoted == 0 ? term_at(text, at) : NULL;
+        char first;
+
+        len = term != NULL ? strlen(term->ours) : quoted != 0 ? quoted : 1u;
+        if (term == NULL || term->theirs == NULL || (mixed && is_in_name(text, at, at + len)))
+            continue;
+        first = (char)(is_capital(text.ptr[at]) ? term->theirs[0] - 'a' + 'A' : term->theirs[0]);
+        tl_draft_put(to, (const char *)text.ptr + done, at - done);
+        tl_draft_put(to, &first, 1);
+        tl_draft_add(to, term->theirs + 1);
+        done = at + len;
+    }
+    if (done < text.len)
+        tl_draft_put(to, (const char *)text.ptr + done, text.len - done);
+}

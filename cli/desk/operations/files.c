@@ -1,0 +1,34 @@
+/* Carries a file as an operation's argument. */
+#include "input.h"
+
+#include "base/mem.h"
+
+#include "tl/base64.h"
+
+struct tl_json *tl_param_from_file(struct tl_bytes content)
+{
+    const size_t cap = content.len / 3u * 4u + 4u;
+    struct tl_buf text = tl_buf(tl_mem_new(cap, 1), cap);
+    struct tl_json *value;
+
+    tl_base64_write(&text, content);
+    value = tl_json_text(tl_buf_bytes(&text));
+    tl_mem_free(text.ptr);
+    return value;
+}
+
+enum tl_status tl_in_file(const struct tl_arguments *in, const char *name, struct tl_bytes *out,
+                          struct tl_why *why)
+{
+    const char *given = tl_in_text(in, name);
+    const struct tl_bytes text = tl_bytes_str(given != NULL ? given : "");
+    uint8_t *content = tl_mem_new(text.len + 1u, 1);
+    const bool read = tl_base64_read(content, text.len, text, &out->len);
+
+    out->ptr = content;
+    if (given != NULL && text.len == 0)
+        return tl_why_field(why, TL_ERR_USAGE, name, "the file is empty");
+    return given == NULL || read ? TL_OK
+                                 : tl_why_field(why, TL_ERR_USAGE, name,
+                                                "the file must be in base64, without line breaks");
+}

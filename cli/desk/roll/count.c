@@ -1,0 +1,293 @@
+/* Sums the open debts of each customer, and adds the customers who have none. */
+#include "roll.h"
+
+#include "base/mem.h"
+#include "base/words.h"
+#include "book/receivables.h"
+#include "people/contacts.h"
+#include "records/customers.h"
+#include "records/links.h"
+#include "workspace/inside.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define LINE_CHARS (2u * sizeof(struct tl_roll_line))
+#define SORTED_BY  24u /* letters of a name */
+
+struct entry {
+    struct tl_roll_line line;
+    struct tl_receivable_sums sums;
+    uint16_t name[SORTED_BY];
+};
+
+struct counting {
+    struct tl_records *records;
+    bool any_holds;
+    struct entry *entry;
+    size_t count;
+    size_t cap;
+    char *number; /* of the customer whose debts come now */
+    size_t first; /* entry with that number */
+    size_t owing; /* entries with debts, which come first */
+};
+
+/* ---- lines ---- */
+
+size_t tl_roll_lines(const struct tl_json *roll)
+{
+    return (size_t)tl_json_get_int(roll, "count");
+}
+
+struct tl_roll_line tl_roll_line_at(const char *lines, size_t at)
+{
+    const char *text = lines + at * LINE_CHARS;
+    uint8_t bytes[sizeof(struct tl_roll_line)];
+    struct tl_roll_line line;
+
+    for (size_t i = 0; i < sizeof bytes; i++)
+        bytes[i] = (uint8_t)((text[2u * i] - 'a') * 16 + (text[2u * i + 1u] - 'a'));
+    (void)memcpy(&line, bytes, sizeof line);
+    return line;
+}
+
+static void line_write(char *text, const struct tl_roll_line *line)
+{
+    const uint8_t *bytes = (const uint8_t *)line;
+
+    for (size_t i = 0; i < sizeof *line; i++) {
+        text[2u * i] = (char)('a' + bytes[i] / 16);
+        text[2u * i + 1u] = (char)('a' + bytes[i] % 16);
+    }
+}
+
+static void add_to(struct tl_json *row, const char *key, int64_t more)
+{
+    tl_json_set_int(row, key, tl_json_get_int(row, key) + more);
+}
+
+void tl_roll_total(struct tl_json *totals, const struct tl_roll_line *line)
+{
+    struct tl_json *row;
+    size_t at = 0;
+
+    if (line->currency == 0)
+        return;
+    while (at < tl_json_count(totals) &&
+           tl_json_get_int(tl_json_at(totals, at), "currency") != line->currency)
+        at++;
+    if (at == tl_json_count(totals))
+        tl_json_add(totals, tl_json_object());
+    row = tl_json_keep(tl_json_at(totals, at));
+    tl_json_set_int(row, "currency", line->currency);
+    add_to(row, "net_minor", line->net_minor);
+    add_to(row, "past_due_minor", line->past_due_minor);
+    add_to(row, "overdue", line->past_due_minor > 0);
+    tl_json_free(row);
+}
+
+/* ---- debts ---- */
+
+static struct entry *entry_new(struct counting *c, const struct tl_id *id)
+{
+    struct entry *entry;
+
+    c->entry = tl_mem_grow(c->entry, &c->cap, c->count + 1u, sizeof *c->entry);
+    entry = &c->entry[c->count++];
+    (void)memset(entry, 0, sizeof *entry);
+    entry->line.id = *id;
+    entry->name[0] = UINT16_MAX; /* those without a name come last */
+    return entry;
+}
+
+/* Several sources or creditors can use one number, each for a customer of its own. */
+static struct entry *entry_of(struct counting *c, const struct tl_receivable *item)
+{
+    struct entry *entry;
+    struct tl_id id;
+
+    if (!tl_unhex(id.b, TL_ID_BYTES, tl_customer_id_of_case(c->records, &item->c.id).text))
+        id = item->c.id;
+    if (c->number == NULL || strcmp(c->number, item->customer) != 0) {
+        tl_mem_free(c->number);
+        c->number = tl_mem_copy(item->customer, strlen(item->customer));
+        c->first = c->count;
+    }
+    for (size_t i = c->first; i < c->count; i++)
+        if (c->entry[i].line.currency == item->c.currency &&
+            memcmp(c->entry[i].line.id.b, id.b, TL_ID_BYTES) == 0)
+            return &c->entry[i];
+    entry = entry_new(c, &id);
+    entry->line.case_id = item->c.id;
+    entry->line.currency = item->c.currency;
+    return entry;
+}
+
+static bool take_debt(void *host, const struct tl_receivable *item)
+{
+    struct entry *entry = entry_of(host, item);
+
+    tl_receivable_add(&entry->sums, item);
+    if (tl_receivable_holds(&item->c) != 0)
+        entry->line.flags |= TL_ROLL_HELD;
+    if (tl_receivable_disputed(item) > 0)
+        entry->line.flags |= TL_ROLL_DISPUTED;
+    if (tl_receivable_promised(&item->c))
+        entry->line.flags |= TL_ROLL_PROMISED;
+    return true;
+}
+
+/* ---- records ---- */
+
+static int by_id(const void *a, const void *b)
+{
+    const struct tl_roll_line *x = &((const struct entry *)a)->line;
+    const struct tl_roll_line *y = &((const struct entry *)b)->line;
+    const int order = memcmp(x->id.b, y->id.b, TL_ID_BYTES);
+
+    return order != 0 ? order : x->currency - y->currency;
+}
+
+static int by_name(const void *a, const void *b)
+{
+    const struct entry *x = a;
+    const struct entry *y = b;
+
+    for (size_t i = 0; i < SORTED_BY; i++)
+        if (x->name[i] != y->name[i])
+            return x->name[i] - y->name[i];
+    return by_id(a, b);
+}
+
+static void describe(struct entry *entry, const struct tl_customer_record *record)
+{
+    const char *name = tl_json_get_str(record->details, "name");
+    struct tl_bytes rest =
+        tl_bytes_str(name[0] != '\0' ? name : tl_json_get_str(record->about, "number"));
+
+    for (size_t i = 0; i < SORTED_BY && rest.len > 0; i++)
+        entry->name[i] = (uint16_t)tl_word_lower(tl_word_next(&rest));
+    if (tl_json_has_str(record->details, "email", "") &&
+        strchr(tl_json_get_str(record->details, TL_FIELD_CONTACTS), '@') == NULL)
+        entry->line.flags |= TL_ROLL_NO_EMAIL;
+}
+
+/* The first entry with debts whose id is not below this one. */
+static size_t place_of(const struct counting *c, const struct tl_id *id)
+{
+    size_t low = 0;
+
+    for (size_t high = c->owing; low < high;) {
+        const size_t middle = low + (high - low) / 2u;
+
+        if (memcmp(c->entry[middle].line.id.b, id->b, TL_ID_BYTES) < 0)
+            low = middle + 1u;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+static bool take_record(void *host, const struct tl_customer_record *record)
+{
+    struct counting *c = host;
+    const char *number = tl_json_get_chars(record->about, "number");
+    char *linked;
+    struct entry *entry;
+    struct tl_id id;
+    size_t first;
+    size_t at;
+
+    if (!tl_unhex(id.b, TL_ID_BYTES, record->id.text))
+        return true;
+    at = first = place_of(c, &id);
+    for (; at < c->owing && memcmp(c->entry[at].line.id.b, id.b, TL_ID_BYTES) == 0; at++)
+        describe(&c->entry[at], record);
+    if (at > first || number == NULL)
+        return true;
+    linked = tl_link_of(c->records, tl_bytes_str(number), NULL);
+    tl_mem_free(linked);
+    if (linked != NULL) /* its debts are in another's row */
+        return true;
+    entry = entry_new(c, &id);
+    describe(entry, record);
+    if (c->any_holds && (tl_customer_holds(c->records, number) & ~TL_CARRIES_ANY) != 0)
+        entry->line.flags |= TL_ROLL_HELD;
+    return true;
+}
+
+/* ---- all of it ---- */
+
+static void sort(struct counting *c, int (*order)(const void *, const void *))
+{
+    if (c->count > 0)
+        qsort(c->entry, c->count, sizeof *c->entry, order);
+}
+
+static int by_overdue(const void *a, const void *b)
+{
+    const struct tl_roll_line *x = &((const struct entry *)a)->line;
+    const struct tl_roll_line *y = &((const struct entry *)b)->line;
+
+    if (x->past_due_minor != y->past_due_minor)
+        return x->past_due_minor > y->past_due_minor ? -1 : 1;
+    if (x->net_minor != y->net_minor)
+        return x->net_minor > y->net_minor ? -1 : 1;
+    return x->rank < y->rank ? -1 : x->rank > y->rank;
+}
+
+static struct tl_json *roll_of(struct counting *c, int64_t lag)
+{
+    struct tl_json *roll = tl_json_object();
+    struct tl_json *totals = tl_json_array();
+    char *text = tl_mem_new(c->count * LINE_CHARS + 1u, 1);
+
+    sort(c, by_name);
+    for (size_t i = 0; i < c->count; i++) {
+        const struct tl_receivable_sums *sums = &c->entry[i].sums;
+        struct tl_roll_line *line = &c->entry[i].line;
+
+        line->rank = (uint32_t)i;
+        line->net_minor = sums->owed_minor - sums->credit_minor;
+        line->past_due_minor = tl_receivable_demand(sums);
+        line->days_past_due = line->past_due_minor > 0 ? sums->days_past_due + (int32_t)lag : 0;
+        line->open = (int32_t)sums->open;
+    }
+    sort(c, by_overdue);
+    for (size_t i = 0; i < c->count; i++) {
+        tl_roll_total(totals, &c->entry[i].line);
+        line_write(text + i * LINE_CHARS, &c->entry[i].line);
+    }
+    tl_json_set(roll, "totals", totals);
+    tl_json_set_int(roll, "count", (int64_t)c->count);
+    tl_json_set_str(roll, "lines", text);
+    tl_mem_free(text);
+    return roll;
+}
+
+enum tl_status tl_roll_count(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+{
+    struct counting c = {.entry = NULL};
+    struct tl_casebook *book;
+    enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    *out = NULL;
+    if (status == TL_OK)
+        status = tl_workspace_records(ws, &c.records, why);
+    if (status != TL_OK)
+        return status;
+    c.any_holds = tl_customer_holds_any(c.records);
+    tl_receivables_each(book, &(struct tl_receivables_query){.nonzero = true}, take_debt, &c);
+    c.owing = c.count;
+    sort(&c, by_id);
+    tl_customer_records_each(c.records, &(struct tl_customer_filter){0},
+                             &(struct tl_customer_visitor){take_record, &c});
+    status = tl_casebook_status(book, why);
+    if (status == TL_OK)
+        status = tl_db_status(c.records->db, why);
+    if (status == TL_OK)
+        *out = roll_of(&c, tl_casebook_lag(book));
+    tl_mem_free(c.number);
+    tl_mem_free(c.entry);
+    return tl_why_wrap(why, status, "cannot list the customers");
+}

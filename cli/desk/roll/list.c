@@ -1,0 +1,333 @@
+/* Filters and sorts a roll, and describes the customers of one page. */
+#include "roll.h"
+
+#include "base/mem.h"
+#include "base/words.h"
+#include "db/db_json.h"
+#include "people/contacts.h"
+#include "records/customers.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define ID_TEXT (2u * TL_ID_BYTES + 1u)
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("name", "name", TEXT, .personal = true),
+    TL_COLUMN("customer", "customer", TEXT, .personal = true),
+    TL_COLUMN("email", "email", TEXT, .personal = true),
+    TL_COLUMN("phone", "phone", TEXT, .personal = true),
+    TL_COLUMN("group", "group", TEXT),
+    TL_COLUMN("staff_name", "in charge", TEXT),
+    TL_COLUMN("currency", "currency", CURRENCY),
+    TL_COLUMN("past_due_minor", "past due", MONEY),
+    TL_COLUMN("days_past_due", "days past due", NUMBER),
+    TL_COLUMN("net_minor", "balance", MONEY),
+    TL_COLUMN("open", "open", NUMBER),
+    TL_COLUMN("on_hold", "on hold", FLAG),
+    TL_COLUMN("disputed", "disputed", FLAG),
+    TL_COLUMN("promised", "promised", FLAG),
+    TL_COLUMN("no_email", "no email", FLAG),
+    TL_COLUMN("number", "oldest open invoice", TEXT),
+    TL_COLUMN("case", "its id", CASE, .in = TL_IN_JSON),
+    TL_COLUMN("creditor", "creditor", MEMBER),
+    TL_COLUMN("id", "id", TEXT),
+    TL_COLUMN_END};
+static const struct tl_column total_columns[] = {
+    TL_COLUMN("currency", "currency", CURRENCY), TL_COLUMN("past_due_minor", "past due", MONEY),
+    TL_COLUMN("overdue", "customers past due", NUMBER), TL_COLUMN("net_minor", "balance", MONEY),
+    TL_COLUMN_END};
+static const struct tl_column end_columns[] = {TL_COLUMN("matches", "rows", NUMBER), TL_COLUMN_END};
+enum { CUSTOMERS, TOTALS, END };
+const struct tl_shape tl_roll_shape = {
+    "customer.roll",
+    "Customers",
+    {[CUSTOMERS] = {.key = "customers", .list = true, .columns = columns},
+     [TOTALS] = {.key = "totals", .list = true, .in = TL_IN_JSON, .columns = total_columns},
+     [END] = {.in = TL_IN_JSON, .columns = end_columns}}};
+
+struct match {
+    int64_t key; /* the larger comes first */
+    size_t at;
+};
+
+struct listing {
+    const struct tl_roll_request *r;
+    struct tl_casebook *book;
+    struct tl_records *records;
+    const char *lines;
+    struct tl_json *only;   /* ids as keys; NULL: any */
+    struct tl_json *found;  /* likewise, of the records that match */
+    struct tl_json *staff;  /* an array */
+    struct tl_json *totals; /* likewise */
+    struct match *match;    /* NULL: all lines, in their order */
+    size_t count;
+};
+
+/* ---- choosing ---- */
+
+static bool begins_with(struct tl_bytes text, struct tl_bytes word)
+{
+    while (word.len > 0)
+        if (text.len == 0 ||
+            tl_word_lower(tl_word_next(&text)) != tl_word_lower(tl_word_next(&word)))
+            return false;
+    return true;
+}
+
+static bool has_word(const char *whole, struct tl_bytes word)
+{
+    for (struct tl_bytes text = tl_bytes_str(whole); text.len > 0; (void)tl_word_next(&text))
+        if (begins_with(text, word))
+            return true;
+    return false;
+}
+
+static bool mentions(const struct tl_customer_record *record, struct tl_bytes word)
+{
+    static const char *const keys[] = {"name", TL_FIELD_CONTACT_NAME, "email", "phone"};
+    struct tl_contact_list others = {.count = 0};
+    bool found = has_word(tl_json_get_str(record->about, "number"), word);
+
+    for (size_t i = 0; !found && i < sizeof keys / sizeof keys[0]; i++)
+        found = has_word(tl_json_get_str(record->details, keys[i]), word);
+    if (!found && !tl_json_has_str(record->details, TL_FIELD_CONTACTS, ""))
+        tl_contacts_add_field(&others,
+                              tl_bytes_str(tl_json_get_str(record->details, TL_FIELD_CONTACTS)));
+    for (size_t i = 0; !found && i < others.count; i++)
+        found = has_word(others.at[i].name, word) || has_word(others.at[i].email, word);
+    tl_wipe(others.at, others.count * sizeof others.at[0]);
+    return found;
+}
+
+static bool take_record(void *host, const struct tl_customer_record *record)
+{
+    struct listing *l = host;
+
+    for (const char *at = l->r->text; at != NULL && *at != '\0'; at += strspn(at, " ")) {
+        const size_t len = strcspn(at, " ");
+
+        if (len > 0 && !mentions(record, tl_bytes(at, len)))
+            return true;
+        at += len;
+    }
+    tl_json_set(l->found, record->id.text, tl_json_bool(true));
+    return true;
+}
+
+static void find_ids(struct listing *l, const struct tl_roll_request *r)
+{
+    if (r->only != NULL)
+        l->only = tl_json_object();
+    for (size_t i = 0; i < tl_json_count(r->only); i++)
+        tl_json_set(l->only, tl_json_chars(tl_json_at(r->only, i)), tl_json_bool(true));
+    if (r->group == NULL && r->staff == 0 && r->text == NULL)
+        return;
+    l->found = tl_json_object();
+    tl_customer_records_each(l->records,
+                             &(struct tl_customer_filter){.group = r->group, .staff = r->staff},
+                             &(struct tl_customer_visitor){take_record, l});
+}
+
+static bool is_among(const struct tl_json *ids, const struct tl_roll_line *line)
+{
+    char id[ID_TEXT];
+
+    if (ids == NULL)
+        return true;
+    tl_hex(id, tl_bytes(line->id.b, TL_ID_BYTES));
+    return tl_json_get(ids, id) != NULL;
+}
+
+static int64_t key_of(enum tl_roll_order order, const struct tl_roll_line *line)
+{
+    return order == TL_ROLL_BY_BALANCE ? line->net_minor
+           : order == TL_ROLL_BY_DAYS  ? line->days_past_due
+                                       : -(int64_t)line->rank;
+}
+
+static int in_order(const void *a, const void *b)
+{
+    const struct match *x = a;
+    const struct match *y = b;
+
+    if (x->key != y->key)
+        return x->key > y->key ? -1 : 1;
+    return x->at < y->at ? -1 : x->at > y->at;
+}
+
+static void choose(struct listing *l, const struct tl_roll_request *r)
+{
+    const size_t lines = tl_roll_lines(r->roll);
+
+    find_ids(l, r);
+    if (l->only == NULL && l->found == NULL && r->days_min == 0 && r->flags == 0 && !r->anonymous &&
+        r->order == TL_ROLL_BY_OVERDUE) {
+        l->totals = tl_json_keep(tl_json_get(r->roll, "totals"));
+        l->count = lines;
+        return;
+    }
+    l->totals = tl_json_array();
+    l->match = tl_mem_new(lines + 1u, sizeof *l->match);
+    for (size_t at = 0; at < lines; at++) {
+        const struct tl_roll_line line = tl_roll_line_at(l->lines, at);
+
+        if (line.days_past_due < r->days_min || (r->flags & ~(unsigned)line.flags) != 0 ||
+            (r->anonymous && line.currency == 0) || !is_among(l->only, &line) ||
+            !is_among(l->found, &line))
+            continue;
+        tl_roll_total(l->totals, &line);
+        l->match[l->count++] = (struct match){key_of(r->order, &line), at};
+    }
+    if (r->order != TL_ROLL_BY_OVERDUE)
+        qsort(l->match, l->count, sizeof *l->match, in_order);
+}
+
+/* ---- describing ---- */
+
+static bool take_row(void *rows, const struct tl_db_row *row)
+{
+    tl_json_add(rows, tl_db_json(row));
+    return true;
+}
+
+static struct tl_json *staff_of(struct tl_records *records)
+{
+    struct tl_json *staff = tl_json_array();
+
+    if (tl_db_has(records->db, "staff"))
+        tl_db_each(records->db,
+                   "SELECT id, login, name FROM staff WHERE removed_s = 0 AND login <> '' ORDER BY"
+                   " name, id",
+                   NULL, 0, &(struct tl_db_visitor){take_row, staff});
+    return staff;
+}
+
+static void set_text(struct tl_json *row, const char *key, const char *text)
+{
+    if (text[0] != '\0')
+        tl_json_set_str(row, key, text);
+}
+
+/* The reporting database has the number that a linked customer is filed under. */
+static void add_debt(const struct listing *l, struct tl_json *row, const struct tl_roll_line *line)
+{
+    struct tl_json *names = tl_json_array();
+    char hex[ID_TEXT];
+
+    tl_db_few(l->book->db, "SELECT number, customer FROM name WHERE case_id = ?",
+              (const struct tl_cell[]){tl_cell_case(hex, &line->case_id)}, 1,
+              &(struct tl_db_visitor){take_row, names});
+    tl_json_set_str(row, "case", hex);
+    set_text(row, "number", tl_json_get_str(tl_json_at(names, 0), "number"));
+    if (!l->r->anonymous)
+        set_text(row, "customer", tl_json_get_str(tl_json_at(names, 0), "customer"));
+    tl_json_set_int(row, "currency", line->currency);
+    tl_json_set_int(row, "past_due_minor", line->past_due_minor);
+    tl_json_set_int(row, "days_past_due", line->days_past_due);
+    tl_json_set_int(row, "net_minor", line->net_minor);
+    tl_json_free(names);
+}
+
+static void add_record(const struct listing *l, struct tl_json *row,
+                       const struct tl_customer_id *id)
+{
+    static const char *const details[] = {"name", "email", "phone"};
+    struct tl_customer_record record;
+
+    tl_customer_record_get(l->records, id, &record);
+    set_text(row, "group", record.care.group);
+    set_text(row, "creditor", tl_json_get_str(record.about, "creditor"));
+    for (size_t i = 0; i < tl_json_count(l->staff); i++)
+        if (tl_json_get_int(tl_json_at(l->staff, i), "id") == record.care.staff)
+            set_text(row, "staff_name", tl_json_get_str(tl_json_at(l->staff, i), "name"));
+    for (size_t i = 0; !l->r->anonymous && i < sizeof details / sizeof details[0]; i++)
+        set_text(row, details[i], tl_json_get_str(record.details, details[i]));
+    if (!l->r->anonymous)
+        set_text(row, "customer", tl_json_get_str(record.about, "number"));
+    tl_customer_record_free(&record);
+}
+
+static struct tl_json *row_of(const struct listing *l, size_t at)
+{
+    static const char *const flags[] = {"on_hold", "disputed", "promised", "no_email"};
+    const struct tl_roll_line line = tl_roll_line_at(l->lines, at);
+    const unsigned shown = line.flags & ~(l->r->anonymous ? (unsigned)TL_ROLL_NO_EMAIL : 0u);
+    struct tl_json *row = tl_json_object();
+    struct tl_customer_id id;
+
+    tl_hex(id.text, tl_bytes(line.id.b, TL_ID_BYTES));
+    tl_json_set_str(row, "id", id.text);
+    tl_json_set_int(row, "open", line.open);
+    add_record(l, row, &id);
+    if (line.currency != 0)
+        add_debt(l, row, &line);
+    for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
+        if ((shown >> i & 1u) != 0)
+            tl_json_set(row, flags[i], tl_json_bool(true));
+    return row;
+}
+
+static enum tl_status emit(const struct listing *l, struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_roll_request *r = l->r;
+    enum tl_status status = tl_emit_begin(sink, &tl_roll_shape, why);
+    struct tl_json *end;
+
+    for (uint64_t i = r->from;
+         i < l->count && (r->count == 0 || i - r->from < r->count) && status == TL_OK; i++)
+        status =
+            tl_emit_row(sink, CUSTOMERS, row_of(l, l->match != NULL ? l->match[i].at : i), why);
+    for (size_t i = 0; i < tl_json_count(l->totals) && status == TL_OK; i++)
+        status = tl_emit_row(sink, TOTALS, tl_json_keep(tl_json_at(l->totals, i)), why);
+    if (status == TL_OK)
+        status = tl_db_status(l->records->db, why);
+    if (status == TL_OK)
+        status = tl_casebook_status(l->book, why);
+    if (status != TL_OK)
+        return status;
+    end = tl_json_object();
+    tl_json_set_int(end, "matches", (int64_t)l->count);
+    status = tl_emit_row(sink, END, end, why);
+    return status == TL_OK ? tl_emit_end(sink, why) : status;
+}
+
+enum tl_status tl_roll_list(struct tl_workspace *ws, const struct tl_roll_request *request,
+                            struct tl_sink *sink, struct tl_why *why)
+{
+    struct listing l = {.r = request, .lines = tl_json_get_str(request->roll, "lines")};
+    enum tl_status status;
+
+    if (request->anonymous && (request->text != NULL || request->order == TL_ROLL_BY_NAME ||
+                               (request->flags & TL_ROLL_NO_EMAIL) != 0))
+        return tl_why_set(why, TL_ERR_DENIED, "this filter or order needs access to personal data");
+    status = tl_workspace_book(ws, &l.book, why);
+    if (status == TL_OK)
+        status = tl_workspace_records(ws, &l.records, why);
+    if (status != TL_OK)
+        return status;
+    l.staff = staff_of(l.records);
+    choose(&l, request);
+    status = emit(&l, sink, why);
+    tl_mem_free(l.match);
+    tl_json_free(l.only);
+    tl_json_free(l.found);
+    tl_json_free(l.staff);
+    tl_json_free(l.totals);
+    return status;
+}
+
+enum tl_status tl_roll_choices(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+{
+    struct tl_records *records;
+    enum tl_status status = tl_workspace_records(ws, &records, why);
+
+    *out = tl_json_object();
+    if (status != TL_OK)
+        return status;
+    tl_json_set(*out, "groups", tl_customer_groups(records));
+    tl_json_set(*out, "staff", staff_of(records));
+    return tl_db_status(records->db, why);
+}

@@ -1,0 +1,28 @@
+/* roll.h -- the lines of a roll (tl/customer_roll.h).
+ *
+ * A roll can have very many, so they are one text with two letters for each byte, in the order
+ * TL_ROLL_BY_OVERDUE.  It never leaves the process. */
+#ifndef TL_ROLL_ROLL_H
+#define TL_ROLL_ROLL_H
+
+#include "tl/customer_roll.h"
+#include "tl/hash.h"
+
+struct tl_roll_line {
+    struct tl_id id;      /* of the record; of the case if its person is erased */
+    struct tl_id case_id; /* its oldest with a balance or credit, if `currency` is not 0 */
+    int64_t net_minor;
+    int64_t past_due_minor;
+    int32_t days_past_due;
+    int32_t open;
+    uint32_t rank; /* in the order of names */
+    uint16_t currency;
+    uint8_t flags;
+};
+size_t tl_roll_lines(const struct tl_json *roll);
+struct tl_roll_line tl_roll_line_at(const char *lines, size_t at);
+
+/* Adds the line to the row of its currency in an array. */
+void tl_roll_total(struct tl_json *totals, const struct tl_roll_line *line);
+
+#endif

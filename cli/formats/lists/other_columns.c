@@ -1,0 +1,109 @@
+/* The columns beside numbers, customers and amounts: an invoice's own texts, and those that nothing
+ * reads. */
+#include "reader.h"
+
+#include "intake/column.h"
+
+#include <string.h>
+
+#define CUT_MARK "..."
+
+static bool heads_po_number(const char *name)
+{
+    return (tl_says(name, "po|p|bestellnummer") ||
+            (tl_says(name, "purchase|customer|your") && tl_says(name, "order"))) &&
+           tl_name_only_words(tl_bytes_str(name), "po|p|o|purchase|order|customer|cust|client|your|"
+                                                  "no|nr|num|number|ref|bestellnummer");
+}
+
+/* Customers will read it, so "Notes" and "Internal memo" do not count. */
+static bool heads_description(const char *name)
+{
+    return tl_says(name, "description|desc|memo|subject|beschreibung|descripcion|concepto") &&
+           tl_name_only_words(tl_bytes_str(name),
+                              "description|desc|memo|subject|beschreibung|descripcion|concepto|"
+                              "invoice|statement|line|item|service");
+}
+
+static size_t column_choose(struct tl_open_reader *r, const char *key, bool (*heads)(const char *))
+{
+    const char *named = tl_layout_get(r, key);
+
+    if (named != NULL)
+        return tl_layout_column(r, named);
+    for (size_t c = 0; heads != NULL && c < r->cells.columns; c++) {
+        if (!tl_columns_unused(&r->cells, c) || !heads(r->cells.column[c].name))
+            continue;
+        tl_layout_found_column(r, key, c);
+        return c;
+    }
+    return TL_NO_COLUMN;
+}
+
+/* It cuts at a whole character. */
+static const char *shortened(struct tl_texts **texts, const char *text, size_t max)
+{
+    size_t len = max - strlen(CUT_MARK);
+
+    if (strlen(text) <= max)
+        return text;
+    while (len > 0 && ((uint8_t)text[len] & 0xc0u) == 0x80u)
+        len--;
+    return tl_texts_print(texts, "%.*s" CUT_MARK, (int)len, text);
+}
+
+/* The rows of one invoice each add what is new. */
+static void text_add(struct tl_open_reader *r, const char **to, const char *cell, size_t max)
+{
+    struct tl_texts **texts = &r->list->texts;
+    const size_t len = strlen(*to);
+
+    if (cell[0] == '\0' || tl_cell_error(tl_bytes_str(cell)) != NULL || strstr(*to, cell) != NULL ||
+        len + 2u * strlen(CUT_MARK) >= max)
+        return;
+    *to = shortened(texts, len > 0 ? tl_texts_print(texts, "%s; %s", *to, cell) : cell, max);
+}
+
+static void texts_take(struct tl_open_reader *r, size_t po_number, size_t description)
+{
+    struct tl_index last = {0}; /* by number: its latest item, from 1 */
+    size_t items = 0;
+
+    for (size_t i = 0; i < r->cells.count; i++) {
+        const struct tl_entry_row *entry = &r->entries[i];
+        struct tl_open_item *item;
+        size_t *at;
+
+        if (entry->skipped && entry->reason != TL_SKIP_LINE_ITEM)
+            continue;
+        at = tl_index_at(&last, tl_digest_of(tl_open_cell(r, i, TL_LIST_REFERENCE), ""));
+        if (!entry->skipped)
+            *at = ++items;
+        item = *at > 0 ? &r->list->items[*at - 1u] : NULL;
+        if (item == NULL || item->kind != TL_OPEN_INVOICE || item->customer != entry->customer)
+            continue;
+        text_add(r, &item->po_number, tl_cell(&r->cells.rows[i], po_number), TL_PO_NUMBER_MAX);
+        text_add(r, &item->description, tl_cell(&r->cells.rows[i], description),
+                 TL_DESCRIPTION_MAX);
+    }
+    tl_index_free(&last);
+}
+
+void tl_other_columns_read(struct tl_open_reader *r)
+{
+    const struct tl_cells *cells = &r->cells;
+    const size_t po_number = column_choose(r, TL_KEY_PO_NUMBER, heads_po_number);
+    const size_t description =
+        column_choose(r, TL_KEY_DESCRIPTION, r->request->of_consumers ? NULL : heads_description);
+    bool *used = tl_texts_room(cells->texts, (cells->columns + 1u) * sizeof *used);
+
+    if (po_number != TL_NO_COLUMN || description != TL_NO_COLUMN)
+        texts_take(r, po_number, description);
+    /* Aging bands only divide the open amount. */
+    for (size_t c = 0; c < cells->columns; c++)
+        used[c] = !tl_columns_unused(cells, c) || cells->column[c].band ||
+                  cells->column[c].deducted || cells->column[c].written_off ||
+                  c == cells->other_due || c == po_number || c == description ||
+                  c == tl_addresses_language_column(cells);
+    r->list->unused = tl_columns_left(cells, used);
+}

@@ -1,0 +1,268 @@
+/* Keeps an imported row from posting a payment that the ledger has from another route. */
+#include "row_sighted.h"
+
+#include "base/mem.h"
+#include "records/labels.h"
+#include "records/paid_before.h"
+
+#include "tl/replay.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define IMPORT_BIT (1u << TL_ROUTE_IMPORT)
+#define ID_TEXT    (2u * TL_ID_BYTES + 1u)
+
+static bool makes_payments(const struct tl_map *map)
+{
+    for (uint32_t i = 0; i < map->event_count; i++)
+        for (uint32_t k = 0; k < map->events[i].entries; k++)
+            if (map->events[i].entry[k].type->code == TL_ENTRY_PAYMENT)
+                return true;
+    return false;
+}
+
+static bool has_other_routes(struct tl_db *db)
+{
+    return tl_db_has(db, "debit") || tl_db_has(db, "card_share") || tl_db_has(db, "bank_entry") ||
+           (tl_sightings_exist(db) &&
+            tl_db_number(db, "SELECT 1 FROM sighting LIMIT 1", NULL, 0, 0) != 0);
+}
+
+static int by_customer(const void *left, const void *right)
+{
+    const int order = strcmp((*(struct tl_paid_part *const *)left)->customer,
+                             (*(struct tl_paid_part *const *)right)->customer);
+
+    return order != 0 ? order : tl_paid_part_order(left, right);
+}
+
+enum tl_status tl_row_sighted_open(struct tl_row_sighted *s, struct tl_workspace *ws,
+                                   const struct tl_map *map, struct tl_why *why)
+{
+    struct tl_casebook *book = NULL;
+    struct tl_why absent = {0};
+    enum tl_status status;
+
+    s->paid_before = tl_paid_before_exists(ws->records.db);
+    if (!makes_payments(map) || !(s->paid_before || has_other_routes(ws->records.db)))
+        return TL_OK;
+    status = tl_workspace_book_if_any(ws, &book, &absent, why);
+    if (status != TL_OK || book == NULL)
+        return status != TL_OK
+                   ? status
+                   : tl_why_set(why, TL_ERR_IO,
+                                "cannot compare its payments with recorded ones: %s", absent.text);
+    s->ws = ws;
+    tl_paid_parts_load(&s->parts, ws,
+                       &(struct tl_paid_query){.route = TL_ROUTE_IMPORT, .from_on = TL_DATE_MIN});
+    s->order =
+        (struct tl_paid_part **)tl_mem_new(s->parts.count + 1u, sizeof(struct tl_paid_part *));
+    s->taken = tl_mem_new(s->parts.count + 1u, sizeof *s->taken);
+    s->known = tl_mem_new(TL_KNOWN_MAX, sizeof *s->known);
+    for (size_t i = 0; i < s->parts.count; i++)
+        if (s->parts.part[i].known.routes != 0)
+            s->order[s->count++] = &s->parts.part[i];
+    qsort((void *)s->order, s->count, sizeof(struct tl_paid_part *), by_customer);
+    status = tl_db_status(ws->records.db, why);
+    return status == TL_OK ? tl_casebook_status(book, why) : status;
+}
+
+/* ---- one row ---- */
+
+struct row {
+    struct tl_payment_report report;
+    struct tl_id case_id;
+    char id[ID_TEXT];
+    char customer[TL_WHY_MAX];
+    size_t from; /* in `order`: the customer's, from the oldest that is near enough */
+    size_t count;
+};
+
+static bool take_customer(void *host, const struct tl_db_row *row)
+{
+    tl_cell_copy(host, TL_WHY_MAX, &row->cell[0]);
+    return false;
+}
+
+static size_t first_of(const struct tl_row_sighted *s, const struct row *r)
+{
+    size_t from = 0;
+
+    for (size_t to = s->count; from < to;) {
+        const size_t middle = from + (to - from) / 2u;
+        const int order = strcmp(s->order[middle]->customer, r->customer);
+
+        if (order < 0 || (order == 0 && s->order[middle]->known.on < r->report.on - TL_FAR_DAYS))
+            from = middle + 1u;
+        else
+            to = middle;
+    }
+    return from;
+}
+
+/* False: the row is no payment, or the ledger has it under its own name. */
+static bool read_row(const struct tl_row_sighted *s, const struct tl_map_made *made, struct row *r)
+{
+    struct tl_entry entry;
+    union tl_body body;
+    struct tl_bytes own;
+    struct tl_hash hash;
+    char name[TL_EXT_REF_MAX + ID_TEXT + 1u];
+    char hex[ID_TEXT];
+    struct tl_cell cell;
+    size_t at;
+
+    if (made->type->code != TL_ENTRY_PAYMENT ||
+        tl_entry_decode(&entry, &body, NULL, made->bytes) != TL_OK)
+        return false;
+    own = body.payment.payment.len > 0 ? body.payment.payment : entry.ext_ref;
+    (void)snprintf(name, sizeof name, "%.*s", (int)own.len,
+                   own.len > 0 ? (const char *)own.ptr : "");
+    at = tl_paid_parts_find(&s->parts, &made->case_id, name);
+    if (at < s->parts.count && strcmp(s->parts.part[at].name, name) == 0 &&
+        memcmp(s->parts.part[at].case_id.b, made->case_id.b, TL_ID_BYTES) == 0)
+        return false;
+    r->case_id = made->case_id;
+    r->report = (struct tl_payment_report){.route = TL_ROUTE_IMPORT,
+                                           .method = (enum tl_pay_method)body.payment.method,
+                                           .minor = body.payment.amount_minor,
+                                           .on = made->date,
+                                           .has_id = true,
+                                           .owed = true,
+                                           .settles = true};
+    r->report.check = tl_check_number_of(name, r->report.method);
+    cell = tl_cell_case(hex, &made->case_id);
+    (void)snprintf(name + strlen(name), sizeof name - strlen(name), "@%s", hex);
+    tl_records_derive(&hash, tl_bytes(s->ws->records.key.b, sizeof s->ws->records.key.b),
+                      "sighting", tl_bytes_str(name));
+    tl_hex(r->id, tl_bytes(hash.b, TL_ID_BYTES));
+    (void)snprintf(r->customer, sizeof r->customer, "%s", hex);
+    tl_db_few(s->ws->book.db,
+              "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", &cell, 1,
+              &(struct tl_db_visitor){take_customer, r->customer});
+    return true;
+}
+
+/* A row is one invoice's, so it meets each part by itself; a sum finds a whole payment.  True: an
+ * earlier import has linked this row. */
+static bool gather(struct tl_row_sighted *s, struct row *r)
+{
+    r->from = first_of(s, r);
+    for (r->count = 0; r->from + r->count < s->count && r->count < TL_KNOWN_MAX; r->count++) {
+        const struct tl_paid_part *part = s->order[r->from + r->count];
+
+        if (strcmp(part->customer, r->customer) != 0 || part->known.on > r->report.on + TL_FAR_DAYS)
+            break;
+        if (part->own_id != NULL && strcmp(part->own_id, r->id) == 0)
+            return true;
+        s->known[r->count] = part->known;
+        s->known[r->count].tie = memcmp(part->case_id.b, r->case_id.b, TL_ID_BYTES) == 0
+                                     ? TL_TIED_BY_INVOICE
+                                     : TL_TIED_ELSEWHERE;
+    }
+    return false;
+}
+
+static void take(struct tl_row_sighted *s, const struct row *r, const struct tl_payment_fit *fit)
+{
+    for (size_t i = 0; i < r->count; i++) {
+        struct tl_paid_part *part = s->order[r->from + i];
+
+        if (!tl_payment_fit_has(fit, i))
+            continue;
+        part->known.routes |= IMPORT_BIT;
+        part->known.own_on = r->report.on;
+        part->own_id = tl_mem_copy(r->id, strlen(r->id));
+        s->taken[r->from + i] = true;
+    }
+    s->links++;
+}
+
+static enum tl_status refuse(const struct tl_row_sighted *s, const struct row *r,
+                             const struct tl_payment_fit *fit, struct tl_why *why)
+{
+    size_t at = 0;
+    char day[11];
+
+    while (!tl_payment_fit_has(fit, at))
+        at++;
+    tl_date_text(day, s->known[at].on);
+    return tl_why_set(why, TL_ERR_REFUSED,
+                      "it may be the payment '%s' of %s, which is recorded already; if it is "
+                      "another one, record it by hand",
+                      s->order[r->from + at]->name, day);
+}
+
+static enum tl_status judge(struct tl_row_sighted *s, const struct row *r,
+                            struct tl_map_result *result)
+{
+    struct tl_payment_verdict verdict;
+
+    tl_same_payment(&verdict, &r->report, s->known, r->count);
+    if (verdict.kind == TL_PAYMENT_NEW && s->paid_before &&
+        tl_paid_before_holds(s->ws->records.db, &r->case_id, r->report.on, r->report.minor))
+        return tl_why_set(&result->why, TL_ERR_REFUSED,
+                          "the debt was imported later and partly paid, so its open amount should "
+                          "already allow for this payment; if it does not, record it by hand");
+    if (verdict.kind == TL_PAYMENT_NEW)
+        return TL_OK;
+    if (verdict.kind != TL_PAYMENT_SAME || verdict.fit[0].minor != r->report.minor ||
+        result->count > 1)
+        return refuse(s, r, &verdict.fit[0], &result->why);
+    take(s, r, &verdict.fit[0]);
+    s->skipped = true;
+    return TL_OK;
+}
+
+enum tl_status tl_row_sighted_check(struct tl_row_sighted *s, struct tl_map_result *result)
+{
+    const bool needed = s->ws != NULL && (s->count > 0 || s->paid_before);
+    enum tl_status status = TL_OK;
+
+    s->skipped = false;
+    for (uint32_t i = 0; i < result->count && status == TL_OK && needed; i++) {
+        struct row r;
+
+        if (!read_row(s, &result->made[i], &r))
+            continue;
+        s->skipped = gather(s, &r);
+        if (!s->skipped)
+            status = judge(s, &r, result);
+        if (s->skipped) {
+            result->count = result->texts = 0;
+            result->skipped = true;
+        }
+    }
+    return status;
+}
+
+enum tl_status tl_row_sighted_keep(const struct tl_row_sighted *s, struct tl_why *why)
+{
+    const enum tl_status status = s->links > 0 ? tl_sightings_need(&s->ws->records, why) : TL_OK;
+
+    if (status != TL_OK || s->links == 0)
+        return status;
+    tl_db_begin(s->ws->records.db);
+    for (size_t i = 0; i < s->count; i++)
+        if (s->taken[i])
+            tl_sighting_put(s->ws->records.db,
+                            &(struct tl_sighting){.route = TL_ROUTE_IMPORT,
+                                                  .id = s->order[i]->own_id,
+                                                  .case_id = s->order[i]->case_id,
+                                                  .payment = s->order[i]->name,
+                                                  .day = s->order[i]->known.own_on,
+                                                  .currency = s->order[i]->currency,
+                                                  .gross_minor = s->order[i]->known.minor,
+                                                  .named = true,
+                                                  .linked = true});
+    return tl_records_commit(s->ws->records.db, why);
+}
+
+void tl_row_sighted_free(struct tl_row_sighted *s)
+{
+    tl_paid_parts_free(&s->parts);
+    tl_mem_free((void *)s->order);
+    tl_mem_free(s->known);
+    tl_mem_free(s->taken);
+}

@@ -1,0 +1,503 @@
+/* Stores, encrypts and finds the records of customers. */
+#include "customers.h"
+
+#include "links.h"
+#include "messages.h"
+
+#include "base/mem.h"
+#include "base/words.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* customer_record: `sealed` is NULL once it is erased; `called` is a keyed hash of the name.
+ * customer_debt: struct tl_customer_copy; `behind` is 1 while its revision is below the record's.
+ * customer_filed: how far customer/catch_up.c has come. */
+static const char *const steps[] = {
+    "CREATE TABLE customer_record (id TEXT PRIMARY KEY, parent TEXT NOT NULL, group_name TEXT NOT"
+    " NULL, staff INTEGER NOT NULL, revision INTEGER NOT NULL, sealed BLOB, called TEXT NOT NULL);"
+    "CREATE INDEX customer_names ON customer_record (called);"
+    "CREATE INDEX customer_jobs ON customer_record (parent) WHERE parent <> '';"
+    "CREATE INDEX customer_groups ON customer_record (group_name) WHERE group_name <> '';"
+    "CREATE TABLE customer_debt (case_id TEXT PRIMARY KEY, customer TEXT NOT NULL, state INTEGER"
+    " NOT NULL, revision INTEGER NOT NULL, seen INTEGER NOT NULL, held BLOB NOT NULL,"
+    " behind INTEGER NOT NULL);"
+    "CREATE INDEX customer_debts ON customer_debt (customer);"
+    "CREATE INDEX customer_unread ON customer_debt (customer) WHERE state = 1;"
+    "CREATE INDEX customer_behind ON customer_debt (customer) WHERE behind = 1;"
+    "CREATE TABLE customer_filed (id INTEGER PRIMARY KEY, place INTEGER NOT NULL);"};
+static const struct tl_records_part part = {"customer_records", steps,
+                                            sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_customer_tables_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+bool tl_customer_tables_exist(struct tl_records *records)
+{
+    return tl_db_has(records->db, "customer_filed");
+}
+
+/* ---- ids ---- */
+
+static struct tl_customer_id id_of(const struct tl_records *records, const char *kind,
+                                   struct tl_bytes source, struct tl_bytes number)
+{
+    struct tl_customer_id id;
+    struct tl_hasher hasher;
+    struct tl_hash hash;
+
+    tl_hasher_init(&hasher);
+    tl_hasher_u64(&hasher, source.len);
+    tl_hasher_put(&hasher, source);
+    tl_hasher_put(&hasher, number);
+    tl_hasher_done(&hasher, &hash);
+    tl_records_derive(&hash, tl_bytes(records->key.b, sizeof records->key.b), kind,
+                      tl_bytes(hash.b, TL_HASH_BYTES));
+    tl_hex(id.text, tl_bytes(hash.b, (sizeof id.text - 1u) / 2u));
+    return id;
+}
+
+struct tl_customer_id tl_customer_id(const struct tl_records *records, const char *source,
+                                     const char *number)
+{
+    return id_of(records, "own customer", tl_bytes_str(source), tl_bytes_str(number));
+}
+
+struct tl_customer_id tl_customer_id_of_label(const struct tl_records *records,
+                                              const struct tl_label *label)
+{
+    if (label->erased)
+        return (struct tl_customer_id){""};
+    if (label->customer.len == 0)
+        return id_of(records, "lone customer", tl_bytes_str(""),
+                     tl_bytes(label->case_id.b, TL_ID_BYTES));
+    return id_of(records, label->learned ? "placed customer" : "own customer", label->source,
+                 label->customer);
+}
+
+static struct tl_customer_id name_mark(const struct tl_records *records, const char *source,
+                                       const char *name)
+{
+    struct tl_bytes rest = tl_bytes_str(name);
+    struct tl_hasher hasher;
+    struct tl_hash hash;
+
+    tl_hasher_init(&hasher);
+    while (rest.len > 0)
+        tl_hasher_u64(&hasher, tl_word_lower(tl_word_next(&rest)));
+    tl_hasher_done(&hasher, &hash);
+    return id_of(records, "customer's name", tl_bytes_str(source), tl_bytes(hash.b, TL_HASH_BYTES));
+}
+
+static bool take_text(void *texts, const struct tl_db_row *row)
+{
+    tl_json_add(texts, tl_json_text(row->cell[0].bytes));
+    return true;
+}
+
+struct tl_customer_id tl_customer_id_named(struct tl_records *records, const char *source,
+                                           const char *name)
+{
+    const struct tl_customer_id mark = name_mark(records, source, name);
+    struct tl_json *found = tl_json_array();
+    struct tl_customer_id id = {""};
+
+    tl_db_few(records->db, "SELECT id FROM customer_record WHERE called = ? LIMIT 2",
+              (const struct tl_cell[]){tl_cell_text(mark.text)}, 1,
+              &(struct tl_db_visitor){take_text, found});
+    if (tl_json_count(found) == 1)
+        (void)snprintf(id.text, sizeof id.text, "%s", tl_json_chars(tl_json_at(found, 0)));
+    tl_json_free(found);
+    return id;
+}
+
+struct labeled {
+    struct tl_records *records;
+    struct tl_customer_id id;
+    struct tl_json *about; /* NULL: it follows a link instead */
+};
+
+static bool take_label(void *host, const struct tl_label *label)
+{
+    struct labeled *l = host;
+    struct tl_label filed = *label;
+    char *linked = l->about == NULL && !label->erased
+                       ? tl_link_of(l->records, label->customer, &label->case_id)
+                       : NULL;
+
+    if (linked != NULL)
+        filed.customer = tl_bytes_str(linked);
+    l->id = tl_customer_id_of_label(l->records, &filed);
+    if (l->about != NULL && label->customer.len > 0)
+        tl_json_set(l->about, "number", tl_json_text(label->customer));
+    if (l->about != NULL && label->source.len > 0)
+        tl_json_set(l->about, label->learned ? "creditor" : "source", tl_json_text(label->source));
+    tl_mem_free(linked);
+    return false;
+}
+
+static struct tl_customer_id find_id(struct tl_records *records, const struct tl_id *id,
+                                     struct tl_json *about)
+{
+    struct labeled l = {
+        records, tl_customer_id_of_label(records, &(struct tl_label){.case_id = *id}), about};
+
+    tl_label_of(records, id, &(struct tl_label_visitor){take_label, &l});
+    return l.id;
+}
+
+struct tl_customer_id tl_customer_id_of_case(struct tl_records *records, const struct tl_id *id)
+{
+    return find_id(records, id, NULL);
+}
+
+/* ---- reading ---- */
+
+#define SELECT                                                                                     \
+    "SELECT parent, group_name, staff, id, revision, sealed FROM customer_record r WHERE "
+
+static bool take_care(void *host, const struct tl_db_row *row)
+{
+    struct tl_customer_care *care = host;
+
+    tl_cell_copy(care->parent.text, sizeof care->parent.text, &row->cell[0]);
+    tl_cell_copy(care->group, sizeof care->group, &row->cell[1]);
+    care->staff = row->cell[2].number;
+    return false;
+}
+
+struct tl_customer_care tl_customer_care(struct tl_records *records,
+                                         const struct tl_customer_id *id)
+{
+    struct tl_customer_care care = {.staff = 0};
+
+    if (tl_customer_tables_exist(records))
+        tl_db_few(records->db, "SELECT parent, group_name, staff FROM customer_record WHERE id = ?",
+                  (const struct tl_cell[]){tl_cell_text(id->text)}, 1,
+                  &(struct tl_db_visitor){take_care, &care});
+    return care;
+}
+
+static bool take_group(void *groups, const struct tl_db_row *row)
+{
+    struct tl_json *group = tl_json_object();
+
+    tl_json_set(group, "name", tl_json_text(row->cell[0].bytes));
+    tl_json_set_int(group, "customers", row->cell[1].number);
+    tl_json_add(groups, group);
+    return true;
+}
+
+struct tl_json *tl_customer_groups(struct tl_records *records)
+{
+    struct tl_json *groups = tl_json_array();
+
+    if (tl_customer_tables_exist(records))
+        tl_db_each(records->db,
+                   "SELECT group_name, count(*) FROM customer_record WHERE group_name <> ''"
+                   " GROUP BY group_name ORDER BY group_name",
+                   NULL, 0, &(struct tl_db_visitor){take_group, groups});
+    return groups;
+}
+
+struct tl_json *tl_customer_jobs(struct tl_records *records, const struct tl_customer_id *id)
+{
+    struct tl_json *jobs = tl_json_array();
+
+    tl_db_each(records->db, "SELECT id FROM customer_record WHERE parent <> '' AND parent = ?",
+               (const struct tl_cell[]){tl_cell_text(id->text)}, 1,
+               &(struct tl_db_visitor){take_text, jobs});
+    return jobs;
+}
+
+bool tl_customer_has_debts(struct tl_records *records, const struct tl_customer_id *id)
+{
+    return tl_db_number(records->db, "SELECT 1 FROM customer_debt WHERE customer = ? LIMIT 1",
+                        (const struct tl_cell[]){tl_cell_text(id->text)}, 1, 0) != 0;
+}
+
+static struct tl_json *object_in(const struct tl_json *tree, const char *key)
+{
+    const struct tl_json *found = tl_json_get(tree, key);
+
+    return tl_json_is_object(found) ? tl_json_keep(found) : tl_json_object();
+}
+
+struct reading {
+    struct tl_records *records;
+    struct tl_customer_record *record;
+    const struct tl_customer_visitor *visitor; /* NULL: the caller keeps the record */
+};
+
+static bool take_record(void *host, const struct tl_db_row *row)
+{
+    const struct reading *r = host;
+    struct tl_customer_record *record = r->record;
+    struct tl_json *tree;
+    bool more;
+
+    (void)take_care(&record->care, row);
+    tl_cell_copy(record->id.text, sizeof record->id.text, &row->cell[3]);
+    record->revision = row->cell[4].number;
+    record->stored = true;
+    record->erased = row->cell[5].kind == TL_CELL_NONE;
+    tree = tl_sealed_open(r->records, record->id.text, &row->cell[5]);
+    record->details = object_in(tree, "details");
+    record->about = object_in(tree, "about");
+    tl_json_free(tree);
+    if (r->visitor == NULL)
+        return false;
+    more = r->visitor->visit(r->visitor->host, record);
+    tl_customer_record_free(record);
+    return more;
+}
+
+void tl_customer_record_get(struct tl_records *records, const struct tl_customer_id *id,
+                            struct tl_customer_record *out)
+{
+    struct tl_customer_record record = {.id = *id, .erased = id->text[0] == '\0'};
+
+    if (tl_customer_tables_exist(records))
+        tl_db_few(records->db, SELECT "id = ?", (const struct tl_cell[]){tl_cell_text(id->text)}, 1,
+                  &(struct tl_db_visitor){take_record, &(struct reading){records, &record, NULL}});
+    if (!record.stored) {
+        record.details = tl_json_object();
+        record.about = tl_json_object();
+    }
+    *out = record;
+}
+
+void tl_customer_record_of_case(struct tl_records *records, const struct tl_id *id,
+                                struct tl_customer_record *out)
+{
+    struct tl_json *about = tl_json_object();
+    const struct tl_customer_id customer = find_id(records, id, about);
+
+    tl_customer_record_get(records, &customer, out);
+    if (out->stored && !out->erased) {
+        tl_json_free(about);
+        return;
+    }
+    tl_json_free(out->about);
+    out->about = about;
+}
+
+void tl_customer_record_free(struct tl_customer_record *record)
+{
+    tl_json_free(record->details);
+    tl_json_free(record->about);
+    record->details = record->about = NULL;
+}
+
+void tl_customer_records_each(struct tl_records *records, const struct tl_customer_filter *filter,
+                              const struct tl_customer_visitor *visitor)
+{
+    struct tl_customer_record record = {.stored = true};
+    struct tl_cell cells[3];
+    size_t count = 0;
+    char sql[400];
+
+    if (!tl_customer_tables_exist(records))
+        return;
+    if (filter->group != NULL)
+        cells[count++] = tl_cell_text(filter->group);
+    if (filter->staff != 0)
+        cells[count++] = tl_cell_int(filter->staff > 0 ? filter->staff : 0);
+    if (filter->parent != NULL)
+        cells[count++] = tl_cell_text(filter->parent->text);
+    (void)snprintf(sql, sizeof sql, SELECT "sealed IS NOT NULL%s%s%s%s ORDER BY id",
+                   filter->group != NULL ? " AND group_name = ?" : "",
+                   filter->staff != 0 ? " AND staff = ?" : "",
+                   filter->parent != NULL ? " AND parent <> '' AND parent = ?" : "",
+                   filter->without_debts
+                       ? " AND NOT EXISTS (SELECT 1 FROM customer_debt d WHERE d.customer = r.id)"
+                       : "");
+    tl_db_each(records->db, sql, cells, count,
+               &(struct tl_db_visitor){take_record, &(struct reading){records, &record, visitor}});
+}
+
+/* ---- writing ---- */
+
+#define UPSERT                                                                                     \
+    " ON CONFLICT (id) DO UPDATE SET parent = excluded.parent, group_name = excluded.group_name,"  \
+    " staff = excluded.staff, revision = excluded.revision, sealed = excluded.sealed,"             \
+    " called = excluded.called"
+
+void tl_customer_record_put(struct tl_records *records, const struct tl_customer_record *record)
+{
+    const char *name = tl_json_get_str(record->details, "name");
+    const struct tl_customer_id called =
+        name[0] != '\0' && tl_json_get(record->about, "creditor") == NULL
+            ? name_mark(records, tl_json_get_str(record->about, "source"), name)
+            : (struct tl_customer_id){""};
+    struct tl_json *tree = tl_json_object();
+    struct tl_cell cells[] = {
+        tl_cell_text(record->id.text),    tl_cell_text(record->care.parent.text),
+        tl_cell_text(record->care.group), tl_cell_int(record->care.staff),
+        tl_cell_int(record->revision),    tl_cell_text(NULL),
+        tl_cell_text(called.text)};
+
+    tl_json_set(tree, "details", tl_json_keep(record->details));
+    tl_json_set(tree, "about", tl_json_keep(record->about));
+    cells[5] = tl_cell_blob(tl_sealed_new(records, record->id.text, tree));
+    tl_db_put(records->db, "INSERT INTO customer_record VALUES (?, ?, ?, ?, ?, ?, ?)" UPSERT, cells,
+              7);
+    tl_db_put(records->db,
+              "UPDATE customer_debt SET behind = 1 WHERE customer = ? AND revision < ?"
+              " AND behind = 0",
+              (const struct tl_cell[]){cells[0], cells[4]}, 2);
+    tl_mem_free((void *)cells[5].bytes.ptr);
+    tl_json_free(tree);
+}
+
+void tl_customer_record_erase(struct tl_records *records, const struct tl_customer_id *id)
+{
+    const struct tl_cell cell = tl_cell_text(id->text);
+
+    tl_db_put(records->db, "INSERT INTO customer_record VALUES (?, '', '', 0, 0, NULL, '')" UPSERT,
+              &cell, 1);
+    tl_db_put(records->db,
+              "UPDATE customer_record SET parent = '' WHERE parent <> '' AND parent = ?", &cell, 1);
+    tl_db_put(records->db,
+              "UPDATE customer_debt SET state = 1, revision = -1, seen = 0, behind = 0 WHERE"
+              " customer = ?",
+              &cell, 1);
+    if (tl_db_has(records->db, "schedule_follower")) /* schedules.h */
+        tl_db_put(records->db, "DELETE FROM schedule_follower WHERE kind = 1 AND who = ?", &cell,
+                  1);
+}
+
+/* A debt that names another person, or nobody, must not keep an erased person's record. */
+static bool is_in_use(struct tl_records *records, const struct tl_customer_id *id)
+{
+    static const uint8_t nothing[8u * TL_CUSTOMER_PARTS] = {0};
+    const struct tl_cell cells[] = {tl_cell_text(id->text),
+                                    tl_cell_blob(tl_bytes(nothing, sizeof nothing)),
+                                    tl_cell_int(TL_COPY_PENDING), tl_cell_text(id->text)};
+
+    return tl_db_number(
+               records->db,
+               "SELECT 1 FROM customer_debt WHERE customer = ? AND (held <> ? OR state = ?)"
+               " UNION ALL SELECT 1 FROM customer_record WHERE parent <> '' AND parent = ?"
+               " LIMIT 1",
+               cells, 4, 0) != 0;
+}
+
+void tl_customer_record_erase_unused(struct tl_records *records, const struct tl_customer_id *id)
+{
+    struct tl_customer_id parent;
+
+    if (id->text[0] == '\0' || is_in_use(records, id))
+        return;
+    parent = tl_customer_care(records, id).parent;
+    tl_customer_record_erase(records, id);
+    if (parent.text[0] != '\0' && !is_in_use(records, &parent))
+        tl_customer_record_erase(records, &parent);
+}
+
+void tl_customer_record_leave(struct tl_records *records, const struct tl_customer_id *id,
+                              const struct tl_customer_id *to)
+{
+    const struct tl_cell cells[] = {tl_cell_text(to->text), tl_cell_text(id->text)};
+
+    tl_db_put(records->db,
+              "UPDATE customer_record SET parent = ? WHERE parent <> '' AND parent = ?", cells, 2);
+    if (tl_db_has(records->db, "schedule_follower"))
+        tl_db_put(records->db,
+                  "INSERT INTO schedule_follower SELECT kind, CAST(? AS TEXT), schedule FROM"
+                  " schedule_follower WHERE kind = 1 AND who = ? ON CONFLICT DO NOTHING",
+                  cells, 2);
+    if (!tl_customer_has_debts(records, id))
+        tl_db_put(records->db, "DELETE FROM customer_record WHERE id = ?", &cells[1], 1);
+}
+
+void tl_customer_tables_erase(struct tl_records *records, const struct tl_id *id)
+{
+    struct tl_customer_record labeled;
+    struct tl_customer_id filed;
+
+    if (!tl_customer_tables_exist(records))
+        return;
+    filed = tl_customer_copy_of(records, id).customer;
+    tl_customer_copy_drop(records, id);
+    tl_customer_record_erase_unused(records, &filed);
+    tl_customer_record_of_case(records, id, &labeled);
+    if (!labeled.erased && (labeled.stored || tl_json_get(labeled.about, "number") != NULL))
+        tl_customer_record_erase_unused(records, &labeled.id);
+    tl_customer_record_free(&labeled);
+}
+
+/* ---- copies ---- */
+
+struct tl_customer_copy tl_customer_copy_read(const struct tl_db_row *row)
+{
+    const struct tl_bytes held = row->cell[5].bytes;
+    struct tl_customer_copy copy = {
+        .state = (enum tl_copy_state)((uint64_t)row->cell[2].number % (TL_COPY_PENDING + 1u)),
+        .revision = row->cell[3].number,
+        .seen = row->cell[4].number};
+
+    if (!tl_cell_to_case(&copy.case_id, &row->cell[0]))
+        return copy;
+    tl_cell_copy(copy.customer.text, sizeof copy.customer.text, &row->cell[1]);
+    for (size_t i = 0; i < TL_CUSTOMER_PARTS && 8u * (i + 1u) <= held.len; i++)
+        copy.held[i] = (int64_t)tl_get_u64be(held.ptr + 8u * i);
+    return copy;
+}
+
+static bool take_copy(void *host, const struct tl_db_row *row)
+{
+    *(struct tl_customer_copy *)host = tl_customer_copy_read(row);
+    return false;
+}
+
+struct tl_customer_copy tl_customer_copy_of(struct tl_records *records, const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, id);
+    struct tl_customer_copy copy = {.case_id = *id, .state = TL_COPY_UNREAD, .revision = -1};
+
+    tl_db_few(records->db, TL_COPY_SELECT "WHERE d.case_id = ?", &cell, 1,
+              &(struct tl_db_visitor){take_copy, &copy});
+    return copy;
+}
+
+void tl_customer_copy_put(struct tl_records *records, const struct tl_customer_copy *copy)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    uint8_t held[8u * TL_CUSTOMER_PARTS];
+    const struct tl_cell cells[] = {
+        tl_cell_case(hex, &copy->case_id), tl_cell_text(copy->customer.text),
+        tl_cell_int(copy->state),          tl_cell_int(copy->revision),
+        tl_cell_int(copy->seen),           tl_cell_blob(tl_bytes(held, sizeof held)),
+        tl_cell_text(copy->customer.text), tl_cell_int(copy->revision)};
+
+    for (size_t i = 0; i < sizeof held; i++)
+        held[i] = (uint8_t)((uint64_t)copy->held[i / 8u] >> (56u - 8u * (i % 8u)));
+    tl_db_put(records->db,
+              "INSERT INTO customer_debt VALUES (?, ?, ?, ?, ?, ?, (SELECT count(*) FROM"
+              " customer_record WHERE id = ? AND revision > ?)) ON CONFLICT (case_id) DO UPDATE SET"
+              " customer = excluded.customer, state = excluded.state, revision = excluded.revision,"
+              " seen = excluded.seen, held = excluded.held, behind = excluded.behind",
+              cells, sizeof cells / sizeof cells[0]);
+}
+
+void tl_customer_copy_drop(struct tl_records *records, const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_db_put(records->db, "DELETE FROM customer_debt WHERE case_id = ?",
+              (const struct tl_cell[]){tl_cell_case(hex, id)}, 1);
+}
+
+void tl_customer_copy_outdate(struct tl_records *records, const struct tl_id *id, uint64_t leaf)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_db_put(
+        records->db,
+        "UPDATE customer_debt SET state = 1 WHERE case_id = ? AND seen <= ? AND state IN (0, 3)",
+        (const struct tl_cell[]){tl_cell_case(hex, id), tl_cell_int((int64_t)leaf)}, 2);
+}

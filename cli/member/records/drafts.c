@@ -1,0 +1,287 @@
+/* Stores drafts, and finds them by their steps. */
+#include "drafts.h"
+
+#include "labels.h"
+#include "message_files.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+
+#include <string.h>
+
+/* draft: see struct tl_stored_draft; the sender leaves it alone until `retry_s`.
+ * draft_case: `step` is '' for a debt that is only named; `done` is 1 once the ledger has its skip.
+ */
+static const char *const steps[] = {
+    "CREATE TABLE draft (id TEXT PRIMARY KEY, kind INTEGER NOT NULL, case_id TEXT NOT NULL,"
+    " reply TEXT NOT NULL, version INTEGER NOT NULL, changed_s INTEGER NOT NULL,"
+    " now_on INTEGER NOT NULL, message TEXT NOT NULL, waits TEXT NOT NULL,"
+    " retry_s INTEGER NOT NULL, author BLOB NOT NULL, sealed BLOB NOT NULL);"
+    "CREATE INDEX draft_reply ON draft (reply);"
+    "CREATE INDEX draft_message ON draft (message);"
+    "CREATE TABLE draft_case (case_id TEXT NOT NULL, step TEXT NOT NULL, draft TEXT NOT NULL,"
+    " kind INTEGER NOT NULL, step_on INTEGER NOT NULL, done INTEGER NOT NULL,"
+    " PRIMARY KEY (case_id, step, draft));"
+    "CREATE INDEX draft_case_of ON draft_case (draft);"};
+static const struct tl_records_part part = {"drafts", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_drafts_need(struct tl_records *records, struct tl_why *why)
+{
+    const enum tl_status status = tl_message_files_need(records, why);
+
+    return status == TL_OK ? tl_records_need(records, &part, why) : status;
+}
+
+const char *tl_step_key(char out[TL_STEP_KEY], const struct tl_step_name *step)
+{
+    const struct tl_civil date = tl_date_to_civil(step->on);
+
+    (void)snprintf(out, TL_STEP_KEY, "%s-%04d%02d%02d",
+                   tl_name_of(&tl_action_kind_names, step->kind), (int)date.year, (int)date.month,
+                   (int)date.day);
+    return out;
+}
+
+/* ---- reading ---- */
+
+struct reading {
+    struct tl_records *records;
+    struct tl_stored_drafts all;
+};
+
+static bool take_draft(void *host, const struct tl_db_row *row)
+{
+    struct reading *r = host;
+    const struct tl_cell *cell = row->cell;
+    struct tl_stored_draft d = {.kind = (enum tl_draft_kind)cell[1].number,
+                                .version = cell[4].number,
+                                .changed_s = cell[5].number,
+                                .now_on = (int32_t)cell[6].number};
+
+    tl_cell_copy(d.id, sizeof d.id, &cell[0]);
+    tl_cell_copy(d.reply, sizeof d.reply, &cell[3]);
+    tl_cell_copy(d.message, sizeof d.message, &cell[7]);
+    tl_cell_copy(d.waits, sizeof d.waits, &cell[8]);
+    if (!tl_cell_to_case(&d.case_id, &cell[2]))
+        return true;
+    d.body = tl_sealed_open(r->records, d.id, &cell[9]);
+    r->all.item = tl_mem_grow(r->all.item, &r->all.cap, r->all.count + 1u, sizeof d);
+    r->all.item[r->all.count++] = d;
+    return true;
+}
+
+struct tl_stored_drafts tl_drafts_read(struct tl_records *records, const char *sql,
+                                       const struct tl_cell *cells, size_t count)
+{
+    struct reading r = {.records = records};
+
+    tl_db_few(records->db, sql, cells, count, &(struct tl_db_visitor){take_draft, &r});
+    return r.all;
+}
+
+void tl_drafts_free(struct tl_stored_drafts *drafts)
+{
+    for (size_t i = 0; i < drafts->count; i++)
+        tl_json_free(drafts->item[i].body);
+    tl_mem_free(drafts->item);
+    *drafts = (struct tl_stored_drafts){.count = 0};
+}
+
+static bool take_first(struct tl_stored_drafts all, struct tl_stored_draft *out)
+{
+    *out = all.count > 0 ? all.item[0] : (struct tl_stored_draft){.id = ""};
+    out->body = tl_json_keep(out->body);
+    tl_drafts_free(&all);
+    return out->id[0] != '\0';
+}
+
+bool tl_drafts_find(struct tl_records *records, const char *id, struct tl_stored_draft *out)
+{
+    const struct tl_cell cell = tl_cell_text(id);
+
+    return take_first(tl_drafts_read(records, TL_DRAFT_SELECT "d.id = ?", &cell, 1), out);
+}
+
+/* An early message that went out stands for its steps until they are due. */
+bool tl_drafts_of_step(struct tl_records *records, const struct tl_step_name *step,
+                       struct tl_stored_draft *out)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    char key[TL_STEP_KEY];
+    const struct tl_cell cells[] = {tl_cell_case(hex, &step->case_id),
+                                    tl_cell_text(tl_step_key(key, step))};
+
+    return take_first(tl_drafts_read(records,
+                                     TL_DRAFT_SELECT "d.id IN (SELECT draft FROM draft_case WHERE"
+                                                     " case_id = ? AND step = ? AND done = 0) AND"
+                                                     " (d.kind = 2 OR" TL_DRAFT_PENDING ")",
+                                     cells, 2),
+                      out);
+}
+
+struct step_list {
+    struct tl_step_name *item;
+    size_t count;
+    size_t cap;
+};
+
+static bool take_step(void *host, const struct tl_db_row *row)
+{
+    struct step_list *list = host;
+    struct tl_step_name step = {.kind = (uint8_t)row->cell[1].number,
+                                .on = (int32_t)row->cell[2].number};
+
+    if (!tl_cell_to_case(&step.case_id, &row->cell[0]))
+        return true;
+    list->item = tl_mem_grow(list->item, &list->cap, list->count + 1u, sizeof step);
+    list->item[list->count++] = step;
+    return true;
+}
+
+size_t tl_drafts_steps(struct tl_records *records, const char *id, struct tl_step_name **out)
+{
+    const struct tl_cell cell = tl_cell_text(id);
+    struct step_list list = {.count = 0};
+
+    tl_db_few(records->db,
+              "SELECT case_id, kind, step_on FROM draft_case WHERE draft = ? AND step <> '' AND"
+              " done = 0 ORDER BY step_on, case_id",
+              &cell, 1, &(struct tl_db_visitor){take_step, &list});
+    *out = list.item;
+    return list.count;
+}
+
+struct author {
+    struct tl_pubkey key;
+    bool found;
+};
+
+static bool take_author(void *host, const struct tl_db_row *row)
+{
+    struct author *author = host;
+
+    author->found = row->cell[0].bytes.len == sizeof author->key.b;
+    if (author->found)
+        (void)memcpy(author->key.b, row->cell[0].bytes.ptr, sizeof author->key.b);
+    return false;
+}
+
+bool tl_drafts_author(struct tl_records *records, const char *case_id, const char *ref,
+                      struct tl_pubkey *out)
+{
+    const char *key = strchr(ref, '-');
+    const bool of_step = strncmp(ref, TL_SKIP_REF, strlen(TL_SKIP_REF)) == 0 ||
+                         strncmp(ref, TL_EARLY_REF, strlen(TL_EARLY_REF)) == 0;
+    struct author author = {.found = false};
+    const struct tl_db_visitor visitor = {take_author, &author};
+
+    if (key == NULL || !tl_db_has(records->db, "draft_case"))
+        return false;
+    if (of_step)
+        tl_db_few(records->db,
+                  "SELECT d.author FROM draft d JOIN draft_case c ON c.draft = d.id WHERE"
+                  " c.case_id = ? AND c.step = ? AND c.done = 1",
+                  (const struct tl_cell[]){tl_cell_text(case_id), tl_cell_text(key + 1)}, 2,
+                  &visitor);
+    else
+        tl_db_few(records->db,
+                  "SELECT d.author FROM draft d JOIN message m ON m.id = d.message WHERE"
+                  " d.message = ? AND m.reference = ?",
+                  (const struct tl_cell[]){tl_cell_text(strrchr(ref, '-') + 1), tl_cell_text(ref)},
+                  2, &visitor);
+    *out = author.key;
+    return author.found;
+}
+
+/* ---- writing ---- */
+
+static bool is_as_read(struct tl_records *records, const struct tl_stored_draft *draft)
+{
+    const struct tl_cell id = tl_cell_text(draft->id);
+
+    return tl_db_number(records->db,
+                        "SELECT CASE WHEN" TL_DRAFT_PENDING " THEN d.version ELSE -1 END FROM"
+                        " draft d WHERE d.id = ?",
+                        &id, 1, 0) == draft->version;
+}
+
+bool tl_drafts_keep(struct tl_records *records, struct tl_stored_draft *draft,
+                    const struct tl_pubkey *author)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_bytes sealed;
+
+    if (!is_as_read(records, draft))
+        return false;
+    sealed = tl_sealed_new(records, draft->id, draft->body);
+    draft->changed_s = tl_now_s();
+    tl_db_put(records->db,
+              "INSERT INTO draft VALUES (?, ?, ?, ?, ?, ?, ?, '', '', 0, ?, ?) ON CONFLICT (id) DO"
+              " UPDATE SET kind = excluded.kind, version = excluded.version, changed_s ="
+              " excluded.changed_s, now_on = excluded.now_on, message = '', waits = '', retry_s ="
+              " 0, author = excluded.author, sealed = excluded.sealed",
+              (const struct tl_cell[]){tl_cell_text(draft->id), tl_cell_int(draft->kind),
+                                       tl_cell_case(hex, &draft->case_id),
+                                       tl_cell_text(draft->reply), tl_cell_int(++draft->version),
+                                       tl_cell_int(draft->changed_s), tl_cell_int(draft->now_on),
+                                       tl_cell_blob(tl_bytes(author->b, sizeof author->b)),
+                                       tl_cell_blob(sealed)},
+              9);
+    tl_mem_free((void *)sealed.ptr);
+    tl_drafts_add_case(records, draft->id, &draft->case_id);
+    return true;
+}
+
+void tl_drafts_add_case(struct tl_records *records, const char *id, const struct tl_id *case_id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_db_put(records->db,
+              "INSERT INTO draft_case VALUES (?, '', ?, 0, 0, 0) ON CONFLICT DO NOTHING",
+              (const struct tl_cell[]){tl_cell_case(hex, case_id), tl_cell_text(id)}, 2);
+}
+
+void tl_drafts_add_step(struct tl_records *records, const char *id, const struct tl_step_name *step)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    char key[TL_STEP_KEY];
+    const struct tl_cell cells[] = {tl_cell_case(hex, &step->case_id),
+                                    tl_cell_text(tl_step_key(key, step)), tl_cell_text(id),
+                                    tl_cell_int(step->kind), tl_cell_int(step->on)};
+
+    tl_db_put(records->db, "DELETE FROM draft_case WHERE case_id = ? AND step = ?", cells, 2);
+    tl_db_put(records->db, "INSERT INTO draft_case VALUES (?, ?, ?, ?, ?, 0)", cells, 5);
+}
+
+static void drop(struct tl_records *records, const char *id)
+{
+    const struct tl_cell cell = tl_cell_text(id);
+
+    tl_db_put(records->db, "DELETE FROM message_file WHERE owner = ?", &cell, 1);
+    tl_db_put(records->db, "DELETE FROM draft_case WHERE draft = ?", &cell, 1);
+    tl_db_put(records->db, "DELETE FROM draft WHERE id = ?", &cell, 1);
+}
+
+bool tl_drafts_drop(struct tl_records *records, const struct tl_stored_draft *draft)
+{
+    if (!is_as_read(records, draft))
+        return false;
+    drop(records, draft->id);
+    return true;
+}
+
+void tl_drafts_erase(struct tl_records *records, const struct tl_id *case_id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, case_id);
+    struct tl_stored_drafts all;
+
+    if (!tl_db_has(records->db, "draft_case"))
+        return;
+    all = tl_drafts_read(records,
+                         TL_DRAFT_SELECT "d.id IN (SELECT draft FROM draft_case WHERE case_id = ?)",
+                         &cell, 1);
+    for (size_t i = 0; i < all.count; i++)
+        drop(records, all.item[i].id);
+    tl_drafts_free(&all);
+}

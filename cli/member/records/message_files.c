@@ -1,0 +1,73 @@
+/* Keeps attachments, each encrypted for its own row. */
+#include "message_files.h"
+
+#include "base/mem.h"
+
+#include <stdio.h>
+
+#define LABEL_TEXT 64u
+
+static const char *const steps[] = {
+    "CREATE TABLE message_file (owner TEXT NOT NULL, place INTEGER NOT NULL, sealed BLOB NOT NULL,"
+    " PRIMARY KEY (owner, place));"};
+static const struct tl_records_part part = {"message_files", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_message_files_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+static struct tl_bytes label_of(char out[LABEL_TEXT], const char *owner, size_t place)
+{
+    (void)snprintf(out, LABEL_TEXT, "%s/%zu", owner, place);
+    return tl_bytes_str(out);
+}
+
+void tl_message_file_put(struct tl_records *records, const char *owner, size_t place,
+                         struct tl_bytes bytes)
+{
+    const size_t cap = bytes.len + TL_VAULT_OVERHEAD;
+    struct tl_buf sealed = tl_buf(tl_mem_new(cap, 1), cap);
+    char label[LABEL_TEXT];
+
+    tl_vault_encrypt(&sealed, &records->key, label_of(label, owner, place), bytes);
+    tl_db_put(records->db, "INSERT INTO message_file VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
+              (const struct tl_cell[]){tl_cell_text(owner), tl_cell_int((int64_t)place),
+                                       tl_cell_blob(tl_buf_bytes(&sealed))},
+              3);
+    tl_mem_free(sealed.ptr);
+}
+
+struct opening {
+    struct tl_records *records;
+    struct tl_bytes label;
+    struct tl_bytes plain;
+};
+
+static bool take_file(void *host, const struct tl_db_row *row)
+{
+    struct opening *o = host;
+    const struct tl_bytes sealed = row->cell[0].bytes;
+    struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
+
+    if (tl_vault_decrypt(&plain, &o->records->key, o->label, sealed) == TL_OK) {
+        o->plain = (struct tl_bytes){plain.ptr, plain.len};
+        return false;
+    }
+    tl_db_fail(o->records->db, TL_ERR_CORRUPT, "an attachment in the records is damaged");
+    tl_mem_free(plain.ptr);
+    return false;
+}
+
+bool tl_message_file_get(struct tl_records *records, const char *owner, size_t place,
+                         struct tl_bytes *out)
+{
+    char label[LABEL_TEXT];
+    struct opening o = {.records = records, .label = label_of(label, owner, place)};
+
+    tl_db_few(records->db, "SELECT sealed FROM message_file WHERE owner = ? AND place = ?",
+              (const struct tl_cell[]){tl_cell_text(owner), tl_cell_int((int64_t)place)}, 2,
+              &(struct tl_db_visitor){take_file, &o});
+    *out = o.plain;
+    return out->ptr != NULL;
+}

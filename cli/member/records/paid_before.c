@@ -1,0 +1,53 @@
+/* Stores what had been paid on debts when they were imported. */
+#include "paid_before.h"
+
+#include "labels.h"
+
+static const char *const steps[] = {"CREATE TABLE paid_before (case_id TEXT PRIMARY KEY,"
+                                    " day INTEGER NOT NULL, paid_minor INTEGER NOT NULL);"};
+static const struct tl_records_part part = {"paid_before", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_paid_before_keep(struct tl_records *records, const struct tl_paid_before *debts,
+                                   size_t count, struct tl_why *why)
+{
+    const enum tl_status status = count > 0 ? tl_records_need(records, &part, why) : TL_OK;
+
+    if (status != TL_OK || count == 0)
+        return status;
+    tl_db_begin(records->db);
+    for (size_t i = 0; i < count; i++) {
+        char hex[2u * TL_ID_BYTES + 1u];
+        const struct tl_cell cells[] = {tl_cell_case(hex, &debts[i].case_id),
+                                        tl_cell_int(debts[i].on), tl_cell_int(debts[i].minor)};
+
+        tl_db_put(records->db,
+                  "INSERT INTO paid_before VALUES (?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET day"
+                  " = excluded.day, paid_minor = excluded.paid_minor",
+                  cells, 3);
+    }
+    return tl_records_commit(records->db, why);
+}
+
+bool tl_paid_before_exists(struct tl_db *db)
+{
+    return tl_db_has(db, "paid_before");
+}
+
+bool tl_paid_before_holds(struct tl_db *db, const struct tl_id *case_id, int32_t on, int64_t minor)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, case_id), tl_cell_int(on),
+                                    tl_cell_int(minor)};
+
+    return tl_db_number(
+               db, "SELECT 1 FROM paid_before WHERE case_id = ? AND day > ? AND paid_minor >= ?",
+               cells, 3, 0) != 0;
+}
+
+void tl_paid_before_since(struct tl_db *db, int32_t from_on, const struct tl_db_visitor *visitor)
+{
+    const struct tl_cell from = tl_cell_int(from_on);
+
+    if (tl_paid_before_exists(db))
+        tl_db_each(db, "SELECT case_id, day FROM paid_before WHERE day > ?", &from, 1, visitor);
+}

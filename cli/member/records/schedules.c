@@ -1,0 +1,126 @@
+/* Stores assignments of schedules, and finds the one that counts. */
+#include "schedules.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static const char *const steps[] = {
+    "CREATE TABLE schedule_follower (kind INTEGER NOT NULL, who TEXT NOT NULL, schedule TEXT NOT"
+    " NULL, PRIMARY KEY (kind, who));"};
+static const struct tl_records_part part = {"schedules", steps, sizeof steps / sizeof steps[0]};
+
+struct tl_bytes tl_policy_family(struct tl_bytes policy)
+{
+    const uint8_t *colon = policy.len > 0 ? memchr(policy.ptr, ':', policy.len) : NULL;
+
+    return colon != NULL ? tl_bytes(policy.ptr, (size_t)(colon - policy.ptr)) : policy;
+}
+
+const char *tl_policy_schedule(const char *policy)
+{
+    const char *colon = strchr(policy, ':');
+
+    return colon != NULL ? colon + 1 : TL_SCHEDULE_STANDARD;
+}
+
+bool tl_schedule_policy(char *out, size_t cap, struct tl_bytes family, const char *schedule)
+{
+    const bool standard = strcmp(schedule, TL_SCHEDULE_STANDARD) == 0;
+
+    return (size_t)snprintf(out, cap, "%.*s%s%s", (int)family.len,
+                            family.len > 0 ? (const char *)family.ptr : "", standard ? "" : ":",
+                            standard ? "" : schedule) < cap;
+}
+
+enum tl_status tl_schedule_table_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+bool tl_schedule_table_exists(struct tl_records *records)
+{
+    return tl_db_has(records->db, "schedule_follower");
+}
+
+static bool take_schedule(void *host, const struct tl_db_row *row)
+{
+    struct tl_assigned *found = host;
+
+    tl_cell_copy(found->schedule, sizeof found->schedule, &row->cell[0]);
+    found->as = (enum tl_follower)(row->cell[1].number != 0);
+    return false;
+}
+
+static struct tl_assigned assigned(struct tl_records *records, enum tl_follower kind,
+                                   const char *who)
+{
+    struct tl_assigned found = {TL_SCHEDULE_STANDARD, TL_FOLLOWER_ANY};
+
+    if (who[0] != '\0' && tl_schedule_table_exists(records))
+        tl_db_few(records->db,
+                  "SELECT schedule, kind FROM schedule_follower WHERE kind = ? AND who = ?",
+                  (const struct tl_cell[]){tl_cell_int(kind), tl_cell_text(who)}, 2,
+                  &(struct tl_db_visitor){take_schedule, &found});
+    return found;
+}
+
+struct tl_assigned tl_schedule_of_group(struct tl_records *records, const char *group)
+{
+    return assigned(records, TL_FOLLOWER_GROUP, group);
+}
+
+struct tl_assigned tl_schedule_of_customer(struct tl_records *records,
+                                           const struct tl_customer_id *id)
+{
+    struct tl_assigned found = assigned(records, TL_FOLLOWER_CUSTOMER, id->text);
+    struct tl_customer_care care;
+
+    if (found.as != TL_FOLLOWER_ANY)
+        return found;
+    care = tl_customer_care(records, id);
+    found = assigned(records, TL_FOLLOWER_CUSTOMER, care.parent.text);
+    if (found.as != TL_FOLLOWER_ANY) {
+        found.as = TL_FOLLOWER_JOB;
+        return found;
+    }
+    found = tl_schedule_of_group(records, care.group);
+    if (found.as == TL_FOLLOWER_ANY && care.parent.text[0] != '\0') {
+        const struct tl_customer_care parent = tl_customer_care(records, &care.parent);
+
+        found = tl_schedule_of_group(records, parent.group);
+    }
+    return found;
+}
+
+static bool take_follower(void *rows, const struct tl_db_row *row)
+{
+    struct tl_json *item = tl_json_object();
+
+    tl_json_set(item, "who", tl_json_text(row->cell[0].bytes));
+    tl_json_set(item, "schedule", tl_json_text(row->cell[1].bytes));
+    tl_json_add(rows, item);
+    return true;
+}
+
+struct tl_json *tl_schedule_followers(struct tl_records *records, enum tl_follower kind)
+{
+    struct tl_json *rows = tl_json_array();
+
+    if (tl_schedule_table_exists(records))
+        tl_db_each(records->db,
+                   "SELECT who, schedule FROM schedule_follower WHERE kind = ?"
+                   " ORDER BY schedule, who",
+                   (const struct tl_cell[]){tl_cell_int(kind)}, 1,
+                   &(struct tl_db_visitor){take_follower, rows});
+    return rows;
+}
+
+void tl_schedule_follower_put(struct tl_records *records, enum tl_follower kind, const char *who,
+                              const char *schedule)
+{
+    const struct tl_cell cells[] = {tl_cell_int(kind), tl_cell_text(who), tl_cell_text(schedule)};
+
+    tl_db_put(records->db, "DELETE FROM schedule_follower WHERE kind = ? AND who = ?", cells, 2);
+    if (schedule[0] != '\0')
+        tl_db_put(records->db, "INSERT INTO schedule_follower VALUES (?, ?, ?)", cells, 3);
+}

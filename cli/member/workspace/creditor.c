@@ -1,0 +1,84 @@
+/* Finds the name of a case's creditor, and the member's own. */
+#include "creditor.h"
+
+#include "unrecorded.h"
+
+#include "client/names.h"
+#include "fields/fields.h"
+#include "records/labels.h"
+#include "records/wording.h"
+
+static bool take_text(void *name, const struct tl_db_row *row)
+{
+    *(struct tl_json **)name = tl_json_text(row->cell[0].bytes);
+    return false;
+}
+
+static struct tl_json *given_by_staff(struct tl_records *records, struct tl_bytes member)
+{
+    struct tl_json *name = NULL;
+
+    if (tl_db_has(records->db, "member_name"))
+        tl_db_few(records->db, "SELECT name FROM member_name WHERE member = ?",
+                  (const struct tl_cell[]){tl_cell_bytes(member)}, 1,
+                  &(struct tl_db_visitor){take_text, (void *)&name});
+    return name;
+}
+
+/* The records know the sender's name only after its first pass. */
+static struct tl_json *in_settings(const struct tl_workspace *ws)
+{
+    char path[TL_PATH_MAX];
+    struct tl_fields fields;
+    const char *text = NULL;
+    struct tl_json *name;
+
+    if (!tl_workspace_routine_path(ws, path) ||
+        tl_fields_open(&fields, path, &(struct tl_why){0}) != TL_OK)
+        return NULL;
+    if (fields.doc.root != NULL)
+        tl_fields_text(&fields, tl_yaml_get(fields.doc.root, "sender"), "name", &text);
+    name = text != NULL && text[0] != '\0' ? tl_json_str(text) : NULL;
+    tl_fields_close(&fields);
+    return name;
+}
+
+struct tl_json *tl_own_name(struct tl_workspace *ws)
+{
+    struct tl_json *wording = tl_wording_as_sent(&ws->records);
+    struct tl_json *name = tl_json_keep(tl_json_get(wording, "name"));
+
+    tl_json_free(wording);
+    if (name == NULL)
+        name = in_settings(ws);
+    return name != NULL ? name : given_by_staff(&ws->records, tl_bytes_str(ws->key.member));
+}
+
+struct naming {
+    const struct tl_genesis *members;
+    struct tl_json *name;
+};
+
+static bool take_label(void *host, const struct tl_label *label)
+{
+    struct naming *n = host;
+    struct tl_member member;
+
+    if (label->creditor.len > 0 && tl_genesis_find(n->members, label->creditor, &member) < 0)
+        n->name = tl_json_text(label->creditor);
+    return false;
+}
+
+struct tl_json *tl_creditor_name(struct tl_workspace *ws, const struct tl_id *id, uint32_t owner,
+                                 const struct tl_json *own)
+{
+    struct naming n = {.members = tl_names(ws->client)};
+    struct tl_member member;
+
+    tl_label_of(&ws->records, id, &(struct tl_label_visitor){take_label, &n});
+    if (n.name != NULL || !tl_genesis_member(n.members, owner, &member))
+        return n.name;
+    return tl_bytes_eq(member.id, tl_bytes_str(ws->key.member))
+               ? tl_json_keep(own)
+               : given_by_staff(&ws->records, member.id);
+}

@@ -1,0 +1,280 @@
+/* Reads the ledger's payments, and adds what the records know of who has seen them. */
+#include "known_payments.h"
+
+#include "base/mem.h"
+#include "records/labels.h"
+
+#include "tl/stored_values.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* What was paid on an invoice that is void now belongs to no invoice in particular. */
+#define PAYMENTS(where)                                                                            \
+    "SELECT p.case_id, coalesce(p.payment, ''), p.paid_day, CAST(sum(p.amount_minor) AS BIGINT),"  \
+    " max(p.amount_minor), max(p.method), min(p.leaf), max(p.received_by), max(c.currency),"       \
+    " coalesce(max(n.customer), p.case_id), max(CASE WHEN c.stage = 'cancelled' THEN 1 ELSE 0"     \
+    " END) FROM payment p JOIN case_now c ON c.case_id = p.case_id LEFT JOIN name n ON n.case_id"  \
+    " = p.case_id WHERE p.paid_day >= ?" where " GROUP BY p.case_id, p.payment, p.paid_day,"       \
+    " CASE WHEN coalesce(p.payment, '') = '' THEN p.entry END"
+
+struct loading {
+    struct tl_paid_parts *out;
+    struct tl_workspace *ws;
+    const struct tl_paid_query *query;
+};
+
+static char *copy_of(const struct tl_cell *cell)
+{
+    return tl_mem_copy(cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "", cell->bytes.len);
+}
+
+static bool take_payment(void *host, const struct tl_db_row *row)
+{
+    const struct loading *l = host;
+    const struct tl_cell *cell = row->cell;
+    const bool mine = tl_bytes_eq(cell[7].bytes, tl_bytes_str(l->ws->key.member));
+    struct tl_paid_part part = {.currency = (uint32_t)cell[8].number,
+                                .known = {.kind = mine ? TL_KNOWN_RECORDED : TL_KNOWN_MEMBER,
+                                          .minor = cell[4].number,
+                                          .order = cell[6].number,
+                                          .on = (int32_t)cell[2].number,
+                                          .own_on = (int32_t)cell[2].number,
+                                          .named = cell[10].number == 0}};
+    uint8_t method = TL_PAY_OTHER;
+    enum tl_route route;
+
+    if (cell[3].number <= 0)
+        part.known.returned_on = (int32_t)tl_db_number(
+            l->ws->book.db,
+            "SELECT day FROM posting WHERE case_id = ? AND ref = ? AND kind = 'returned_payment'"
+            " ORDER BY leaf DESC LIMIT 1",
+            cell, 2, 0);
+    if (!tl_cell_to_case(&part.case_id, &cell[0]) || part.known.minor <= 0 ||
+        (cell[3].number <= 0 && part.known.returned_on == 0))
+        return true;
+    if (!tl_name_find(&tl_pay_method_names, cell[5].bytes, &method))
+        method = TL_PAY_OTHER;
+    part.name = copy_of(&cell[1]);
+    part.customer = copy_of(&cell[9]);
+    part.known.method = (enum tl_pay_method)method;
+    part.known.check = tl_check_number_of(part.name, part.known.method);
+    route = mine ? tl_route_of_name(part.name) : TL_ROUTES;
+    part.known.routes = route != TL_ROUTES ? 1u << route : 0;
+    l->out->part = tl_mem_grow(l->out->part, &l->out->cap, l->out->count + 1u, sizeof part);
+    l->out->part[l->out->count++] = part;
+    return true;
+}
+
+/* ---- payments that are under way ---- */
+
+static bool take_started(void *host, const struct tl_db_row *row)
+{
+    const struct loading *l = host;
+    const bool debit = l->query->method == TL_PAY_DIRECT_DEBIT;
+    struct tl_paid_part part = {.case_id = *l->query->case_id,
+                                .currency = l->query->currency,
+                                .known = {.method = l->query->method,
+                                          .routes = 1u << (debit ? TL_ROUTE_DEBIT : TL_ROUTE_CARD),
+                                          .minor = row->cell[1].number,
+                                          .order = INT64_MAX,
+                                          .on = (int32_t)row->cell[2].number,
+                                          .named = true}};
+
+    for (size_t i = 0; i < l->out->count; i++)
+        if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(l->out->part[i].name)))
+            return true;
+    part.name = copy_of(&row->cell[0]);
+    part.customer = tl_mem_copy("", 0);
+    l->out->part = tl_mem_grow(l->out->part, &l->out->cap, l->out->count + 1u, sizeof part);
+    l->out->part[l->out->count++] = part;
+    return true;
+}
+
+/* Their routes post them whatever the ledger has, because returns and refunds need those entries.
+ * So they are known from their start, and never come second. */
+static void load_started(struct loading *l, const struct tl_cell *case_id)
+{
+    struct tl_db *db = l->ws->records.db;
+    const struct tl_db_visitor visitor = {take_started, l};
+
+    if (l->query->method == TL_PAY_DIRECT_DEBIT && tl_db_has(db, "debit"))
+        tl_db_few(db,
+                  "SELECT id, amount_minor, settle_on FROM debit WHERE case_id = ? AND state = 0"
+                  " AND posted = 0",
+                  case_id, 1, &visitor);
+    if (l->query->method == TL_PAY_CARD && tl_db_has(db, "card_share"))
+        tl_db_few(db,
+                  "SELECT '" TL_CARD_PREFIX "' || c.id, s.amount_minor, c.made_s / 86400 FROM"
+                  " card_share s JOIN card_checkout c ON c.id = s.checkout WHERE s.case_id = ? AND"
+                  " c.state = 1",
+                  case_id, 1, &visitor);
+}
+
+/* ---- sightings ---- */
+
+static int compare(const struct tl_paid_part *part, const struct tl_id *case_id, const char *name)
+{
+    const int order = memcmp(part->case_id.b, case_id->b, TL_ID_BYTES);
+
+    return order != 0 ? order : strcmp(part->name, name);
+}
+
+static int by_case(const void *left, const void *right)
+{
+    const struct tl_paid_part *a = left;
+    const struct tl_paid_part *b = right;
+    const int order = compare(a, &b->case_id, b->name);
+
+    return order != 0 ? order
+                      : (a->known.order > b->known.order) - (a->known.order < b->known.order);
+}
+
+size_t tl_paid_parts_find(const struct tl_paid_parts *parts, const struct tl_id *case_id,
+                          const char *name)
+{
+    size_t from = 0;
+
+    for (size_t to = parts->count; from < to;) {
+        const size_t middle = from + (to - from) / 2u;
+
+        if (compare(&parts->part[middle], case_id, name) < 0)
+            from = middle + 1u;
+        else
+            to = middle;
+    }
+    return from;
+}
+
+/* Payments without a name are told apart by their amounts, and each takes one row of a route. */
+static struct tl_paid_part *part_of(const struct tl_paid_parts *parts, const struct tl_sighting *s)
+{
+    for (size_t at = tl_paid_parts_find(parts, &s->case_id, s->payment);
+         at < parts->count && compare(&parts->part[at], &s->case_id, s->payment) == 0; at++) {
+        const struct tl_known_payment *k = &parts->part[at].known;
+
+        if (s->payment[0] != '\0' ||
+            (k->minor == s->gross_minor && (k->routes >> s->route & 1u) == 0))
+            return &parts->part[at];
+    }
+    return NULL;
+}
+
+static void take_sighting(void *host, const struct tl_sighting *s)
+{
+    const struct loading *l = host;
+    struct tl_paid_part *part = part_of(l->out, s);
+
+    if (part == NULL)
+        return;
+    part->known.routes |= 1u << s->route;
+    if (!s->linked)
+        part->known.named = part->known.named && s->named;
+    if (part->known.check == 0)
+        part->known.check = tl_check_number_of(
+            s->reference, s->route == TL_ROUTE_BANK ? TL_PAY_CHECK : part->known.method);
+    if (s->route != l->query->route || part->own_id != NULL)
+        return;
+    part->own_id = tl_mem_copy(s->id, strlen(s->id));
+    part->own_minor = s->gross_minor;
+    part->linked = s->linked;
+    part->known.own_on = s->day;
+}
+
+static void load_sightings(struct loading *l, const struct tl_paid_query *query)
+{
+    const struct tl_sighting_visitor visitor = {take_sighting, l};
+    const struct tl_paid_part *part = l->out->part;
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_cell cell = tl_cell_int((int64_t)query->from_on - TL_FAR_DAYS);
+
+    if (query->case_id == NULL && l->out->count > 0)
+        tl_sightings_where(l->ws->records.db, "kind = 'payment' AND day >= ?", &cell, 1, &visitor);
+    for (size_t i = 0; query->case_id != NULL && i < l->out->count; i++) {
+        if (i > 0 && memcmp(part[i].case_id.b, part[i - 1u].case_id.b, TL_ID_BYTES) == 0)
+            continue;
+        cell = tl_cell_case(hex, &part[i].case_id);
+        tl_sightings_where(l->ws->records.db, "kind = 'payment' AND case_id = ?", &cell, 1,
+                           &visitor);
+    }
+}
+
+void tl_paid_parts_load(struct tl_paid_parts *out, struct tl_workspace *ws,
+                        const struct tl_paid_query *query)
+{
+    struct loading l = {out, ws, query};
+    const struct tl_db_visitor visitor = {take_payment, &l};
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_cell cells[4] = {tl_cell_int(query->from_on)};
+
+    if (query->case_id == NULL) {
+        tl_db_each(ws->book.db, PAYMENTS(""), cells, 1, &visitor);
+    } else {
+        cells[1] = cells[3] = tl_cell_case(hex, query->case_id);
+        cells[2] = tl_cell_text(query->customer != NULL ? query->customer : "");
+        /* At an agency, two creditors may use one customer number. */
+        tl_db_each(ws->book.db,
+                   PAYMENTS(" AND p.case_id IN (SELECT CAST(? AS TEXT) UNION SELECT m.case_id FROM"
+                            " name m CROSS JOIN case_now o WHERE m.customer = ? AND o.case_id ="
+                            " m.case_id AND o.owner = (SELECT owner FROM case_now WHERE case_id ="
+                            " ?))"),
+                   cells, 4, &visitor);
+        load_started(&l, &cells[1]);
+    }
+    if (out->count > 1)
+        qsort(out->part, out->count, sizeof *out->part, by_case);
+    load_sightings(&l, query);
+}
+
+void tl_paid_parts_free(struct tl_paid_parts *parts)
+{
+    for (size_t i = 0; i < parts->count; i++) {
+        tl_mem_free(parts->part[i].name);
+        tl_mem_free(parts->part[i].customer);
+        tl_mem_free(parts->part[i].own_id);
+    }
+    tl_mem_free(parts->part);
+    *parts = (struct tl_paid_parts){.count = 0};
+}
+
+/* ---- whole payments ---- */
+
+static int by_payment(const struct tl_paid_part *a, const struct tl_paid_part *b)
+{
+    const int64_t keys[][2] = {{a->known.on, b->known.on},
+                               {a->currency, b->currency},
+                               {a->known.kind, b->known.kind},
+                               {a->known.returned_on, b->known.returned_on}};
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        if (keys[i][0] != keys[i][1])
+            return keys[i][0] < keys[i][1] ? -1 : 1;
+    return strcmp(a->name, b->name);
+}
+
+int tl_paid_part_order(const void *left, const void *right)
+{
+    const struct tl_paid_part *a = *(struct tl_paid_part *const *)left;
+    const struct tl_paid_part *b = *(struct tl_paid_part *const *)right;
+    const int order = by_payment(a, b);
+
+    return order != 0 ? order
+                      : (a->known.order > b->known.order) - (a->known.order < b->known.order);
+}
+
+bool tl_paid_parts_belong(const struct tl_paid_part *a, const struct tl_paid_part *b)
+{
+    return a->name[0] != '\0' && by_payment(a, b) == 0;
+}
+
+struct tl_known_payment tl_paid_parts_whole(struct tl_paid_part *const *part, size_t count)
+{
+    struct tl_known_payment whole = part[0]->known;
+
+    for (size_t i = 1; i < count && whole.minor <= TL_AMOUNT_MAX; i++) {
+        whole.minor += part[i]->known.minor;
+        whole.routes |= part[i]->known.routes;
+        whole.named = whole.named || part[i]->known.named;
+    }
+    return whole;
+}

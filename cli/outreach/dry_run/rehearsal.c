@@ -1,0 +1,49 @@
+/* Writes messages from the routine's copy of the settings. */
+#include "rehearsal.h"
+
+#include "rules.h"
+
+#include "settings/checks.h"
+#include "settings/sender_copy.h"
+
+enum tl_status tl_rehearsal_open(struct tl_rehearsal *r, struct tl_workspace *ws,
+                                 struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_json *texts;
+    enum tl_status status = tl_settings_records(ws, &records, why);
+
+    if (status != TL_OK)
+        return status;
+    r->copy = tl_settings_copy(records, TL_COPY_SENDING);
+    r->sender = tl_sender_of_copy(r->copy);
+    status = tl_db_status(records->db, why);
+    if (status != TL_OK)
+        return status;
+    if (!tl_send_rules_take(&r->rules, tl_json_get(r->copy, "rules")) || r->sender.name == NULL)
+        return tl_why_set(why, TL_ERR_REFUSED, "messages need the name of your business");
+    r->rules.name = r->sender.name;
+    texts = tl_settings_copy(records, TL_COPY_TEMPLATES);
+    status = tl_wording_open_texts(&r->wording, texts, &r->sender, why);
+    tl_json_free(texts);
+    return status;
+}
+
+void tl_rehearsal_close(struct tl_rehearsal *r)
+{
+    tl_composed_free(&r->composed);
+    tl_wording_close(r->wording);
+    tl_json_free(r->copy);
+}
+
+enum tl_status tl_rehearsal_compose(struct tl_rehearsal *r, const struct tl_json *facts,
+                                    struct tl_why *why)
+{
+    const struct tl_opt_out_ways ways = {
+        .address = tl_json_get_chars(
+            r->copy, tl_json_get_str(r->copy, "reply_to")[0] != '\0' ? "reply_to" : "from")};
+
+    tl_composed_free(&r->composed);
+    r->composed = (struct tl_composed){.language = NULL};
+    return tl_compose(r->wording, facts, &ways, &r->composed, why);
+}

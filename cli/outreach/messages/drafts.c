@@ -1,0 +1,217 @@
+/* Judges a message by its draft and by the need for approval. */
+#include "drafts.h"
+
+#include "asks.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+#include "wording/draft.h"
+
+#include "tl/outbox.h"
+
+#include <string.h>
+
+/* A message of staff's own that has waited this long may no longer be meant. */
+#define FRESH_S (7 * 86400)
+
+bool tl_due_is_required(const struct tl_due *due)
+{
+    return due->kind == TL_DUE_NOTICE || due->news != TL_PLAN_NO_NEWS;
+}
+
+struct tl_step_name tl_step_of(const struct tl_due *due)
+{
+    return (struct tl_step_name){due->case_id, due->kind, due->step_on};
+}
+
+/* The order of the debts does not count. */
+static void mix(struct tl_hash *all, const struct tl_due *due)
+{
+    struct tl_hasher hasher;
+    struct tl_hash one;
+
+    tl_hasher_domain(&hasher, "draft");
+    tl_hasher_put(&hasher, tl_bytes(due->case_id.b, TL_ID_BYTES));
+    tl_hasher_u64(&hasher, (uint64_t)(due->sums.owed_minor - due->sums.interest_minor));
+    tl_hasher_u64(&hasher, (uint64_t)due->sums.paid_minor);
+    tl_hasher_u64(&hasher, due->disputed);
+    tl_hasher_done(&hasher, &one);
+    for (size_t i = 0; i < TL_HASH_BYTES; i++)
+        all->b[i] ^= one.b[i];
+}
+
+static void describe(struct tl_row_draft *out, struct tl_outgoing *o,
+                     const struct tl_outgoing_row *row, const char *to)
+{
+    const struct tl_due *first = &row->told[0].due;
+    const bool own = out->draft.kind == TL_DRAFT_OWN;
+    struct tl_due_list open = {.outlook = NULL};
+    struct tl_hash debts = {{0}};
+    char hex[2u * TL_HASH_BYTES + 1u];
+    char all[sizeof hex + TL_ADDRESS_TEXT + 40u];
+
+    if (own)
+        tl_customer_debts(&open, o->book, &first->case_id);
+    for (size_t i = 0; i < (own ? open.count : row->tolds); i++)
+        mix(&debts, own ? &open.item[i] : &row->told[i].due);
+    tl_due_free(&open);
+    tl_hex(hex, tl_bytes(debts.b, TL_HASH_BYTES));
+    (void)snprintf(all, sizeof all, "%s %d %d %lld %s", hex, (int)o->request.way,
+                   tl_queue_is_reminder(first->kind) ? -1 : first->kind,
+                   (long long)row->credit_minor, to);
+    (void)snprintf(out->about, sizeof out->about, "%.16s",
+                   tl_alias_of(o->records, "about", all).text);
+    out->total_minor = own ? 0 : tl_json_get_int(row->json, "together_minor");
+    tl_wipe(all, sizeof all);
+}
+
+/* Steps of several drafts can come to share a message.  Staff's words are not lost then. */
+static int weight_of(const struct tl_stored_draft *draft)
+{
+    return draft->id[0] == '\0'                       ? 0
+           : draft->kind != TL_DRAFT_STEP             ? 3
+           : tl_json_get(draft->body, "text") != NULL ? 2
+                                                      : 1;
+}
+
+static void find_draft(struct tl_stored_draft *out, struct tl_outgoing *o,
+                       const struct tl_outgoing_row *row)
+{
+    for (size_t i = 0; i < row->count; i++) {
+        const struct tl_step_name step = tl_step_of(tl_outgoing_due(o, row->place[i].step));
+        struct tl_stored_draft one;
+
+        if (tl_drafts_of_step(o->records, &step, &one) && weight_of(&one) > weight_of(out)) {
+            tl_json_free(out->body);
+            *out = one;
+        } else {
+            tl_json_free(one.body);
+        }
+    }
+}
+
+static bool needs_approval(struct tl_records *records, const struct tl_due *first)
+{
+    const int64_t approval = tl_sender_number(records, TL_SENDER_APPROVAL);
+
+    return approval == TL_APPROVE_ALL ||
+           (approval == TL_APPROVE_DEMANDS && first->kind == TL_DUE_DEMAND);
+}
+
+void tl_row_draft_read(struct tl_row_draft *out, const struct tl_stored_draft *own,
+                       struct tl_outgoing *o, const struct tl_outgoing_row *row, const char *to)
+{
+    const struct tl_due *first = &row->told[0].due;
+    const struct tl_json *body;
+    bool same;
+
+    *out = (struct tl_row_draft){.verdict = TL_VERDICT_GOES};
+    if (own == NULL && tl_due_is_required(first))
+        return;
+    if (own != NULL) {
+        out->draft = *own;
+        out->draft.body = tl_json_keep(own->body);
+    } else {
+        find_draft(&out->draft, o, row);
+    }
+    describe(out, o, row, to);
+    body = out->draft.body;
+    same = tl_json_has_str(body, "about", out->about);
+    out->approved = same && tl_json_get_bool(body, "approved");
+    if (own == NULL && out->draft.kind != TL_DRAFT_STEP)
+        out->verdict = TL_VERDICT_SKIPPED;
+    else if ((tl_json_get(body, "text") != NULL || tl_json_get(body, "subject") != NULL) &&
+             (!same || tl_json_get_int(body, "total_minor") != out->total_minor ||
+              (own != NULL && tl_now_s() - own->changed_s > FRESH_S)))
+        out->verdict = TL_VERDICT_CHANGED;
+    else if (!out->approved && needs_approval(o->records, first))
+        out->verdict = TL_VERDICT_UNAPPROVED;
+}
+
+bool tl_row_draft_stands(const struct tl_row_draft *judged, bool own, struct tl_outgoing *o,
+                         const struct tl_outgoing_row *row, const char *to)
+{
+    struct tl_stored_draft stored = {.id = ""};
+    struct tl_row_draft now;
+
+    if (own && !tl_drafts_find(o->records, judged->draft.id, &stored))
+        return false;
+    tl_row_draft_read(&now, own ? &stored : NULL, o, row, to);
+    tl_json_free(stored.body);
+    tl_json_free(now.draft.body);
+    return now.verdict == judged->verdict && now.draft.version == judged->draft.version &&
+           strcmp(now.draft.id, judged->draft.id) == 0;
+}
+
+const char *tl_verdict_reason(enum tl_draft_verdict verdict)
+{
+    static const char *const reasons[] = {
+        [TL_VERDICT_UNAPPROVED] = "it waits for approval in the outbox",
+        [TL_VERDICT_CHANGED] = "your words may be out of date, so it waits in the outbox",
+        [TL_VERDICT_SKIPPED] = "it was skipped in the outbox"};
+
+    return reasons[verdict];
+}
+
+void tl_drafts_dress(const struct tl_stored_draft *draft, struct tl_json *facts)
+{
+    static const char *const keys[][2] = {{"text", "own_text"},
+                                          {"subject", "own_subject"},
+                                          {"thread", "thread"},
+                                          {"references", "references"},
+                                          {"files", "files"}};
+
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        tl_json_set(facts, keys[i][1], tl_json_keep(tl_json_get(draft->body, keys[i][0])));
+    if (draft->kind != TL_DRAFT_OWN)
+        return;
+    tl_json_set_str(facts, "step", draft->reply[0] != '\0' ? TL_STEP_OWN_ANSWER : TL_STEP_OWN);
+    tl_json_set_str(facts, "draft", draft->id);
+}
+
+static void note_file(struct tl_draft *text, const char *name)
+{
+    tl_draft_add(text, "\n[Attachment: ");
+    tl_draft_add(text, name);
+    tl_draft_add(text, "]");
+}
+
+void tl_drafts_note_files(const struct tl_stored_draft *draft, struct tl_json *words)
+{
+    const struct tl_json *files = tl_json_get(draft->body, "files");
+    struct tl_draft text = {0};
+
+    if (draft->kind != TL_DRAFT_OWN)
+        return;
+    tl_draft_add(&text, tl_json_get_str(words, "text"));
+    for (size_t i = 0; i < tl_json_count(files); i++)
+        note_file(&text, tl_json_chars(tl_json_at(files, i)));
+    if (tl_json_get_bool(draft->body, "statement"))
+        note_file(&text, "the statement");
+    tl_json_set_str(words, "text", text.text);
+    tl_mem_free(text.text);
+}
+
+bool tl_step_is_hurried(const struct tl_pass *p, const struct tl_due *due)
+{
+    const struct tl_step_name step = tl_step_of(due);
+    struct tl_stored_draft draft;
+
+    if (p->own != NULL)
+        return p->own->now_on == p->day;
+    if (!p->has_hurried || due->leaf == 0 || !tl_drafts_of_step(p->records, &step, &draft))
+        return false;
+    tl_json_free(draft.body);
+    return draft.now_on == p->day;
+}
+
+void tl_drafts_note_sent(struct tl_records *records, const struct tl_stored_draft *draft,
+                         const char *message)
+{
+    if (draft->id[0] == '\0')
+        return;
+    tl_db_put(records->db, "UPDATE draft SET message = ?, waits = '' WHERE id = ?",
+              (const struct tl_cell[]){tl_cell_text(message), tl_cell_text(draft->id)}, 2);
+    if (draft->reply[0] != '\0')
+        tl_reply_close(records, draft->reply);
+}

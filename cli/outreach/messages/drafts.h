@@ -1,0 +1,93 @@
+/* drafts.h -- how the sender heeds what staff have decided in the outbox (ADR 104).
+ *
+ *   drafts.c        whether a message may go as it is, and what its draft changes
+ *   planned.c       rows for messages that no due step asks for
+ *   own_messages.c  sends those
+ *   skips.c         records skipped steps
+ *
+ * Failures stay in the databases' handles, where no status is returned. */
+#ifndef TL_MESSAGES_DRAFTS_H
+#define TL_MESSAGES_DRAFTS_H
+
+#include "pass.h"
+
+#include "records/drafts.h"
+
+/* In the sender's table: an enum tl_outbox_approval. */
+#define TL_SENDER_APPROVAL "approval"
+
+/* ---- drafts.c ---- */
+
+enum tl_draft_verdict {
+    TL_VERDICT_GOES,
+    TL_VERDICT_UNAPPROVED,
+    TL_VERDICT_CHANGED, /* staff's words may be out of date */
+    TL_VERDICT_SKIPPED
+};
+/* What a row is about, apart from interest: its debts, what was paid, its kind and its address. */
+#define TL_ABOUT_TEXT 17u
+struct tl_row_draft {
+    struct tl_stored_draft draft; /* without an id if there is none; free its body */
+    char about[TL_ABOUT_TEXT];
+    int64_t total_minor;
+    enum tl_draft_verdict verdict;
+    bool approved;
+};
+/* `own` is the draft of a row from tl_own_row_make, or NULL.  `to` is the address, or "". */
+void tl_row_draft_read(struct tl_row_draft *out, const struct tl_stored_draft *own,
+                       struct tl_outgoing *o, const struct tl_outgoing_row *row, const char *to);
+/* Under the records' lock: whether that is still so. */
+bool tl_row_draft_stands(const struct tl_row_draft *judged, bool own, struct tl_outgoing *o,
+                         const struct tl_outgoing_row *row, const char *to);
+/* NULL if the message may go. */
+const char *tl_verdict_reason(enum tl_draft_verdict verdict);
+/* The law or an agreement asks for such a message, so staff cannot change it. */
+bool tl_due_is_required(const struct tl_due *due);
+struct tl_step_name tl_step_of(const struct tl_due *due);
+/* Adds staff's words and the names of their files to the facts. */
+void tl_drafts_dress(const struct tl_stored_draft *draft, struct tl_json *facts);
+/* Adds those names to the words that prove the message. */
+void tl_drafts_note_files(const struct tl_stored_draft *draft, struct tl_json *words);
+/* Staff want the step's message today, whatever the member's own hours and pauses are. */
+bool tl_step_is_hurried(const struct tl_pass *p, const struct tl_due *due);
+/* In the transaction that puts the message into the journal. */
+void tl_drafts_note_sent(struct tl_records *records, const struct tl_stored_draft *draft,
+                         const char *message);
+
+/* ---- planned.c ---- */
+
+/* Adds a step as it would be on o->day.  False: it cannot be foreseen. */
+bool tl_planned_add(struct tl_outgoing *o, const struct tl_step_name *step);
+/* Adds the open debts that the member holds of this debt's customer, also itself. */
+void tl_customer_debts(struct tl_due_list *list, struct tl_casebook *book,
+                       const struct tl_id *case_id);
+
+struct tl_own_row {
+    struct tl_outgoing o;
+    struct tl_json *statement;   /* the facts of one that is attached */
+    char reason[TL_REASON_TEXT]; /* why it cannot go out; "" if it can */
+    struct tl_outgoing_row *row; /* NULL: the reason leaves nothing to show */
+};
+/* Makes the email of an own or early draft, with every check of an export.  `now_s` is as in
+ * tl_outgoing.  Call tl_own_row_free after a failure too. */
+TL_MUST_USE enum tl_status tl_own_row_make(struct tl_own_row *out, const struct tl_pass *p,
+                                           const struct tl_stored_draft *draft, int64_t now_s,
+                                           struct tl_why *why);
+void tl_own_row_free(struct tl_own_row *own);
+
+/* ---- own_messages.c ---- */
+
+TL_MUST_USE enum tl_status tl_own_messages_send(struct tl_pass *p, struct tl_why *why);
+
+/* ---- skips.c ---- */
+
+/* Whether the step is on today's work list. */
+bool tl_step_is_due(struct tl_casebook *book, const struct tl_step_name *step);
+/* Records, with the workspace's key, that a due step needs no message. */
+TL_MUST_USE enum tl_status tl_skip_post(struct tl_workspace *ws, const struct tl_step_name *step,
+                                        bool sent_early, struct tl_why *why);
+/* Before the queue is loaded.  Except in a dry run, it does so for the steps of drafts that have
+ * fallen due, and deletes drafts whose steps are gone. */
+TL_MUST_USE enum tl_status tl_drafts_begin(struct tl_pass *p, struct tl_why *why);
+
+#endif

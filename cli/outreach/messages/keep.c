@@ -1,0 +1,57 @@
+/* Names a message that is about to go out, and stores it with its debts and its link. */
+#include "pass.h"
+
+#include "base/mem.h"
+#include "debtor/links.h"
+
+#include <string.h>
+
+/* A tester's answer must never stop the debtor's address. */
+void tl_message_id_new(struct tl_journal_row *m, const struct tl_pass *p)
+{
+    const struct tl_addressed to = {m->address, m->way};
+
+    tl_token_new(m->id, TL_TOKEN_MESSAGE_ID, &p->records->key,
+                 p->request->mode == TL_SEND_LIVE ? &to : NULL);
+}
+
+/* A person is a name at an address, under whatever customer number or job. */
+struct tl_alias tl_person_alias(const struct tl_records *records,
+                                const struct tl_work_person *person, const char *to)
+{
+    const struct tl_alias where = tl_address_alias(records, to[0] != '\0' ? to : person->street);
+    char key[2u * TL_HASH_BYTES + sizeof where.text];
+
+    tl_hex(key, tl_bytes(person->family.b, TL_HASH_BYTES));
+    (void)memcpy(key + (size_t)2 * TL_HASH_BYTES, where.text, sizeof where.text);
+    return tl_alias_of(records, "person", key);
+}
+
+void tl_message_keep(struct tl_records *records, struct tl_journal_row *m, const char *state,
+                     const struct tl_json *words, const struct tl_outgoing_row *row)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    (void)snprintf(m->state, sizeof m->state, "%s", state);
+    tl_mem_free(tl_words_document(words, &m->commitment));
+    tl_journal_add(records, m, words);
+    for (size_t i = 0; i < row->tolds; i++)
+        tl_db_put(records->db, "INSERT INTO message_case VALUES (?, ?) ON CONFLICT DO NOTHING",
+                  (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id),
+                                           tl_cell_text(m->id)},
+                  2);
+}
+
+void tl_message_keep_link(struct tl_records *records, const struct tl_journal_row *m,
+                          const struct tl_work_person *person, const char *secret)
+{
+    const char *language = tl_work_person_language(person);
+    struct tl_debtor_link link = {.case_id = m->case_id,
+                                  .debtor = m->debtor,
+                                  .way = m->way,
+                                  .question = tl_debtor_question_of(person)};
+
+    (void)memcpy(link.message, m->id, sizeof link.message);
+    (void)snprintf(link.language, sizeof link.language, "%s", language != NULL ? language : "");
+    tl_debtor_link_put(records, &link, secret);
+}

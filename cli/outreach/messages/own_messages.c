@@ -1,0 +1,72 @@
+/* Sends the drafts that no due step asks for: staff's own messages, and early reminders. */
+#include "drafts.h"
+
+#include "base/today.h"
+
+#include <string.h>
+
+/* Each try reads the vault, so a lasting cause is not looked at in every pass. */
+#define LATER_S 900
+
+static void note_wait(struct tl_pass *p, const struct tl_stored_draft *draft, const char *reason,
+                      int64_t retry_s)
+{
+    tl_db_put(p->records->db,
+              "UPDATE draft SET waits = ?, retry_s = ? WHERE id = ? AND version = ?",
+              (const struct tl_cell[]){tl_cell_text(reason), tl_cell_int(retry_s),
+                                       tl_cell_text(draft->id), tl_cell_int(draft->version)},
+              4);
+}
+
+static enum tl_status send_one(struct tl_pass *p, const struct tl_stored_draft *draft,
+                               struct tl_why *why)
+{
+    const int64_t later_s = tl_now_s() + LATER_S;
+    struct tl_own_row own;
+    enum tl_status status = tl_own_row_make(&own, p, draft, tl_now_s(), why);
+
+    if (status == TL_OK && own.reason[0] != '\0') {
+        note_wait(p, draft, own.reason, later_s);
+    } else if (status == TL_OK) {
+        const struct tl_outgoing_step *step = &own.o.step[own.row->place[0].step];
+
+        p->first_new_leaf = own.o.book->next;
+        p->own = draft;
+        p->own_export = &own.o;
+        p->statement = own.statement;
+        status = tl_handoff_row(p, &own.o, own.row, why);
+        p->own = NULL;
+        p->own_export = NULL;
+        p->statement = NULL;
+        if (step->out)
+            note_wait(p, draft, step->reason, step->retry_s != 0 ? step->retry_s : later_s);
+    }
+    tl_own_row_free(&own);
+    return status == TL_OK ? tl_db_status(p->records->db, why) : status;
+}
+
+enum tl_status tl_own_messages_send(struct tl_pass *p, struct tl_why *why)
+{
+    const struct tl_cell now = tl_cell_int(tl_now_s());
+    struct tl_stored_drafts all;
+    enum tl_status status = TL_OK;
+
+    if (p->request->mode != TL_SEND_LIVE)
+        return TL_OK;
+    all = tl_drafts_read(p->records,
+                         TL_DRAFT_SELECT "d.kind IN (1, 2) AND d.retry_s <= ? AND" TL_DRAFT_PENDING
+                                         " ORDER BY d.changed_s, d.id",
+                         &now, 1);
+    p->served = tl_json_object();
+    for (size_t i = 0; i < all.count && status == TL_OK; i++)
+        if (p->hold[0] != '\0')
+            note_wait(p, &all.item[i], p->hold, 0);
+        else
+            status = send_one(p, &all.item[i], why);
+    tl_json_free(p->served);
+    p->served = NULL;
+    if (status == TL_OK && all.count > 0)
+        status = tl_ledger_record(p->ws, &p->flagged, why);
+    tl_drafts_free(&all);
+    return status == TL_OK ? tl_db_status(p->records->db, why) : status;
+}

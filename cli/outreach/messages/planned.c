@@ -1,0 +1,282 @@
+/* Takes steps that are not due, and messages of staff's own, through the stages of an export. */
+#include "drafts.h"
+
+#include "base/mem.h"
+
+#include <string.h>
+
+/* ---- steps that are not due ---- */
+
+static bool take_installments(void *host, const struct tl_db_row *row)
+{
+    struct tl_case c;
+
+    *(bool *)host = tl_case_decode(&c, row->cell[0].bytes) != TL_OK || c.instalments > 0;
+    return false;
+}
+
+static bool has_installments(struct tl_casebook *book, const struct tl_id *case_id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, case_id);
+    bool has = true;
+
+    tl_db_few(book->db, "SELECT record FROM case_now WHERE case_id = ?", &cell, 1,
+              &(struct tl_db_visitor){take_installments, &has});
+    return has;
+}
+
+/* Only the ledger knows what an installment will ask for. */
+bool tl_planned_add(struct tl_outgoing *o, const struct tl_step_name *step)
+{
+    const size_t at = o->due.count;
+    struct tl_due *due;
+
+    tl_due_as_if(&o->due, o->book, &step->case_id, step->kind);
+    if (o->due.count == at)
+        return false;
+    due = &o->due.item[at];
+    due->step_on = step->on;
+    if (due->agreed || due->due_on == TL_DATE_NONE ||
+        (!due->late && has_installments(o->book, &due->case_id))) {
+        due->asked_minor = 0;
+        return false;
+    }
+    if (due->due_on >= o->day && due->kind == TL_DUE_REMINDER)
+        due->kind = TL_DUE_PREDUE_REMINDER;
+    if (!due->late && !due->disputed)
+        due->asked_minor = due->sums.owed_minor;
+    due->late = due->due_on < o->day;
+    due->days_past_due = due->late ? o->day - 1 - due->due_on : 0;
+    return true;
+}
+
+struct gathering {
+    struct tl_id *id;
+    size_t count;
+    size_t cap;
+};
+
+static bool take_case(void *host, const struct tl_db_row *row)
+{
+    struct gathering *g = host;
+
+    g->id = tl_mem_grow(g->id, &g->cap, g->count + 1u, sizeof *g->id);
+    g->count += tl_cell_to_case(&g->id[g->count], &row->cell[0]);
+    return true;
+}
+
+void tl_customer_debts(struct tl_due_list *list, struct tl_casebook *book,
+                       const struct tl_id *case_id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, case_id);
+    struct gathering g = {.count = 0};
+
+    tl_db_few(book->db,
+              "SELECT c.case_id FROM case_now c CROSS JOIN progress p WHERE c.case_id IN (SELECT"
+              " CAST(? AS TEXT) UNION SELECT o.case_id FROM name n JOIN name o ON o.customer ="
+              " n.customer WHERE n.case_id = ?) AND c.owner = (SELECT owner FROM case_now WHERE"
+              " case_id = ?) AND c.party <> 0 AND c.ended = 0 AND c.holder = p.member AND"
+              " c.owed_minor > 0 ORDER BY c.due_on, c.case_id",
+              (const struct tl_cell[]){cell, cell, cell}, 3,
+              &(struct tl_db_visitor){take_case, &g});
+    for (size_t i = 0; i < g.count; i++)
+        (void)tl_due_add_case(list, book, &g.id[i]);
+    tl_mem_free(g.id);
+}
+
+/* ---- a draft's own row ---- */
+
+static void refuse(struct tl_own_row *own, const char *reason)
+{
+    if (own->reason[0] == '\0')
+        (void)snprintf(own->reason, sizeof own->reason, "%s", reason);
+}
+
+static enum tl_status open_email(struct tl_outgoing *o, const struct tl_pass *p, int64_t now_s,
+                                 struct tl_why *why)
+{
+    enum tl_status status;
+
+    *o = (struct tl_outgoing){.request.way = TL_WAY_EMAIL, .automatic = true, .now_s = now_s};
+    status = tl_outgoing_open(o, p->ws, why);
+    if (status == TL_OK)
+        tl_message_sender(o, p->rules->name);
+    return status;
+}
+
+/* The row of the same person as `like`. */
+static const struct tl_outgoing_row *row_like(const struct tl_outgoing *o,
+                                              const struct tl_work_person *like)
+{
+    for (size_t i = 0; i < o->rows; i++)
+        if (o->row[i].json != NULL &&
+            tl_hash_eq(&tl_outgoing_to(o, o->row[i].place[0].step)->person.called, &like->called))
+            return &o->row[i];
+    return NULL;
+}
+
+/* The message itself obeys the stop list, and may go while a reply waits. */
+static enum tl_status make_statement(struct tl_own_row *own, const struct tl_pass *p,
+                                     struct tl_why *why)
+{
+    const struct tl_due *about = &own->o.due.item[0];
+    struct tl_due_list open = {.outlook = NULL};
+    const struct tl_outgoing_row *row;
+    struct tl_outgoing o;
+    enum tl_status status = open_email(&o, p, 0, why);
+
+    o.request.again = true;
+    o.has_stops = false;
+    if (status == TL_OK)
+        tl_customer_debts(&open, o.book, &about->case_id);
+    for (size_t i = 0; i < open.count; i++)
+        (void)tl_planned_add(&o,
+                             &(struct tl_step_name){open.item[i].case_id, TL_DUE_REMINDER, o.day});
+    tl_due_free(&open);
+    tl_outgoing_begin(&o);
+    if (status == TL_OK)
+        status = tl_outgoing_make(&o, why);
+    row = status == TL_OK ? row_like(&o, &tl_outgoing_to(&own->o, 0)->person) : NULL;
+    if ((about->collector && about->consumer) || about->cap.contacts > 0)
+        refuse(own, "the law counts the contacts about each of this person's debts, so it cannot "
+                    "have a statement");
+    else if (row == NULL)
+        refuse(own, "a statement would have no open item");
+    else
+        own->statement = tl_message_facts(&o, row);
+    tl_outgoing_free(&o);
+    return status;
+}
+
+/* Whoever wrote for a business gets the answer.  A consumer's debt must not reach anybody else. */
+static void address_answer(struct tl_own_row *own, const char *writer)
+{
+    struct tl_work_person *person = &tl_outgoing_edit_to(&own->o, 0)->person;
+    const struct tl_alias theirs = tl_address_alias(own->o.records, writer);
+
+    if (own->o.due.item[0].business)
+        (void)snprintf(person->email, sizeof person->email, "%s", writer);
+    else if (strcmp(theirs.text, tl_address_alias(own->o.records, person->email).text) != 0)
+        refuse(own, "the reply did not come from the consumer's address on file");
+}
+
+static enum tl_status read_addressee(struct tl_own_row *own, const char *writer, bool *found,
+                                     struct tl_why *why)
+{
+    struct tl_outgoing *o = &own->o;
+    const struct tl_due *due = &o->due.item[0];
+    struct tl_addressee *to = tl_outgoing_edit_to(o, 0);
+    enum tl_status status = tl_outgoing_permission(o, due, &to->permission, why);
+
+    if (status == TL_OK && !to->permission.allowed)
+        refuse(own, to->permission.reason);
+    if (status == TL_OK)
+        status = tl_outgoing_person(o, due, &to->person, why);
+    *found = status == TL_OK;
+    if (status == TL_ERR_NOT_FOUND || status == TL_ERR_DENIED) {
+        *why = (struct tl_why){0};
+        refuse(own, "the vault does not have the customer");
+        return TL_OK;
+    }
+    if (status == TL_OK && writer != NULL)
+        address_answer(own, writer);
+    if (status == TL_OK && (to->person.email[0] == '\0' || to->person.cut))
+        refuse(own, "no email address in the vault");
+    return status;
+}
+
+/* A row that is forbidden is made all the same, so that staff can read it. */
+static enum tl_status fill_own(struct tl_own_row *own, struct tl_why *why)
+{
+    struct tl_outgoing *o = &own->o;
+    const struct tl_due *due = &o->due.item[0];
+    enum tl_status status;
+
+    if (tl_hold_gaps_has(&o->gaps, due->customer, &due->case_id))
+        refuse(own, "it lacks its customer's protection; the next import sets that");
+    if (tl_outgoing_lacks_words(o, due))
+        refuse(own, "the debt is time-barred, and its state requires a disclosure");
+    o->read = true;
+    status = tl_outgoing_guard(o, why);
+    if (o->step[0].out || !tl_outgoing_may_reach(o, 0))
+        refuse(own, o->step[0].reason);
+    o->step[0].out = false;
+    tl_outgoing_group(o);
+    if (status == TL_OK && !tl_outgoing_within_limit(o, &o->row[0]))
+        refuse(own, o->step[0].reason);
+    o->step[0].out = false;
+    if (status == TL_OK)
+        status = tl_outgoing_fill(o, &o->row[0], why);
+    own->row = status == TL_OK && o->row[0].json != NULL ? &o->row[0] : NULL;
+    return status;
+}
+
+/* As a notice, the row names no other debt, and waits for no reply. */
+static enum tl_status make_own(struct tl_own_row *own, const struct tl_pass *p,
+                               const struct tl_stored_draft *draft, struct tl_why *why)
+{
+    struct tl_outgoing *o = &own->o;
+    struct tl_due *due = tl_due_add_debtor(&o->due, o->book, &draft->case_id,
+                                           (uint8_t)tl_json_get_int(draft->body, "debtor"));
+    enum tl_status status;
+    bool found = false;
+
+    tl_outgoing_begin(o);
+    if (due == NULL) {
+        refuse(own, "your member no longer has the debt");
+        return tl_db_status(o->book->db, why);
+    }
+    due->kind = TL_DUE_NOTICE;
+    due->step_on = (int32_t)(draft->changed_s / 86400);
+    due->marks = tl_answer_marks(draft->reply[0] != '\0' ? TL_STEP_OWN_ANSWER : TL_STEP_OWN);
+    status = read_addressee(own, tl_json_get_chars(draft->body, "to"), &found, why);
+    if (status == TL_OK && found)
+        status = fill_own(own, why);
+    if (status == TL_OK && own->row != NULL && tl_json_get_bool(draft->body, "statement"))
+        status = make_statement(own, p, why);
+    return status;
+}
+
+static enum tl_status make_early(struct tl_own_row *own, const struct tl_stored_draft *draft,
+                                 struct tl_why *why)
+{
+    struct tl_outgoing *o = &own->o;
+    struct tl_step_name *step;
+    const size_t steps = tl_drafts_steps(o->records, draft->id, &step);
+    enum tl_status status;
+
+    for (size_t i = 0; i < steps; i++)
+        (void)tl_planned_add(o, &step[i]);
+    tl_mem_free(step);
+    tl_outgoing_begin(o);
+    status = tl_outgoing_make(o, why);
+    if (status == TL_OK && o->rows > 0 && o->row[0].json != NULL)
+        own->row = &o->row[0];
+    for (size_t i = 0; i < o->due.count && own->row == NULL; i++)
+        refuse(own, o->step[i].reason != NULL ? o->step[i].reason : "");
+    return status;
+}
+
+enum tl_status tl_own_row_make(struct tl_own_row *out, const struct tl_pass *p,
+                               const struct tl_stored_draft *draft, int64_t now_s,
+                               struct tl_why *why)
+{
+    enum tl_status status;
+
+    *out = (struct tl_own_row){.row = NULL};
+    status = open_email(&out->o, p, now_s, why);
+    if (status == TL_OK)
+        status = draft->kind == TL_DRAFT_OWN ? make_own(out, p, draft, why)
+                                             : make_early(out, draft, why);
+    if (out->row == NULL)
+        refuse(out, "nothing is left to write about");
+    return status;
+}
+
+void tl_own_row_free(struct tl_own_row *own)
+{
+    tl_outgoing_free(&own->o);
+    tl_json_free(own->statement);
+}

@@ -1,0 +1,181 @@
+/* Gives the outbox and its messages as results. */
+#include "survey.h"
+
+#include "base/mem.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include <string.h>
+
+#define ROW_COLUMNS                                                                                \
+    TL_COLUMN("id", "id", TEXT, .in = TL_IN_DATA), TL_COLUMN("on", "day", DATE, .rank = 2),        \
+        TL_COLUMN("case", "case", CASE, .rank = 1),                                                \
+        TL_COLUMN("number", "number", TEXT, .in = TL_IN_DATA),                                     \
+        TL_COLUMN("debts", "debts", NUMBER), TL_COLUMN("step", "what", WORD, .rank = 4),           \
+        TL_COLUMN("level", "level", NUMBER, .in = TL_IN_DATA),                                     \
+        TL_COLUMN("channel", "by", WORD, .rank = 6),                                               \
+        TL_COLUMN("name", "name", TEXT, .rank = 7, .personal = true),                              \
+        TL_COLUMN("to", "to", TEXT, .personal = true),                                             \
+        TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),                             \
+        TL_COLUMN("total_minor", "total", MONEY, .rank = 5),                                       \
+        TL_COLUMN("state", "state", WORD, .rank = 3), TL_COLUMN("waits", "waits", TEXT),           \
+        TL_COLUMN("edited", "edited", FLAG), TL_COLUMN("approved", "approved", FLAG),              \
+        TL_COLUMN("reply", "answers", TEXT, .in = TL_IN_DATA),                                     \
+        TL_COLUMN("version", "version", TEXT, .in = TL_IN_DATA)
+
+static const struct tl_column row_columns[] = {ROW_COLUMNS, TL_COLUMN_END};
+const struct tl_shape tl_outbox_shape = {
+    "outbox",
+    "Outbox",
+    {{.list = true, .columns = row_columns, .empty = "No message is planned for the next days."}}};
+
+static const struct tl_column message_columns[] = {
+    ROW_COLUMNS,
+    TL_COLUMN("subject", "subject", TEXT, .personal = true),
+    TL_COLUMN("own_text", "your words", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("html", "HTML", TEXT, .in = TL_IN_JSON, .personal = true),
+    TL_COLUMN("files", "attachments", TREE, .personal = true),
+    TL_COLUMN("can", "decisions", TREE),
+    TL_COLUMN_END};
+static const struct tl_column text_columns[] = {TL_COLUMN("text", "text", PROSE, .personal = true),
+                                                TL_COLUMN_END};
+const struct tl_shape tl_outbox_message_shape = {
+    "outbox.show", "Message", {{.columns = message_columns}, {.columns = text_columns}}};
+
+static void copy_member(void *host, const char *key, const struct tl_json *value)
+{
+    tl_json_set(host, key, tl_json_keep(value));
+}
+
+static void copy_impersonal(void *host, const char *key, const struct tl_json *value)
+{
+    if (strcmp(key, "name") != 0 && strcmp(key, "to") != 0)
+        copy_member(host, key, value);
+}
+
+/* The survey gives the days in order, but for messages that staff want today. */
+static struct tl_json *by_day(const struct tl_json *rows, bool personal)
+{
+    struct tl_json *sorted = tl_json_array();
+
+    for (const char *day = "", *next = NULL; day != NULL; day = next, next = NULL)
+        for (size_t i = 0; i < tl_json_count(rows); i++) {
+            const char *on = tl_json_get_str(tl_json_at(rows, i), "on");
+            struct tl_json *row = strcmp(on, day) == 0 ? tl_json_object() : NULL;
+
+            if (strcmp(on, day) > 0 && (next == NULL || strcmp(on, next) < 0))
+                next = on;
+            if (row == NULL)
+                continue;
+            tl_json_each(tl_json_at(rows, i), personal ? copy_member : copy_impersonal, row);
+            tl_json_add(sorted, row);
+        }
+    return sorted;
+}
+
+enum tl_status tl_outbox_list(struct tl_workspace *ws, bool personal, struct tl_sink *sink,
+                              struct tl_why *why)
+{
+    struct tl_rehearsal r = {.copy = NULL};
+    struct tl_json *rows = tl_json_array();
+    enum tl_status status = tl_rehearsal_open(&r, ws, why);
+
+    if (status == TL_OK)
+        status = tl_outbox_survey(ws, &r, rows, why);
+    if (status == TL_OK)
+        status = tl_emit(sink, &tl_outbox_shape, (struct tl_json *[]){by_day(rows, personal)}, why);
+    tl_json_free(rows);
+    tl_rehearsal_close(&r);
+    return status;
+}
+
+/* ---- one message ---- */
+
+enum tl_status tl_outbox_compose(struct tl_rehearsal *r, const struct tl_outbox_item *item,
+                                 struct tl_why *why)
+{
+    struct tl_json *facts = tl_json_object();
+    enum tl_status status;
+
+    tl_json_each(item->facts, copy_member, facts);
+    tl_drafts_dress(&item->judged.draft, facts);
+    status = tl_rehearsal_compose(r, facts, why);
+    tl_json_free(facts);
+    return status;
+}
+
+static struct tl_json *decisions_of(const struct tl_outbox_item *item, bool has_words)
+{
+    const struct tl_row_draft *judged = &item->judged;
+    const bool open = !item->required && item->row != NULL && judged->verdict != TL_VERDICT_SKIPPED;
+    const bool goes = open && !tl_json_has_str(item->row, "state", "blocked");
+    struct tl_json *can = tl_json_object();
+
+    tl_json_set(can, "edit", tl_json_bool(open && has_words));
+    tl_json_set(can, "approve", tl_json_bool(goes && judged->verdict != TL_VERDICT_GOES));
+    tl_json_set(
+        can, "now",
+        tl_json_bool(goes && (!item->coming || (item->reminds && item->way == TL_WAY_EMAIL))));
+    tl_json_set(can, "skip", tl_json_bool(open && judged->draft.kind != TL_DRAFT_EARLY));
+    tl_json_set(can, "reset",
+                tl_json_bool(judged->draft.version > 0 && judged->draft.kind != TL_DRAFT_OWN));
+    return can;
+}
+
+static struct tl_json *files_of(const struct tl_json *body)
+{
+    const struct tl_json *names = tl_json_get(body, "files");
+    struct tl_json *files = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(names); i++)
+        tl_json_add(files, tl_json_keep(tl_json_at(names, i)));
+    if (tl_json_get_bool(body, "statement"))
+        tl_json_add(files, tl_json_str("statement.pdf"));
+    return files;
+}
+
+static void set_text(struct tl_json *row, const char *key, const char *text)
+{
+    if (text != NULL)
+        tl_json_set_str(row, key, text);
+}
+
+/* A message that cannot be written shows staff's words and the cause, so that they can mend it. */
+enum tl_status tl_outbox_emit(struct tl_rehearsal *r, const struct tl_outbox_item *item,
+                              struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_json *body = item->judged.draft.body;
+    struct tl_json *sections[] = {tl_json_keep(item->row), tl_json_object()};
+    struct tl_why cause = {0};
+    const bool written = item->facts != NULL && tl_outbox_compose(r, item, &cause) == TL_OK;
+    const char *own_text = tl_json_get_chars(body, "text");
+
+    if (own_text == NULL && written)
+        own_text = r->composed.own_text;
+    if (!written && item->facts != NULL)
+        tl_json_set_str(sections[0], "waits", cause.text);
+    set_text(sections[0], "subject",
+             written ? r->composed.subject : tl_json_get_chars(body, "subject"));
+    set_text(sections[0], "own_text", own_text);
+    set_text(sections[0], "html", written ? r->composed.html : NULL);
+    tl_json_set(sections[0], "files", files_of(body));
+    tl_json_set(sections[0], "can", decisions_of(item, own_text != NULL && !item->required));
+    set_text(sections[1], "text", written ? r->composed.text : own_text);
+    return tl_emit(sink, &tl_outbox_message_shape, sections, why);
+}
+
+enum tl_status tl_outbox_show(struct tl_workspace *ws, const char *id, struct tl_sink *sink,
+                              struct tl_why *why)
+{
+    struct tl_rehearsal r = {.copy = NULL};
+    struct tl_outbox_item item = {.row = NULL};
+    enum tl_status status = tl_rehearsal_open(&r, ws, why);
+
+    if (status == TL_OK)
+        status = tl_outbox_find(ws, &r, id, &item, why);
+    if (status == TL_OK)
+        status = tl_outbox_emit(&r, &item, sink, why);
+    tl_outbox_item_free(&item);
+    tl_rehearsal_close(&r);
+    return status;
+}

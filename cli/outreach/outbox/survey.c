@@ -1,0 +1,545 @@
+/* Takes the rows that the sender would make, instead of handing them over. */
+#include "survey.h"
+
+#include "base/email_address.h"
+#include "base/mem.h"
+#include "base/today.h"
+#include "book/policies.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include "tl/reg_f.h"
+
+#include <string.h>
+
+#define HEX_LEN (2u * TL_ID_BYTES)
+
+struct survey {
+    struct tl_sink unused;
+    struct tl_json *rows; /* of the list; or NULL, and then: */
+    struct tl_outbox_item *item;
+    struct tl_id wanted;
+    const char *wanted_kind; /* NULL: any */
+    int32_t goes_on;
+    bool coming;
+};
+
+void tl_outbox_item_free(struct tl_outbox_item *item)
+{
+    tl_json_free(item->row);
+    tl_json_free(item->facts);
+    tl_json_free(item->judged.draft.body);
+    tl_mem_free(item->step);
+    tl_mem_free(item->named);
+    *item = (struct tl_outbox_item){.row = NULL};
+}
+
+/* ---- one row ---- */
+
+static void set_day(struct tl_json *row, int32_t day)
+{
+    char text[11];
+
+    tl_date_text(text, day);
+    tl_json_set_str(row, "on", text);
+}
+
+static const char *state_of(const struct tl_row_draft *judged, int32_t today)
+{
+    static const char *const words[] = {[TL_VERDICT_UNAPPROVED] = "approval",
+                                        [TL_VERDICT_CHANGED] = "changed",
+                                        [TL_VERDICT_SKIPPED] = "skipped"};
+
+    if (judged->verdict != TL_VERDICT_GOES)
+        return words[judged->verdict];
+    return judged->draft.now_on == today ? "now" : "planned";
+}
+
+static void set_judged(struct tl_json *row, const struct tl_row_draft *judged, int32_t today)
+{
+    const struct tl_stored_draft *draft = &judged->draft;
+    char version[TL_ABOUT_TEXT + 48u];
+
+    (void)snprintf(version, sizeof version, "%s.%lld.%lld", judged->about,
+                   (long long)judged->total_minor, (long long)draft->version);
+    tl_json_set_str(row, "version", version);
+    tl_json_set_str(row, "state", state_of(judged, today));
+    tl_json_set(row, "approved", tl_json_bool(judged->approved));
+    tl_json_set(
+        row, "edited",
+        tl_json_bool(draft->kind != TL_DRAFT_OWN && (tl_json_get(draft->body, "text") != NULL ||
+                                                     tl_json_get(draft->body, "subject") != NULL)));
+}
+
+static void set_message(struct tl_outbox_item *item, const struct tl_due *first, const char *to)
+{
+    static const char *const keys[] = {"channel", "step", "level", "name", "currency"};
+    char id[HEX_LEN + TL_STEP_KEY];
+
+    item->row = tl_json_object();
+    tl_hex(id, tl_bytes(first->case_id.b, TL_ID_BYTES));
+    tl_json_set_str(item->row, "case", id);
+    (void)snprintf(id + HEX_LEN, sizeof id - HEX_LEN, "-%s",
+                   tl_name_of(&tl_action_kind_names, first->kind));
+    tl_json_set_str(item->row, "id", id);
+    tl_json_set_str(item->row, "number", first->number);
+    tl_json_set_int(item->row, "debts", (int64_t)item->names);
+    for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+        tl_json_set(item->row, keys[i], tl_json_keep(tl_json_get(item->facts, keys[i])));
+    tl_json_set_str(item->row, "to", to[0] != '\0' ? to : tl_json_get_str(item->facts, "street"));
+    if (item->judged.draft.kind != TL_DRAFT_OWN)
+        tl_json_set_int(item->row, "total_minor", tl_json_get_int(item->facts, "total_minor"));
+}
+
+/* Why the sender would not take it at this minute, for the person's sake. */
+static const char *pause_of(const struct tl_pass *p, struct tl_outgoing *o,
+                            const struct tl_outgoing_row *row, const char *to)
+{
+    const size_t first = row->place[0].step;
+    const struct tl_due *due = tl_outgoing_due(o, first);
+    const struct tl_journal_row message = {
+        .way = o->request.way,
+        .debtor = due->debtor,
+        .customer = tl_outgoing_customer(o, due),
+        .person = tl_person_alias(p->records, &tl_outgoing_to(o, first)->person, to)};
+    const char *reason = tl_timing_follow_up(o, row).reason;
+
+    if (reason == NULL)
+        reason = tl_timing_caps(p, row, &message).reason;
+    return reason != NULL ? reason : tl_timing_hours(p, due, o->request.way, tl_now_s()).reason;
+}
+
+/* False: this channel cannot reach the person. */
+static bool take_item(struct tl_outbox_item *item, const struct tl_pass *p, struct tl_outgoing *o,
+                      const struct tl_outgoing_row *row)
+{
+    const size_t first = row->place[0].step;
+    const struct tl_due *due = tl_outgoing_due(o, first);
+    char to[TL_ADDRESS_TEXT];
+    const char *pause;
+
+    if (!tl_message_address(to, &tl_outgoing_to(o, first)->person, due, o->request.way) ||
+        (o->request.way == TL_WAY_EMAIL && !tl_email_is_address(to)))
+        return false;
+    *item = (struct tl_outbox_item){.facts = tl_message_facts(o, row),
+                                    .step = tl_mem_new(row->count, sizeof *item->step),
+                                    .named = tl_mem_new(row->tolds, sizeof *item->named),
+                                    .way = o->request.way,
+                                    .required = p->own == NULL && tl_due_is_required(due),
+                                    .reminds = tl_queue_is_reminder(due->kind)};
+    for (; item->steps < row->count && p->own == NULL; item->steps++)
+        item->step[item->steps] = tl_step_of(tl_outgoing_due(o, row->place[item->steps].step));
+    for (; item->names < row->tolds; item->names++)
+        item->named[item->names] = row->told[item->names].due.case_id;
+    tl_row_draft_read(&item->judged, p->own, o, row, to);
+    set_message(item, due, to);
+    set_judged(item->row, &item->judged, p->day);
+    pause = o->day == p->day ? pause_of(p, o, row, to) : NULL;
+    if (pause != NULL)
+        tl_json_set_str(item->row, "waits", pause);
+    tl_wipe(to, sizeof to);
+    return true;
+}
+
+static bool is_wanted(const struct survey *s, const struct tl_outgoing *o,
+                      const struct tl_outgoing_row *row)
+{
+    if (s->rows != NULL)
+        return tl_json_count(s->rows) < TL_OUTBOX_ROWS;
+    for (size_t i = 0; i < row->count && s->item->row == NULL; i++) {
+        const struct tl_due *due = tl_outgoing_due(o, row->place[i].step);
+
+        if (memcmp(due->case_id.b, s->wanted.b, TL_ID_BYTES) == 0 &&
+            (s->wanted_kind == NULL ||
+             strcmp(s->wanted_kind, tl_name_of(&tl_action_kind_names, due->kind)) == 0))
+            return true;
+    }
+    return false;
+}
+
+static enum tl_status see_row(struct tl_pass *p, struct tl_outgoing *o, struct tl_outgoing_row *row,
+                              struct tl_why *why)
+{
+    struct survey *s = p->request->carrier.host;
+    struct tl_outbox_item item;
+
+    if (!is_wanted(s, o, row))
+        return TL_OK;
+    if (!take_item(&item, p, o, row)) {
+        for (size_t i = 0; i < row->count; i++)
+            tl_outgoing_skip(o, row->place[i].step, "the address or number is not valid");
+        return TL_OK;
+    }
+    item.coming = s->coming;
+    set_day(item.row, !s->coming && item.judged.draft.now_on == p->day ? p->day : s->goes_on);
+    if (item.judged.draft.kind != TL_DRAFT_EARLY && s->rows == NULL) {
+        *s->item = item;
+        return TL_OK;
+    }
+    if (item.judged.draft.kind != TL_DRAFT_EARLY)
+        tl_json_add(s->rows, tl_json_keep(item.row));
+    tl_outbox_item_free(&item);
+    return tl_db_status(p->records->db, why);
+}
+
+/* ---- own and early drafts ---- */
+
+static void set_own(struct tl_outbox_item *item, const struct tl_stored_draft *draft,
+                    const char *reason)
+{
+    tl_json_set_str(item->row, "id", draft->id);
+    if (draft->kind == TL_DRAFT_OWN)
+        tl_json_set_str(item->row, "step",
+                        draft->reply[0] != '\0' ? TL_STEP_OWN_ANSWER : TL_STEP_OWN);
+    if (draft->reply[0] != '\0')
+        tl_json_set_str(item->row, "reply", draft->reply);
+    if (reason[0] != '\0')
+        tl_json_set_str(item->row, "state", "blocked");
+    if (reason[0] != '\0' || (draft->waits[0] != '\0' && item->judged.verdict == TL_VERDICT_GOES))
+        tl_json_set_str(item->row, "waits", reason[0] != '\0' ? reason : draft->waits);
+}
+
+static enum tl_status see_own(struct tl_outbox_item *item, struct tl_pass *p,
+                              const struct tl_stored_draft *draft, struct tl_why *why)
+{
+    struct tl_own_row own;
+    const enum tl_status status = tl_own_row_make(&own, p, draft, 0, why);
+
+    p->own = draft;
+    if (status == TL_OK && own.row != NULL && take_item(item, p, &own.o, own.row)) {
+        tl_json_set(item->facts, "statement", tl_json_keep(own.statement));
+    } else {
+        *item = (struct tl_outbox_item){
+            .row = tl_json_object(), .judged.draft = *draft, .way = TL_WAY_EMAIL};
+        item->judged.draft.body = tl_json_keep(draft->body);
+        tl_json_set(item->row, "case", tl_json_hex(tl_bytes(draft->case_id.b, TL_ID_BYTES)));
+        tl_json_set_str(item->row, "channel", "email");
+        tl_json_set_str(item->row, "step", "reminder");
+        set_judged(item->row, &item->judged, p->day);
+    }
+    p->own = NULL;
+    set_day(item->row, p->day);
+    set_own(item, draft,
+            own.reason[0] == '\0' && item->facts == NULL ? "the email address is not valid"
+                                                         : own.reason);
+    tl_own_row_free(&own);
+    return status;
+}
+
+/* A pass that has no queue. */
+static enum tl_status pass_new(struct tl_pass **out, struct tl_workspace *ws,
+                               const struct tl_send_request *request, struct tl_why *why)
+{
+    struct tl_pass *p = *out = tl_mem_new(1, sizeof *p);
+    struct tl_casebook *book;
+    enum tl_status status = tl_messages_open(ws, &p->given, &p->records, why);
+
+    p->ws = ws;
+    p->request = request;
+    p->rules = &request->rules;
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &book, why);
+    if (status == TL_OK)
+        p->day = book->closed_on + 1;
+    return status;
+}
+
+enum tl_status tl_outbox_own(struct tl_workspace *ws, struct tl_rehearsal *r,
+                             const struct tl_stored_draft *draft, struct tl_outbox_item *out,
+                             struct tl_why *why)
+{
+    const struct tl_send_request request = {.rules = r->rules};
+    struct tl_pass *p;
+    enum tl_status status = pass_new(&p, ws, &request, why);
+
+    *out = (struct tl_outbox_item){.row = NULL};
+    if (status == TL_OK)
+        status = see_own(out, p, draft, why);
+    tl_mem_free(p);
+    return status;
+}
+
+static enum tl_status list_own(struct survey *s, struct tl_pass *p, struct tl_why *why)
+{
+    struct tl_stored_drafts all = tl_drafts_read(
+        p->records,
+        TL_DRAFT_SELECT "d.kind IN (1, 2) AND" TL_DRAFT_PENDING " ORDER BY d.changed_s, d.id", NULL,
+        0);
+    enum tl_status status = TL_OK;
+
+    for (size_t i = 0; i < all.count && status == TL_OK; i++) {
+        struct tl_outbox_item item;
+
+        status = see_own(&item, p, &all.item[i], why);
+        tl_json_add(s->rows, tl_json_keep(item.row));
+        tl_outbox_item_free(&item);
+    }
+    tl_drafts_free(&all);
+    return status;
+}
+
+/* ---- the days ahead ---- */
+
+static bool take_policy(void *host, const struct tl_db_row *row)
+{
+    struct tl_case *any = host;
+    struct tl_case c;
+
+    if (tl_case_decode(&c, row->cell[0].bytes) == TL_OK)
+        *any = (struct tl_case){.currency = c.currency, .policy = c.policy};
+    return false;
+}
+
+/* Any open debt's policy has the holidays. */
+static void find_calendar(struct tl_pass *p, struct tl_casebook *book)
+{
+    struct tl_case any = {.currency = 0};
+
+    tl_db_few(book->db,
+              "SELECT c.record FROM next_step x CROSS JOIN case_now c WHERE c.case_id = x.case_id "
+              "AND c.party <> 0 LIMIT 1",
+              NULL, 0, &(struct tl_db_visitor){take_policy, &any});
+    p->calendar = any.currency != 0 ? tl_book_policy_fetch(book, &any.policy) : NULL;
+}
+
+/* The first day from `day` on that has sending hours left. */
+static int32_t sending_day(struct tl_pass *p, int32_t day)
+{
+    const struct tl_policy *policy = p->calendar;
+    const struct tl_due anybody = {.leaf = 0};
+    const int32_t today = p->day;
+    int32_t found;
+
+    for (p->day = day; p->day < day + 366; p->day++) {
+        const struct tl_delay wait = tl_timing_hours(p, &anybody, TL_WAY_LETTERS, tl_now_s());
+
+        if ((wait.reason == NULL || wait.retry_s > TL_NEXT_PASS) &&
+            (policy == NULL ||
+             !tl_holiday_on(policy->holiday, policy->holiday_count, p->day, true)))
+            break;
+    }
+    found = p->day;
+    p->day = today;
+    return found;
+}
+
+struct forecast {
+    struct tl_step_name *step;
+    size_t count;
+    size_t cap;
+};
+
+/* case_id, step, due_on */
+static bool take_step(void *host, const struct tl_db_row *row)
+{
+    struct forecast *f = host;
+    struct tl_step_name step;
+
+    if (!tl_cell_to_case(&step.case_id, &row->cell[0]) ||
+        !tl_name_find(&tl_action_kind_names, row->cell[1].bytes, &step.kind) ||
+        !tl_date_parse(row->cell[2].bytes, &step.on))
+        return true;
+    f->step = tl_mem_grow(f->step, &f->cap, f->count + 1u, sizeof step);
+    f->step[f->count++] = step;
+    return true;
+}
+
+/* A step reaches the sender when its day is closed. */
+static struct forecast forecast_of(const struct survey *s, struct tl_casebook *book, int32_t from,
+                                   int32_t to)
+{
+    char hex[HEX_LEN + 1u] = "";
+    char days[2][11];
+    struct forecast f = {.count = 0};
+
+    tl_date_text(days[0], from - 1);
+    tl_date_text(days[1], to - 1);
+    if (s->rows == NULL)
+        tl_hex(hex, tl_bytes(s->wanted.b, TL_ID_BYTES));
+    tl_db_few(book->db,
+              "SELECT x.case_id, x.step, x.due_on FROM next_step x CROSS JOIN case_now c CROSS JOIN"
+              " progress p LEFT JOIN name n ON n.case_id = x.case_id WHERE c.case_id = x.case_id"
+              " AND x.due_on >= ? AND x.due_on <= ? AND x.ready_leaf IS NULL AND x.step IN"
+              " ('reminder', 'predue_reminder', 'demand') AND x.says_paid_until IS NULL AND"
+              " c.party <> 0 AND c.holder = p.member AND (? IN ('', x.case_id) OR n.customer ="
+              " (SELECT customer FROM name WHERE case_id = ?)) ORDER BY n.customer, x.due_on,"
+              " x.case_id LIMIT 1000",
+              (const struct tl_cell[]){tl_cell_text(days[0]), tl_cell_text(days[1]),
+                                       tl_cell_text(hex), tl_cell_text(hex)},
+              4, &(struct tl_db_visitor){take_step, &f});
+    return f;
+}
+
+static void drop_taken(struct forecast *f, const struct tl_outgoing *o)
+{
+    size_t kept = 0;
+
+    for (size_t i = 0; i < f->count; i++) {
+        bool taken = false;
+
+        for (size_t k = 0; k < o->due.count && !taken; k++)
+            taken = (!o->step[k].out || o->step[k].waits) &&
+                    memcmp(o->due.item[k].case_id.b, f->step[i].case_id.b, TL_ID_BYTES) == 0;
+        if (!taken)
+            f->step[kept++] = f->step[i];
+    }
+    f->count = kept;
+}
+
+static enum tl_status see_way(struct tl_pass *p, struct forecast *f, enum tl_way way, bool demands,
+                              struct tl_why *why)
+{
+    const struct survey *s = p->request->carrier.host;
+    struct tl_outgoing o = {.request.way = way, .automatic = true};
+    enum tl_status status = f->count > 0 ? tl_outgoing_open(&o, p->ws, why) : TL_OK;
+
+    if (f->count == 0 || status != TL_OK)
+        return status;
+    tl_message_sender(&o, p->rules->name);
+    o.day = s->goes_on;
+    for (size_t i = 0; i < f->count; i++)
+        if ((f->step[i].kind == TL_DUE_DEMAND) == demands)
+            (void)tl_planned_add(&o, &f->step[i]);
+    tl_outgoing_begin(&o);
+    status = tl_outgoing_make(&o, why);
+    for (size_t i = 0; i < o.rows && status == TL_OK; i++)
+        if (o.row[i].json != NULL)
+            status = see_row(p, &o, &o.row[i], why);
+    drop_taken(f, &o);
+    tl_outgoing_free(&o);
+    return status;
+}
+
+static enum tl_status see_days(struct survey *s, struct tl_pass *p, struct tl_why *why)
+{
+    struct tl_casebook *book;
+    enum tl_status status = tl_workspace_book(p->ws, &book, why);
+
+    s->coming = true;
+    if (status == TL_OK)
+        find_calendar(p, book);
+    for (int32_t from = p->day + 1; from <= p->day + TL_OUTBOX_DAYS && status == TL_OK &&
+                                    (s->rows != NULL || s->item->row == NULL);
+         from = s->goes_on + 1) {
+        struct forecast f;
+
+        s->goes_on = sending_day(p, from);
+        f = forecast_of(s, book, from, s->goes_on);
+        if (p->rules->letters)
+            status = see_way(p, &f, TL_WAY_LETTERS, true, why);
+        for (uint32_t i = 0; i < p->rules->reminder_count && status == TL_OK; i++)
+            status = see_way(p, &f, p->rules->reminders[i], false, why);
+        tl_mem_free(f.step);
+    }
+    return status == TL_OK ? tl_db_status(book->db, why) : status;
+}
+
+/* ---- today ---- */
+
+static enum tl_status read_nothing(struct tl_pass *p, struct tl_why *why)
+{
+    return tl_db_status(p->records->db, why);
+}
+
+/* For one message, only its person's steps go through the stages. */
+static enum tl_status narrow_queue(struct tl_pass *p, struct tl_why *why)
+{
+    struct survey *s = p->request->carrier.host;
+    uint32_t person = UINT32_MAX;
+    size_t people = 0;
+    size_t kept = 0;
+
+    s->goes_on = sending_day(p, p->day);
+    for (size_t i = 0; i < p->queued && s->rows == NULL; i++)
+        if (memcmp(p->queue[i].case_id.b, s->wanted.b, TL_ID_BYTES) == 0 &&
+            (person == UINT32_MAX || p->queue[i].kind <= TL_DUE_LAST))
+            person = p->queue[i].person;
+    for (size_t i = 0; i < p->queued; i++) {
+        people += i == 0 || p->queue[i].person != p->queue[i - 1u].person;
+        if (s->rows != NULL ? people <= (size_t)2 * TL_OUTBOX_ROWS : p->queue[i].person == person)
+            p->queue[kept++] = p->queue[i];
+    }
+    p->queued = kept;
+    return tl_db_status(p->records->db, why);
+}
+
+static enum tl_status take_nothing(struct tl_sink *sink, size_t section, const struct tl_json *row,
+                                   struct tl_why *why)
+{
+    (void)sink;
+    (void)section;
+    (void)row;
+    (void)why;
+    return TL_OK;
+}
+
+static enum tl_status run(struct survey *s, struct tl_workspace *ws, struct tl_rehearsal *r,
+                          struct tl_why *why)
+{
+    static const struct tl_send_helper helper = {read_nothing, narrow_queue, see_row};
+    const struct tl_send_request request = {.mode = TL_SEND_LIST,
+                                            .rules = r->rules,
+                                            .dry_run = true,
+                                            .helper = &helper,
+                                            .carrier.host = s};
+    struct tl_pass *p;
+    enum tl_status status = pass_new(&p, ws, &request, why);
+
+    s->unused.row = take_nothing;
+    if (status == TL_OK && s->rows != NULL)
+        status = list_own(s, p, why);
+    if (status == TL_OK)
+        status = tl_messages_send(ws, &request, &s->unused, why);
+    if (status == TL_OK)
+        status = see_days(s, p, why);
+    tl_mem_free(p);
+    return status;
+}
+
+enum tl_status tl_outbox_survey(struct tl_workspace *ws, struct tl_rehearsal *r,
+                                struct tl_json *rows, struct tl_why *why)
+{
+    return run(&(struct survey){.rows = rows}, ws, r, why);
+}
+
+static enum tl_status find_own(struct tl_workspace *ws, struct tl_rehearsal *r, const char *id,
+                               struct tl_outbox_item *out, struct tl_why *why)
+{
+    const struct tl_cell cell = tl_cell_text(id);
+    struct tl_stored_drafts all = tl_drafts_read(
+        &ws->records, TL_DRAFT_SELECT "d.id = ? AND d.kind IN (1, 2) AND" TL_DRAFT_PENDING, &cell,
+        1);
+    const enum tl_status status = all.count > 0 ? tl_outbox_own(ws, r, &all.item[0], out, why)
+                                                : tl_db_status(ws->records.db, why);
+
+    tl_drafts_free(&all);
+    return status;
+}
+
+enum tl_status tl_outbox_find(struct tl_workspace *ws, struct tl_rehearsal *r, const char *id,
+                              struct tl_outbox_item *out, struct tl_why *why)
+{
+    const bool of_step = strspn(id, "0123456789abcdef") == HEX_LEN && id[HEX_LEN] == '-';
+    struct survey s = {.item = out, .wanted_kind = of_step ? id + HEX_LEN + 1u : NULL};
+    char hex[HEX_LEN + 1u];
+    struct tl_records *records;
+    struct tl_given given;
+    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+
+    *out = (struct tl_outbox_item){.row = NULL};
+    (void)snprintf(hex, sizeof hex, "%.32s", id);
+    if (status == TL_OK)
+        status = find_own(ws, r, id, out, why);
+    if (status != TL_OK || out->row != NULL)
+        return status;
+    status =
+        tl_workspace_case(ws, &(struct tl_case_name){.name = of_step ? hex : id}, &s.wanted, why);
+    if (status == TL_OK)
+        status = run(&s, ws, r, why);
+    if (status != TL_OK && status != TL_ERR_USAGE && status != TL_ERR_NOT_FOUND)
+        return status;
+    *why = (struct tl_why){0};
+    return out->row != NULL ? TL_OK
+                            : tl_why_field(why, TL_ERR_NOT_FOUND, "id",
+                                           "the outbox has no such message; it may have gone out");
+}

@@ -1,0 +1,281 @@
+/* Takes a person's word for what an entry of money out takes back. */
+#include "decide.h"
+
+#include "money_out.h"
+
+#include "base/money_text.h"
+#include "base/tell.h"
+
+#include <string.h>
+
+struct meaning {
+    struct tl_deciding *d;
+    const struct tl_bank_assign_request *request;
+    const struct tl_choice *candidate;
+};
+
+static int64_t out_of(const struct tl_deciding *d)
+{
+    return -d->item->line.amount_minor;
+}
+
+/* ---- the payment on a target ---- */
+
+/* Worst first.  A share counts only if it has the amount, and a reversed payment only then too. */
+enum rank { UNFIT, SMALLER, REPORTED, SHARE, EQUAL };
+
+struct looking {
+    const struct tl_deciding *d;
+    const struct tl_bank_debtor *target;
+    int64_t minor;
+    struct tl_inflow found;
+    enum rank rank;
+    size_t count;
+};
+
+static bool is_targets(const struct tl_bank_debtor *target, const struct tl_share *share)
+{
+    for (size_t i = 0; i < target->count; i++)
+        if (memcmp(share->id.b, target->id[i].b, TL_ID_BYTES) == 0)
+            return true;
+    return false;
+}
+
+/* It paid the target, and is no deposit with other customers' payments. */
+static bool is_on(const struct looking *l, const struct tl_inflow *r)
+{
+    const struct tl_bank_debt *debt = l->d->b.all.debts.debt;
+    const struct tl_share *share = r->paid.share;
+    bool on = false;
+    bool one = true;
+
+    for (size_t i = 0; i < r->paid.count; i++) {
+        on = on || is_targets(l->target, &share[i]);
+        one = one && share[i].debt != TL_NO_DEBT && share[0].debt != TL_NO_DEBT &&
+              debt[share[i].debt].party == debt[share[0].debt].party;
+    }
+    return on && (one || r->minor == l->minor);
+}
+
+static enum rank rank_of(const struct looking *l, const struct tl_inflow *r)
+{
+    const enum tl_inflow_state state = tl_inflow_state(&l->d->b.all, r, l->d->item, NULL);
+
+    if (state == TL_INFLOW_GONE || !is_on(l, r))
+        return UNFIT;
+    if (r->minor == l->minor)
+        return state == TL_INFLOW_REPORTED    ? REPORTED
+               : r->extent == TL_EXTENT_SHARE ? SHARE
+                                              : EQUAL;
+    return state == TL_INFLOW_STANDS && r->extent != TL_EXTENT_SHARE && l->target->minor == 0
+               ? SMALLER
+               : UNFIT;
+}
+
+static void look_at(void *host, const struct tl_inflow *r)
+{
+    struct looking *l = host;
+    const enum rank rank = rank_of(l, r);
+
+    if (rank == UNFIT || rank < l->rank || (rank == l->rank && tl_inflow_same(&l->found, r)))
+        return;
+    l->count = rank > l->rank ? 1 : l->count + 1u;
+    l->rank = rank;
+    l->found = *r;
+}
+
+/* The one payment on the target that has the amount, or else its only one.  Of the payments that
+ * one return covers, it is the only recent one. */
+static bool payment_on(const struct meaning *m, const struct tl_bank_debtor *target,
+                       struct tl_inflow *out)
+{
+    const struct tl_bank_line *line = &m->d->item->line;
+    struct looking l = {m->d, target, .minor = target->minor != 0 ? target->minor : out_of(m->d)};
+    struct tl_inflow_query query = {
+        line->currency, 1, TL_AMOUNT_MAX, line->booked_on - TL_SOON_DAYS, line->booked_on,
+        look_at,        &l};
+
+    if (m->request->target_count > 1)
+        tl_inflows_each(&m->d->b.all, &query);
+    query.from_on = line->booked_on - TL_RETURN_DAYS;
+    if (l.count == 0)
+        tl_inflows_each(&m->d->b.all, &query);
+    if (l.count != 1)
+        tl_deciding_fail(m->d, TL_ERR_USAGE, "return",
+                         "'%s' has %s that this return could take back", target->name,
+                         l.count == 0 ? "no payment" : "several payments");
+    *out = l.found;
+    return l.count == 1;
+}
+
+/* ---- what is meant ---- */
+
+static bool entry_named(const struct meaning *m, const char *id, struct tl_inflow *out)
+{
+    const struct tl_bank_line *line = &m->d->item->line;
+    struct tl_item *credit = tl_bank_session_item(&m->d->b, id);
+
+    if (credit != NULL && credit->state == TL_ITEM_RECORDED && credit->chosen.count == 0)
+        *out = (struct tl_inflow){credit, credit->chosen, tl_bank_line_gross(&credit->line),
+                                  credit->line.currency, .on = credit->line.booked_on};
+    else if (credit == NULL || !tl_inflow_of(credit, out))
+        credit = NULL;
+    if (credit != NULL && out->minor > 0 && out->on <= line->booked_on &&
+        out->currency == line->currency)
+        return true;
+    tl_deciding_fail(m->d, TL_ERR_USAGE, "return",
+                     "that is no payment in the %d days before the return", TL_RETURN_DAYS);
+    return false;
+}
+
+static bool candidate_named(const struct meaning *m, struct tl_inflow *out)
+{
+    const struct tl_choice *choice = m->candidate;
+    struct tl_inflow part = {.paid = *choice,
+                             .minor = tl_choice_sum(choice),
+                             .currency = m->d->item->line.currency,
+                             .extent = TL_EXTENT_PAYMENT};
+
+    if (choice->other[0] != '\0') {
+        if (!entry_named(m, choice->other, out))
+            return false;
+        if (out->credit->state == TL_ITEM_WAITING || choice->count == 0 || choice->listed_on != 0 ||
+            tl_inflow_same(out, &part))
+            return true;
+        part.credit = out->credit;
+    }
+    *out = part;
+    return true;
+}
+
+static bool targets_named(const struct meaning *m, const struct tl_bank_debtor *target,
+                          struct tl_inflow *out)
+{
+    const size_t count = m->request->target_count;
+
+    *out = (struct tl_inflow){.minor = 0};
+    for (size_t i = 0; i < count && m->d->status == TL_OK; i++) {
+        struct tl_inflow one;
+
+        if (!(target[i].entry[0] != '\0' ? entry_named(m, target[i].entry, &one)
+                                         : payment_on(m, &target[i], &one)))
+            break;
+        if (count == 1)
+            *out = one;
+        else if (one.paid.count == 0 || one.paid.currency != 0 ||
+                 tl_choices_overlap(&out->paid, &one.paid))
+            tl_deciding_fail(m->d, TL_ERR_USAGE, "return",
+                             "'%s' is not a payment of its own that was posted in this currency",
+                             target[i].name);
+        else
+            tl_inflow_join(&m->d->b.all, out, &one);
+    }
+    return m->d->status == TL_OK;
+}
+
+/* ---- taking it back ---- */
+
+/* A payment that a list has shown must be on the ledger for its return to raise the balance. */
+static void post_if_listed(const struct meaning *m, struct tl_inflow *receipt)
+{
+    const struct tl_bank_assign_request *r = m->request;
+    struct tl_deciding *d = m->d;
+    struct tl_item *credit = receipt->credit;
+    const struct tl_choice *offered = tl_listed_offered(credit);
+    const struct tl_bank_debts *debts = &d->b.all.debts;
+
+    if (offered == NULL) {
+        if (r->listed == TL_PAY_LISTED_YES)
+            tl_deciding_fail(d, TL_ERR_CONFLICT, NULL,
+                             "its payment waits too; assign entry %.*s first", TL_ITEM_SHOWN,
+                             credit->id);
+        else if (r->listed == TL_PAY_LISTED_UNKNOWN && debts->last_list_on != TL_DATE_NONE &&
+                 credit->line.booked_on <= debts->last_list_on &&
+                 !tl_bank_lists_cover(debts, d->item->line.booked_on))
+            tl_warn(tl_workspace_listener(d->b.ws), NULL,
+                    "its payment was never posted; if a list has shown it, the balance is too low "
+                    "until a list shows the return");
+    } else if (m->candidate != NULL ? m->candidate->listed_on != 0
+                                    : r->listed == TL_PAY_LISTED_YES) {
+        struct tl_choice choice = *offered;
+
+        choice.reason = "a person's choice";
+        credit->decided_by = tl_bank_session_who(&d->b);
+        tl_item_post(&d->b.all, credit, choice);
+        receipt->paid = credit->chosen;
+    } else if (m->candidate == NULL && r->listed == TL_PAY_LISTED_UNKNOWN) {
+        tl_deciding_ask_about_list(d, offered->listed_on);
+    }
+}
+
+static void check(const struct meaning *m, const struct tl_inflow *receipt)
+{
+    struct tl_deciding *d = m->d;
+    const struct tl_bank_line *line = &d->item->line;
+    const int64_t least = receipt->extent == TL_EXTENT_WHOLE && receipt->credit != NULL
+                              ? receipt->credit->line.amount_minor
+                              : receipt->minor;
+    char money[TL_MONEY_TEXT];
+
+    if (least > out_of(d) && receipt->minor > -tl_bank_line_gross(line))
+        tl_deciding_fail(d, TL_ERR_USAGE, "partial", "the payment of %s is more than the return",
+                         tl_money_text(money, receipt->minor, line->currency, TL_MONEY_FULL));
+    for (size_t i = 0; i < receipt->paid.count; i++)
+        if (receipt->paid.share[i].payment[0] == '\0')
+            tl_deciding_fail(d, TL_ERR_REFUSED, NULL,
+                             "the payment has no reference by which to reverse it");
+    if (m->request->listed != TL_PAY_LISTED_UNKNOWN &&
+        (receipt->credit == NULL || receipt->credit->state != TL_ITEM_WAITING))
+        tl_deciding_fail(d, TL_ERR_USAGE, "return", "its payment does not wait for a list");
+}
+
+/* The rest of the entry is the bank's fee, unless it is too much for one or a person says no. */
+static void settle_rest(const struct meaning *m, const struct tl_inflow *receipt, int64_t fee)
+{
+    struct tl_item *item = m->d->item;
+    const int64_t rest = out_of(m->d) - receipt->minor;
+    char money[TL_MONEY_TEXT];
+
+    (void)tl_money_text(money, rest, item->line.currency, TL_MONEY_FULL);
+    if (fee != 0 && fee != rest) {
+        tl_deciding_fail(m->d, TL_ERR_USAGE, "return",
+                         "that is not the fee: the entry is %s more than its payments", money);
+    } else if (m->request->rest_aside) {
+        item->chosen.fee_minor = 0;
+    } else if (fee == 0 && rest > TL_RETURN_FEE_MINOR && item->line.fee_minor == 0 &&
+               item->line.original_minor != receipt->minor) {
+        item->chosen.fee_minor = 0;
+        tl_warn(tl_workspace_listener(m->d->b.ws), NULL,
+                "the other %s of the entry is too much for a fee, and is set aside", money);
+    }
+}
+
+void tl_deciding_take_back(struct tl_deciding *d, const struct tl_bank_assign_request *request,
+                           const struct tl_choice *candidate, const struct tl_bank_debtor *targets,
+                           int64_t fee_minor)
+{
+    const struct meaning m = {d, request, candidate};
+    struct tl_inflow receipt;
+
+    if (request->payer != NULL || request->once || request->rate != NULL ||
+        request->currency != NULL || request->same_as != NULL || request->again ||
+        (request->rest_aside && fee_minor != 0))
+        tl_deciding_fail(d, TL_ERR_USAGE, "return", "a return names only its payments, and a fee");
+    if (d->status != TL_OK)
+        return;
+    tl_money_out_index(&d->b.all);
+    if (candidate != NULL && tl_choice_is_refund(candidate)) {
+        if (!tl_refund_take(&d->b.all, d->item, candidate))
+            tl_deciding_fail(d, TL_ERR_CONFLICT, "inbox", "that credit or refund has changed");
+        return;
+    }
+    if (!(candidate != NULL ? candidate_named(&m, &receipt) : targets_named(&m, targets, &receipt)))
+        return;
+    check(&m, &receipt);
+    if (d->status == TL_OK && receipt.credit != NULL && receipt.credit->state == TL_ITEM_WAITING)
+        post_if_listed(&m, &receipt);
+    if (d->status != TL_OK)
+        return;
+    tl_inflow_take(&d->b.all, d->item, &receipt, "a person's choice");
+    settle_rest(&m, &receipt, fee_minor);
+}

@@ -1,0 +1,78 @@
+/* seen.h -- the bank as a route: which known payments a credit is (ADR 97).  No I/O.
+ *
+ * It finds what a credit could be, asks tl_same_payment, and carries the answer out. */
+#ifndef TL_BANK_SEEN_H
+#define TL_BANK_SEEN_H
+
+#include "items.h"
+
+#include "workspace/known_payments.h"
+
+/* A payment, a list's decrease or a payout.  It is the `host` of its copies. */
+struct tl_seen_payment {
+    struct tl_known_payment known;
+    uint32_t party; /* or TL_NO_DEBT */
+    uint32_t currency;
+    struct tl_share *share; /* a decrease's has no name, and a payout has none */
+    size_t shares;
+    bool netted;             /* of a payout: refunds or chargebacks may have lowered it */
+    const char *words[2];    /* one of which the line of a payout has */
+    size_t fall;             /* of a decrease, its place on the debt */
+    struct tl_item *foreign; /* that stands for it among the credits; or NULL */
+    struct tl_item *holder;  /* that has only linked it, and gives way to a person; or NULL */
+};
+
+struct tl_seen_key {
+    uint32_t party; /* TL_NO_DEBT: any */
+    int32_t on;
+    int64_t minor; /* 0: any */
+    struct tl_seen_payment *payment;
+};
+
+/* All of it is in the debts' pool. */
+struct tl_seen {
+    struct tl_seen_payment *payment;
+    size_t count;
+    struct tl_seen_key *key; /* by party, amount and day */
+    size_t keys;
+    bool recorded; /* there is a payment or payout that a credit may be */
+    /* Of the credit at hand. */
+    struct tl_known_payment known[TL_KNOWN_MAX];
+    size_t knowns;
+    struct tl_payment_verdict verdict;
+};
+
+/* ---- seen_index.c ---- */
+
+/* The reason of a credit that has its payments loosely. */
+extern const char tl_item_known_by_amount[];
+/* After tl_items_index.  It takes the lists' decreases from the debts, and has room for `payouts`.
+ * `parts` may be NULL, and may be freed afterward. */
+void tl_seen_fill(struct tl_items *all, struct tl_paid_parts *parts, size_t payouts);
+/* After the payouts have been added to `payment`. */
+void tl_seen_index(struct tl_items *all);
+/* Adds to `known` what a party has around a line's day; TL_NO_DEBT: what anybody has. */
+void tl_seen_gather(struct tl_items *all, const struct tl_bank_line *line, uint32_t party,
+                    int64_t minor);
+/* The payouts of the line's amount. */
+void tl_seen_gather_payouts(struct tl_items *all, const struct tl_bank_line *line);
+/* The recorded payment with this share that the bank has yet to see, or else that has a
+ * holder; or NULL. */
+struct tl_seen_payment *tl_seen_find(const struct tl_items *all, const struct tl_bank_line *line,
+                                     const struct tl_share *share);
+
+/* ---- seen.c ---- */
+
+/* Ends the credit if it is certainly known, or else gives it those candidates.  True: it has ended,
+ * or must wait.  With `named_only`, it ends only a credit that names its customer or a payout. */
+bool tl_seen_check(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues,
+                   bool named_only);
+/* After tl_seen_check was false and the credit still waits, adds the sums that are near. */
+void tl_seen_hint(struct tl_items *all, struct tl_item *item);
+/* The choice has a payment that is on the ledger. */
+bool tl_seen_is_known(const struct tl_choice *choice);
+/* Links those shares, and posts the others.  False: another entry has one of the payments. */
+bool tl_seen_take(struct tl_items *all, struct tl_item *item, struct tl_choice choice);
+void tl_seen_add_shares(struct tl_choice *choice, const struct tl_seen_payment *payment);
+
+#endif

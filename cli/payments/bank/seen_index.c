@@ -1,0 +1,334 @@
+/* Keeps the payments that the bank has yet to see, by customer, amount and day. */
+#include "seen.h"
+
+#include "base/mem.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define BANK_BIT   (1u << TL_ROUTE_BANK)
+#define PAYOUTS    (TL_NO_DEBT - 1u) /* as a party */
+#define SCAN_MOST  (2u * TL_KNOWN_MAX)
+#define EQUAL_MOST 20000u
+
+const char tl_item_known_by_amount[] = "the ledger has a payment of this amount already";
+
+static bool is_same_share(const struct tl_share *a, const struct tl_share *b)
+{
+    return a->debt == b->debt && a->minor == b->minor && strcmp(a->payment, b->payment) == 0;
+}
+
+static bool has_share(const struct tl_share *shares, size_t count, const struct tl_share *share)
+{
+    for (size_t i = 0; i < count; i++)
+        if (is_same_share(&shares[i], share))
+            return true;
+    return false;
+}
+
+/* ---- filling ---- */
+
+/* A part's `host` is its debt. */
+static int by_party(const void *left, const void *right)
+{
+    const struct tl_bank_debt *a = (*(struct tl_paid_part *const *)left)->known.host;
+    const struct tl_bank_debt *b = (*(struct tl_paid_part *const *)right)->known.host;
+
+    return a->party != b->party ? TL_ORDER(a->party, b->party) : tl_paid_part_order(left, right);
+}
+
+static uint32_t party_of(const struct tl_paid_part *part)
+{
+    return ((const struct tl_bank_debt *)part->known.host)->party;
+}
+
+static void add_payment(struct tl_items *all, struct tl_paid_part *const *part, size_t count)
+{
+    struct tl_bank_debts *d = &all->debts;
+    struct tl_seen_payment *p = &all->seen->payment[all->seen->count++];
+
+    *p = (struct tl_seen_payment){.known = tl_paid_parts_whole(part, count),
+                                  .party = party_of(part[0]),
+                                  .currency = part[0]->currency,
+                                  .share = tl_pool_new(&d->pool, count, sizeof *p->share),
+                                  .shares = count};
+    for (size_t i = 0; i < count; i++)
+        p->share[i] = (struct tl_share){
+            part[i]->case_id, (uint32_t)((struct tl_bank_debt *)part[i]->known.host - d->debt),
+            part[i]->known.minor, tl_pool_text(&d->pool, tl_bytes_str(part[i]->name))};
+}
+
+static void add_payments(struct tl_items *all, struct tl_paid_parts *parts)
+{
+    struct tl_paid_part **part =
+        (struct tl_paid_part **)tl_mem_new(parts->count + 1u, sizeof(struct tl_paid_part *));
+    size_t count = 0;
+
+    for (size_t i = 0; i < parts->count; i++) {
+        const uint32_t debt = tl_bank_debt_find(&all->debts, &parts->part[i].case_id);
+
+        if (debt == TL_NO_DEBT)
+            continue;
+        parts->part[i].known.host = &all->debts.debt[debt];
+        part[count++] = &parts->part[i];
+    }
+    tl_sort((void *)part, count, sizeof(struct tl_paid_part *), by_party);
+    for (size_t from = 0, to = 1; from < count; from = to++) {
+        while (to < count && party_of(part[to]) == party_of(part[from]) &&
+               tl_paid_parts_belong(part[from], part[to]))
+            to++;
+        add_payment(all, part + from, to - from);
+    }
+    tl_mem_free((void *)part);
+}
+
+/* The list that closed it brought the customer another invoice of its date or amount. */
+static bool may_be_reissued(const struct tl_bank_debts *d, const struct tl_bank_debt *debt,
+                            size_t fall)
+{
+    const int32_t on = debt->fall[fall].on;
+
+    for (size_t i = 0; debt->fall[fall].gone && i < d->party[debt->party].count && i < SCAN_MOST;
+         i++) {
+        const struct tl_bank_debt *other = tl_bank_party_debt(d, debt->party, i);
+
+        if (other != debt && other->known_on == on && !other->is_credit &&
+            (other->opened_on == debt->opened_on ||
+             tl_fit_whole(other, on) == debt->fall[fall].minor))
+            return true;
+    }
+    return false;
+}
+
+/* A first list has all that ever came, and a decrease that was moved is another payment's. */
+static void add_decrease(struct tl_items *all, uint32_t place, size_t fall)
+{
+    struct tl_bank_debts *d = &all->debts;
+    const struct tl_bank_debt *debt = &d->debt[place];
+    const int32_t on = debt->fall[fall].on;
+    struct tl_share *share;
+
+    if (debt->fall[fall].minor == 0 || debt->rose || debt->disputed ||
+        (on == debt->known_on && on <= d->first_list_on) ||
+        tl_bank_fall_source(d, debt, fall) != NULL)
+        return;
+    share = tl_pool_new(&d->pool, 1, sizeof *share);
+    *share = (struct tl_share){debt->id, place, debt->fall[fall].minor, ""};
+    all->seen->payment[all->seen->count++] =
+        (struct tl_seen_payment){.known = {.kind = TL_KNOWN_DECREASE,
+                                           .minor = share->minor,
+                                           .on = on,
+                                           .order = debt->party,
+                                           .reissued = may_be_reissued(d, debt, fall)},
+                                 .party = debt->party,
+                                 .currency = debt->currency,
+                                 .share = share,
+                                 .shares = 1,
+                                 .fall = fall};
+}
+
+void tl_seen_fill(struct tl_items *all, struct tl_paid_parts *parts, size_t payouts)
+{
+    struct tl_bank_debts *d = &all->debts;
+    size_t room = payouts + (parts != NULL ? parts->count : 0);
+
+    for (size_t i = 0; i < d->count * TL_FALLS; i++)
+        room += d->debt[i / TL_FALLS].fall[i % TL_FALLS].minor > 0;
+    all->seen = tl_pool_new(&d->pool, 1, sizeof *all->seen);
+    all->seen->payment = tl_pool_new(&d->pool, room, sizeof *all->seen->payment);
+    if (parts != NULL)
+        add_payments(all, parts);
+    for (size_t i = 0; i < d->count * TL_FALLS; i++)
+        add_decrease(all, (uint32_t)(i / TL_FALLS), i % TL_FALLS);
+}
+
+/* ---- the index ---- */
+
+static int by_key(const void *left, const void *right)
+{
+    const struct tl_seen_key *a = left;
+    const struct tl_seen_key *b = right;
+
+    if (a->party != b->party)
+        return TL_ORDER(a->party, b->party);
+    return a->minor != b->minor ? TL_ORDER(a->minor, b->minor) : TL_ORDER(a->on, b->on);
+}
+
+static int by_key_and_place(const void *left, const void *right)
+{
+    const int order = by_key(left, right);
+
+    return order != 0 ? order
+                      : TL_ORDER(((const struct tl_seen_key *)left)->payment,
+                                 ((const struct tl_seen_key *)right)->payment);
+}
+
+/* The keys like `key`, within some days of its own. */
+static struct tl_places around(const struct tl_seen *seen, struct tl_seen_key key, int32_t days)
+{
+    struct tl_places span;
+
+    key.on -= days;
+    span.from = tl_first_from(&key, seen->key, seen->keys, sizeof key, by_key);
+    key.on += 2 * days + 1;
+    span.to = tl_first_from(&key, seen->key, seen->keys, sizeof key, by_key);
+    return span;
+}
+
+static struct tl_seen_payment *with_share(const struct tl_items *all, const struct tl_share *share,
+                                          struct tl_seen_key key, int32_t days,
+                                          bool (*wanted)(const struct tl_seen_payment *))
+{
+    struct tl_places span;
+
+    if (share->debt == TL_NO_DEBT)
+        return NULL;
+    key.party = all->debts.debt[share->debt].party;
+    span = around(all->seen, key, days);
+    for (size_t i = span.from; i < span.to; i++) {
+        struct tl_seen_payment *p = all->seen->key[i].payment;
+
+        if (p->known.kind != TL_KNOWN_DECREASE && wanted(p) &&
+            has_share(p->share, p->shares, share))
+            return p;
+    }
+    return NULL;
+}
+
+static bool is_unclaimed(const struct tl_seen_payment *p)
+{
+    return p->foreign == NULL && p->holder == NULL;
+}
+
+static bool is_open(const struct tl_seen_payment *p)
+{
+    return (p->known.routes & BANK_BIT) == 0 || p->known.loose;
+}
+
+/* Equal payments may have been linked out of turn, which only a person can know. */
+static bool is_held(const struct tl_seen_payment *p)
+{
+    return p->holder != NULL && p->share[0].payment[0] != '\0';
+}
+
+/* The register decides what the bank has seen: an older release may have written it since. */
+static void note_item(struct tl_items *all, struct tl_item *item)
+{
+    const struct tl_seen_key key = {.on = item->line.booked_on};
+    const bool linked = item->state == TL_ITEM_RECORDED && item->line.amount_minor > 0 &&
+                        item->decided_by[0] == '\0';
+
+    for (size_t i = 0; i < item->chosen.count && (linked || item->state == TL_ITEM_FOREIGN); i++) {
+        struct tl_seen_payment *p =
+            with_share(all, &item->chosen.share[i], key, linked ? TL_FAR_DAYS : 0, is_unclaimed);
+
+        if (p != NULL)
+            *(linked ? &p->holder : &p->foreign) = item;
+    }
+}
+
+/* A payment that no entry holds is unseen, also if the register has lost its entry.  So is a debit:
+ * a bank may show it in a sum, and again by itself. */
+static void note_routes(struct tl_seen_payment *p)
+{
+    p->known.loose =
+        p->holder != NULL && strcmp(p->holder->chosen.reason, tl_item_known_by_amount) == 0;
+    if (p->foreign != NULL)
+        p->known.routes &= ~BANK_BIT;
+    else if ((p->known.routes >> TL_ROUTE_CARD & 1u) == 0)
+        p->known.routes |= BANK_BIT;
+}
+
+static void add_keys(struct tl_seen *seen, struct tl_seen_payment *p, uint32_t party)
+{
+    seen->key[seen->keys++] = (struct tl_seen_key){party, p->known.on, p->known.minor, p};
+    seen->key[seen->keys++] = (struct tl_seen_key){party, p->known.on, 0, p};
+}
+
+static bool is_posted_by_bank(const struct tl_seen_payment *p)
+{
+    return p->shares > 0 && tl_route_of_name(p->share[0].payment) == TL_ROUTE_BANK;
+}
+
+void tl_seen_index(struct tl_items *all)
+{
+    struct tl_seen *seen = all->seen;
+
+    seen->key = tl_pool_new(&all->debts.pool, 4u * seen->count, sizeof *seen->key);
+    for (struct tl_seen_payment *p = seen->payment; p < seen->payment + seen->count; p++)
+        add_keys(seen, p, p->known.kind == TL_KNOWN_PAYOUT ? PAYOUTS : p->party);
+    tl_sort(seen->key, seen->keys, sizeof *seen->key, by_key_and_place);
+    for (size_t i = 0; i < all->count; i++)
+        note_item(all, all->item[i]);
+    seen->keys = 0;
+    for (struct tl_seen_payment *p = seen->payment; p < seen->payment + seen->count; p++) {
+        p->known.host = p;
+        if (p->known.kind == TL_KNOWN_RECORDED)
+            note_routes(p);
+        seen->recorded = seen->recorded || (is_open(p) && p->known.kind != TL_KNOWN_DECREASE);
+        if (is_open(p) || !is_posted_by_bank(p))
+            add_keys(seen, p, p->known.kind == TL_KNOWN_PAYOUT ? PAYOUTS : p->party);
+        if (is_open(p) && p->known.kind < TL_KNOWN_MEMBER)
+            add_keys(seen, p, TL_NO_DEBT);
+    }
+    tl_sort(seen->key, seen->keys, sizeof *seen->key, by_key_and_place);
+}
+
+/* ---- for one credit ---- */
+
+static void add_known(struct tl_items *all, const struct tl_bank_line *line,
+                      const struct tl_seen_payment *p)
+{
+    struct tl_seen *seen = all->seen;
+
+    if (p->currency != line->currency || seen->knowns == TL_KNOWN_MAX ||
+        (!is_open(p) && p->known.check == 0))
+        return;
+    seen->known[seen->knowns] = p->known;
+    if (p->known.kind == TL_KNOWN_DECREASE) /* a credit of this run may have explained it */
+        seen->known[seen->knowns].minor = all->debts.debt[p->share[0].debt].fall[p->fall].minor;
+    seen->knowns += seen->known[seen->knowns].minor > 0;
+}
+
+/* All of the amount come first.  Of the others it takes fewer days where there are too many. */
+void tl_seen_gather(struct tl_items *all, const struct tl_bank_line *line, uint32_t party,
+                    int64_t minor)
+{
+    const struct tl_seen *seen = all->seen;
+    struct tl_seen_key key = {party, line->booked_on, minor, NULL};
+    struct tl_places span = around(seen, key, TL_FAR_DAYS);
+    const size_t room = seen->knowns + TL_KNOWN_MAX / 4u;
+
+    for (size_t i = span.from; i < span.to && i - span.from < EQUAL_MOST && seen->knowns < room;
+         i++)
+        add_known(all, line, seen->key[i].payment);
+    key.minor = 0;
+    span = around(seen, key, TL_FAR_DAYS);
+    for (int32_t days = TL_LAG_DAYS; days > 0 && span.to - span.from > TL_KNOWN_MAX; days /= 2)
+        span = around(seen, key, days);
+    for (size_t i = span.from; i < span.to && span.to - span.from <= SCAN_MOST; i++)
+        if (seen->key[i].payment->known.minor != minor)
+            add_known(all, line, seen->key[i].payment);
+}
+
+void tl_seen_gather_payouts(struct tl_items *all, const struct tl_bank_line *line)
+{
+    const struct tl_places span =
+        around(all->seen, (struct tl_seen_key){PAYOUTS, line->booked_on, line->amount_minor, NULL},
+               TL_LAG_DAYS);
+
+    for (size_t i = span.from; i < span.to; i++)
+        add_known(all, line, all->seen->key[i].payment);
+}
+
+struct tl_seen_payment *tl_seen_find(const struct tl_items *all, const struct tl_bank_line *line,
+                                     const struct tl_share *share)
+{
+    const struct tl_seen_key key = {.on = line->booked_on, .minor = share->minor};
+    struct tl_seen_payment *p = with_share(all, share, key, TL_RETURN_DAYS, is_open);
+    const struct tl_seen_key any = {.on = key.on};
+
+    if (p == NULL)
+        p = with_share(all, share, any, TL_RETURN_DAYS, is_open);
+    return p != NULL ? p : with_share(all, share, any, TL_RETURN_DAYS, is_held);
+}

@@ -1,0 +1,110 @@
+/* Reads the fee and the rate of an assignment. */
+#include "terms.h"
+
+#include "fees.h"
+
+#include "base/currency.h"
+#include "base/decimal.h"
+#include "base/money_text.h"
+#include "base/tell.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+bool tl_terms_given(const struct tl_bank_assign_request *request)
+{
+    return request->fee.text != NULL || request->fee.minor != 0 || request->rate != NULL ||
+           request->currency != NULL;
+}
+
+const char *tl_terms_currency(const struct tl_deciding *d,
+                              const struct tl_bank_assign_request *request,
+                              const struct tl_bank_target *target)
+{
+    const struct tl_currency *currency = tl_currency_numbered(d->key.currency);
+
+    if (request->currency != NULL)
+        return request->currency;
+    /* An amount that names its currency is found in that one. */
+    if (request->rate != NULL || currency == NULL ||
+        (target->amount != NULL &&
+         target->amount[strspn(target->amount, "0123456789.,$ ")] != '\0'))
+        return NULL;
+    return currency->code;
+}
+
+int64_t tl_terms_fee(struct tl_deciding *d, const struct tl_amount *fee)
+{
+    const struct tl_bank_line *line = &d->item->line;
+    const struct tl_currency *currency = tl_currency_numbered(line->currency);
+    const struct tl_decimal_style style = {
+        .point = '.', .group = ',', .exponent = currency->decimals};
+    int64_t minor = fee->minor;
+
+    if (fee->text == NULL && minor == 0)
+        return line->fee_minor;
+    if (fee->text != NULL && (fee->text[strspn(fee->text, "0123456789.,")] != '\0' ||
+                              tl_decimal_parse(tl_bytes_str(fee->text), &style, &minor) != TL_OK))
+        tl_deciding_fail(d, TL_ERR_USAGE, "fee",
+                         "the fee '%.40s' is not an amount of %s like 25.00", fee->text,
+                         currency->code);
+    else if (minor < 0 || minor > llabs(line->amount_minor) ||
+             minor > TL_AMOUNT_MAX - line->amount_minor)
+        tl_deciding_fail(d, TL_ERR_USAGE, "fee", "a fee is not more than the entry");
+    return d->status == TL_OK ? minor : 0;
+}
+
+static int64_t converted(struct tl_deciding *d, const char *text, int64_t minor, uint32_t to)
+{
+    const struct tl_decimal_style style = {.point = '.', .exponent = TL_RATE_DECIMALS};
+    const uint32_t from = d->item->line.currency;
+    char money[2][TL_MONEY_TEXT];
+    int64_t rate = 0;
+    int64_t result;
+
+    if (text[strspn(text, "0123456789.")] != '\0' ||
+        tl_decimal_parse(tl_bytes_str(text), &style, &rate) != TL_OK || rate <= 0) {
+        tl_deciding_fail(
+            d, TL_ERR_USAGE, "rate",
+            "'%.40s' is not a rate like 1.0842, above zero and with at most %u decimals", text,
+            TL_RATE_DECIMALS);
+        return 0;
+    }
+    result = tl_fee_convert(minor, from, to, rate);
+    if (result == 0)
+        tl_deciding_fail(d, TL_ERR_USAGE, "rate",
+                         "at that rate the entry is worth nothing, or too much");
+    else
+        tl_inform(tl_workspace_listener(d->b.ws), NULL, "%s at %s is %s",
+                  tl_money_text(money[0], minor, from, TL_MONEY_FULL), text,
+                  tl_money_text(money[1], result, to, TL_MONEY_FULL));
+    return result;
+}
+
+struct tl_terms tl_terms_of(struct tl_deciding *d, const struct tl_bank_assign_request *request,
+                            uint32_t currency, int64_t stated_minor)
+{
+    const struct tl_bank_line *line = &d->item->line;
+    const int64_t fee = tl_terms_fee(d, &request->fee);
+    const int64_t gross = line->amount_minor + fee;
+    struct tl_terms terms = {currency, gross, fee};
+
+    if (currency == line->currency) {
+        if (request->rate != NULL)
+            tl_deciding_fail(d, TL_ERR_USAGE, "rate",
+                             "the debt is in the entry's currency, and needs no rate");
+        return terms;
+    }
+    if (tl_currency_numbered(currency) == NULL)
+        tl_deciding_fail(d, TL_ERR_USAGE, "rate",
+                         "the decimals of the debt's currency are not known");
+    if (request->rate == NULL && (stated_minor == 0 || request->rest_aside))
+        tl_deciding_fail(d, TL_ERR_USAGE, "rate",
+                         "without a rate, the amounts must say what the whole entry is worth");
+    if (d->status != TL_OK)
+        return terms;
+    terms.gross_minor =
+        request->rate != NULL ? converted(d, request->rate, gross, currency) : stated_minor;
+    terms.fee_minor = tl_fee_part(terms.gross_minor, fee, gross);
+    return terms;
+}

@@ -1,0 +1,221 @@
+/* Finds the debts that were paid too much, and the way by which each refund would go. */
+#include "overpaid.h"
+
+#include "base/today.h"
+#include "records/labels.h"
+#include "result/emit.h"
+
+#include <string.h>
+
+static const struct tl_column columns[] = {
+    TL_COLUMN("case", "debt", CASE, .rank = 1),
+    TL_COLUMN("number", "number", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("customer", "customer", TEXT, .rank = 3),
+    TL_COLUMN("paid_on", "last paid", DATE, .rank = 2),
+    TL_COLUMN("overpaid_minor", "overpaid", MONEY, .rank = 1),
+    TL_COLUMN("amount_minor", "to refund", MONEY, .in = TL_IN_DATA),
+    TL_COLUMN("other_debts_minor", "owes on others", MONEY, .rank = 3, .sparse = true),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("refund", "refund", WORD, .rank = 1),
+    TL_COLUMN("payment", "card payment", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN_END};
+
+const struct tl_shape tl_overpayments_shape = {
+    .name = "overpayments",
+    .title = "debts that were paid twice or too much",
+    .section = {{.empty = "no overpayments", .list = true, .columns = columns}}};
+const struct tl_shape tl_overpayment_shape = {
+    .name = "overpayment", .title = "an overpayment", .section = {{.columns = columns}}};
+
+/* ---- on the ledger ---- */
+
+/* `credit_minor > 0` has an index.  A payment and its reversal have the same `entry`. */
+#define OVERPAID(WHICH)                                                                            \
+    "SELECT c.case_id, n.number, n.customer, c.currency, c.credit_minor - c.owed_minor, (SELECT"   \
+    " max(paid_day) FROM payment y WHERE y.case_id = c.case_id) AS last_day, c.owner FROM"         \
+    " case_now c LEFT JOIN name n ON n.case_id = c.case_id CROSS JOIN progress p WHERE"            \
+    " c.credit_minor > 0 AND c.credit_minor > c.owed_minor AND c.party <> 0 AND c.undone = 0 AND"  \
+    " (c.owner = p.member OR c.holder = p.member) AND (SELECT sum(amount_minor) FROM payment y"    \
+    " WHERE y.case_id = c.case_id) > 0 AND " WHICH " ORDER BY last_day DESC, c.case_id"
+#define SINCE                                                                                      \
+    OVERPAID("EXISTS (SELECT 1 FROM payment y WHERE y.case_id = c.case_id AND paid_day >= ?)")
+
+struct finding {
+    const struct tl_overpayments_request *request;
+    struct tl_json *rows;
+    uint64_t total;
+};
+
+static bool take_debt(void *host, const struct tl_db_row *row)
+{
+    static const char *const texts[] = {"case", "number", "customer"};
+    struct finding *f = host;
+    const uint64_t at = f->total++;
+    struct tl_json *one;
+    char day[11];
+
+    if (at < f->request->from ||
+        (f->request->count != 0 && at - f->request->from >= f->request->count))
+        return true;
+    one = tl_json_object();
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+        if (row->cell[i].bytes.len > 0)
+            tl_json_set(one, texts[i], tl_json_text(row->cell[i].bytes));
+    tl_date_text(day, (int32_t)row->cell[5].number);
+    tl_json_set_str(one, "paid_on", day);
+    tl_json_set_int(one, "currency", row->cell[3].number);
+    tl_json_set_int(one, "overpaid_minor", row->cell[4].number);
+    tl_json_add(f->rows, one);
+    return true;
+}
+
+/* ---- the way back ---- */
+
+static bool take_name(void *names, const struct tl_db_row *row)
+{
+    tl_json_add(names,
+                row->cell[0].bytes.len > 0 ? tl_json_text(row->cell[0].bytes) : tl_json_str(""));
+    return true;
+}
+
+/* What the debt still has of a card payment; -1: the name is not one of the member's. */
+static int64_t left_on(struct tl_card_session *k, const char *name, const char *debt,
+                       char id[TL_CARD_ID])
+{
+    struct tl_checkout checkout;
+    int64_t left = -1;
+
+    if (strncmp(name, TL_CARD_PREFIX, strlen(TL_CARD_PREFIX)) != 0 ||
+        !tl_db_has(k->db, "card_share"))
+        return left;
+    (void)snprintf(id, TL_CARD_ID, "%.20s", name + strlen(TL_CARD_PREFIX));
+    if (tl_checkout_load(k, id, &checkout)) {
+        for (size_t i = 0; i < checkout.course.shares; i++) {
+            char hex[TL_ACT_HEX];
+
+            tl_hex(hex, tl_bytes(checkout.course.share[i].case_id.b, TL_ID_BYTES));
+            left = strcmp(hex, debt) == 0 ? tl_course_posted(&checkout.course, i) : left;
+        }
+    }
+    tl_checkout_free(&checkout);
+    return left;
+}
+
+/* The last payment decides, unless all of it has gone back. */
+static void set_route(struct tl_card_session *k, struct tl_casebook *book, struct tl_json *row)
+{
+    const char *debt = tl_json_get_str(row, "case");
+    const int64_t overpaid = tl_json_get_int(row, "overpaid_minor");
+    struct tl_json *names = tl_json_array();
+    char id[TL_CARD_ID] = "";
+    int64_t left = 0;
+
+    tl_db_each(book->db,
+               "SELECT max(payment) FROM payment WHERE case_id = ? GROUP BY entry HAVING"
+               " sum(amount_minor) > 0 ORDER BY max(paid_day) DESC, entry DESC",
+               TL_CELLS(tl_cell_text(debt)), &(struct tl_db_visitor){take_name, names});
+    for (size_t i = 0; i < tl_json_count(names) && left == 0; i++)
+        left = left_on(k, tl_json_chars(tl_json_at(names, i)), debt, id);
+    tl_json_free(names);
+    tl_json_set_str(row, "refund", left > 0 ? "card" : "other");
+    tl_json_set_int(row, "amount_minor", left > 0 && left < overpaid ? left : overpaid);
+    if (left > 0)
+        tl_json_set_str(row, "payment", id);
+}
+
+static void complete(struct tl_card_session *k, struct tl_casebook *book, struct tl_json *row)
+{
+    const struct tl_cell debt = tl_cell_text(tl_json_get_str(row, "case"));
+    const int64_t others = tl_db_number(
+        book->db,
+        "SELECT CAST(coalesce(sum(d.owed_minor), 0) AS BIGINT) FROM name n JOIN case_now c ON"
+        " c.case_id = n.case_id JOIN name o ON o.customer = n.customer JOIN case_now d ON d.case_id"
+        " = o.case_id WHERE n.case_id = ? AND n.customer <> '' AND d.case_id <> c.case_id AND"
+        " d.party <> 0 AND d.ended = 0 AND d.owner = c.owner AND d.currency = c.currency",
+        &debt, 1, 0);
+
+    if (others > 0)
+        tl_json_set_int(row, "other_debts_minor", others);
+    set_route(k, book, row);
+    if (tl_db_has(k->db, "card_share") &&
+        tl_db_number(
+            k->db,
+            TL_CARDS_OF_DEBT("EXISTS (SELECT 1 FROM card_refund r WHERE r.checkout = c.id AND"
+                             " r.done = 0)"),
+            &debt, 1, 0) > 0)
+        tl_json_set_str(row, "refund", "refunding");
+}
+
+struct tl_json *tl_overpayments_find(struct tl_card_session *k, const char *debt,
+                                     const struct tl_overpayments_request *request)
+{
+    struct finding f = {.request = request, .rows = tl_json_array()};
+    const struct tl_cell cell = debt != NULL   ? tl_cell_text(debt)
+                                : request->all ? tl_cell_int(INT32_MIN)
+                                               : tl_cell_int(tl_today() - TL_OVERPAYMENT_DAYS);
+    struct tl_casebook *book;
+
+    if (!tl_card_session_ok(k))
+        return f.rows;
+    k->status = tl_workspace_book(k->ws, &book, k->why);
+    if (k->status != TL_OK)
+        return f.rows;
+    tl_db_each(book->db, debt != NULL ? OVERPAID("c.case_id = ?") : SINCE, &cell, 1,
+               &(struct tl_db_visitor){take_debt, &f});
+    for (size_t i = 0; i < tl_json_count(f.rows); i++) {
+        struct tl_json *row = tl_json_keep(tl_json_at(f.rows, i));
+
+        complete(k, book, row);
+        tl_json_free(row);
+    }
+    if (request->total != NULL)
+        *request->total = (int64_t)f.total;
+    if (tl_card_session_ok(k))
+        k->status = tl_casebook_status(book, k->why);
+    return f.rows;
+}
+
+/* A member that takes no cards gets no tables for them by looking. */
+static void open_to_read(struct tl_card_session *k, struct tl_workspace *ws, struct tl_why *why)
+{
+    struct tl_records *records;
+
+    *k = (struct tl_card_session){.ws = ws, .why = why};
+    k->status = tl_workspace_records(ws, &records, why);
+    k->db = records->db;
+    if (k->status == TL_OK && tl_db_has(k->db, "card_share"))
+        tl_card_session_open(k, ws, NULL, why);
+}
+
+enum tl_status tl_overpayments(struct tl_workspace *ws,
+                               const struct tl_overpayments_request *request, struct tl_sink *sink,
+                               struct tl_why *why)
+{
+    struct tl_card_session k;
+    struct tl_json *rows;
+
+    open_to_read(&k, ws, why);
+    rows = tl_overpayments_find(&k, NULL, request);
+    if (k.status == TL_OK)
+        return tl_emit(sink, &tl_overpayments_shape, &rows, why);
+    tl_json_free(rows);
+    return k.status;
+}
+
+struct tl_json *tl_card_overpayments(struct tl_card_session *k)
+{
+    struct tl_json *rows =
+        tl_overpayments_find(k, NULL, &(struct tl_overpayments_request){.all = true});
+    struct tl_json *amounts = tl_json_object();
+
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        const char *id = tl_json_get_str(row, "payment");
+
+        if (tl_json_has_str(row, "refund", "card"))
+            tl_json_set_int(amounts, id,
+                            tl_json_get_int(amounts, id) + tl_json_get_int(row, "amount_minor"));
+    }
+    tl_json_free(rows);
+    return amounts;
+}

@@ -1,0 +1,123 @@
+/* Takes the processor's report of a refund for the one that staff have recorded (ADR 98). */
+#include "card_session.h"
+
+#include "records/labels.h"
+#include "records/sightings.h"
+
+#define NEAR_DAYS 30
+
+/* What the processor has refunded, and no entry has taken. */
+static int64_t unposted_of(const struct tl_course *c)
+{
+    const int64_t excess = tl_course_posted(c, TL_COURSE_ALL) - tl_course_target(c);
+    int64_t left = c->back_minor[TL_CAUSE_REFUND];
+
+    for (size_t i = 0; i < c->entries; i++)
+        if (c->entry[i].cause == TL_CAUSE_REFUND && c->entry[i].outcome != TL_OUTCOME_DENIED)
+            left += c->entry[i].type == TL_ENTRY_PAYMENT ? c->entry[i].amount_minor
+                                                         : -c->entry[i].amount_minor;
+    return left < excess ? left : excess;
+}
+
+struct finding {
+    struct tl_card_session *k;
+    const struct tl_id *case_id;
+    char ref[TL_ACT_REF];
+    int64_t leaf;
+};
+
+static void see(void *host, const struct tl_sighting *sighting)
+{
+    *(bool *)host |= sighting->route == TL_ROUTE_CARD || sighting->route == TL_ROUTE_BANK;
+}
+
+/* One that the bank has paid did not go to the card. */
+static bool take_refund(void *host, const struct tl_db_row *row)
+{
+    struct finding *f = host;
+    char hex[TL_ACT_HEX];
+    bool seen;
+
+    tl_cell_copy(f->ref, sizeof f->ref, &row->cell[1]);
+    seen = tl_route_of_name(f->ref) != TL_ROUTES;
+    tl_sightings_where(f->k->db, "case_id = ? AND payment = ? AND kind = 'refund'",
+                       TL_CELLS(tl_cell_case(hex, f->case_id), tl_cell_text(f->ref)),
+                       &(struct tl_sighting_visitor){see, &seen});
+    f->leaf = seen ? 0 : row->cell[0].number;
+    return seen;
+}
+
+static void adopt(struct finding *f, struct tl_checkout *checkout, size_t share, int64_t minor)
+{
+    struct tl_course *c = &checkout->course;
+    const int64_t at_s = c->at_s[TL_CAUSE_REFUND];
+
+    tl_db_begin(f->k->db);
+    tl_db_put(f->k->db, "INSERT INTO card_entry VALUES (?, ?, ?, ?, 0, ?, ?, ?, ?, ?)",
+              TL_CELLS(tl_cell_text(checkout->id), tl_cell_int((int64_t)c->entries),
+                       tl_cell_int((int64_t)share), tl_cell_int(TL_ENTRY_REFUND_PAID),
+                       tl_cell_int(minor), tl_cell_int(at_s), tl_cell_int(TL_CAUSE_REFUND),
+                       tl_cell_int(TL_OUTCOME_RECORDED), tl_cell_int(f->leaf)));
+    if (tl_sightings_exist(f->k->db))
+        tl_sighting_put(f->k->db, &(struct tl_sighting){.route = TL_ROUTE_CARD,
+                                                        .id = checkout->id,
+                                                        .kind = TL_SIGHTED_REFUND,
+                                                        .case_id = *f->case_id,
+                                                        .payment = f->ref,
+                                                        .day = tl_card_day(at_s),
+                                                        .currency = c->currency,
+                                                        .gross_minor = minor,
+                                                        .linked = true});
+    tl_card_session_commit(f->k);
+    tl_course_append(c, (struct tl_course_entry){.share = share,
+                                                 .type = TL_ENTRY_REFUND_PAID,
+                                                 .amount_minor = minor,
+                                                 .at_s = at_s,
+                                                 .cause = TL_CAUSE_REFUND,
+                                                 .outcome = TL_OUTCOME_RECORDED,
+                                                 .leaf = (uint64_t)f->leaf});
+}
+
+static bool has_ordered(struct tl_card_session *k, const struct tl_checkout *checkout,
+                        int64_t minor)
+{
+    return tl_db_number(k->db, "SELECT 1 FROM card_refund WHERE checkout = ? AND amount_minor = ?",
+                        TL_CELLS(tl_cell_text(checkout->id), tl_cell_int(minor)), 0) != 0;
+}
+
+/* If the credit would cover both, they may be two refunds.  They are if staff have ordered the
+ * processor's here; otherwise they count as one, and a person is told. */
+void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_session *a,
+                              struct tl_checkout *checkout)
+{
+    const struct tl_course *c = &checkout->course;
+    const int64_t minor = unposted_of(c);
+    const int32_t on = minor > 0 ? tl_card_day(c->at_s[TL_CAUSE_REFUND]) : 0;
+    int64_t credit = 0;
+
+    for (size_t i = 0; i < c->shares; i++)
+        credit += c->share[i].credit_minor + c->share[i].spare_minor;
+    if (minor <= 0 || (credit >= minor && has_ordered(k, checkout, minor)))
+        return;
+    for (size_t i = 0; i < c->shares && a->status == TL_OK; i++) {
+        struct finding f = {.k = k, .case_id = &c->share[i].case_id};
+        char hex[TL_ACT_HEX];
+
+        tl_db_few(a->book->db,
+                  "SELECT l.leaf, l.ref FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
+                  " p.case_id = ? AND p.kind = 'refund' AND p.amount_minor = ? AND p.day BETWEEN ?"
+                  " AND ? AND l.author = ? AND l.leaf > ? ORDER BY l.leaf",
+                  TL_CELLS(tl_cell_case(hex, f.case_id), tl_cell_int(minor),
+                           tl_cell_int(on - NEAR_DAYS), tl_cell_int(on + NEAR_DAYS),
+                           tl_cell_text(a->ws->key.member), tl_cell_int((int64_t)c->entry[0].leaf)),
+                  &(struct tl_db_visitor){take_refund, &f});
+        if (f.leaf != 0 && tl_course_posted(c, i) >= minor) {
+            adopt(&f, checkout, i, minor);
+            if (credit >= minor)
+                tl_checkout_alarm(k, checkout->id,
+                                  "its refund is taken for the one that staff recorded; if there "
+                                  "were two, record the other");
+            return;
+        }
+    }
+}

@@ -1,0 +1,155 @@
+/* Takes each invoice's PO number and description to its vault.
+ *
+ * The records hold keyed hashes of what a list last said.  So the vault is read only for news, and
+ * a correction by staff stands until the list changes. */
+#include "plan.h"
+
+#include "base/tell.h"
+#include "import/batch_people.h"
+#include "records/labels.h"
+#include "vault/invoice_fields.h"
+
+#define FIELDS 2u
+
+static const char *const steps[] = {
+    "CREATE TABLE list_fields (case_id TEXT PRIMARY KEY,"
+    " po_hash INTEGER NOT NULL, description_hash INTEGER NOT NULL);"};
+static const struct tl_records_part part = {"list_fields", steps, sizeof steps / sizeof steps[0]};
+
+static const char *text_of(const struct tl_list_debt *debt, size_t field)
+{
+    const struct tl_open_item *item = debt->item;
+
+    return item == NULL ? "" : field == 0 ? item->po_number : item->description;
+}
+
+/* 0: the row says nothing. */
+static int64_t hash_of(const struct tl_reconcile *r, const struct tl_list_debt *debt, size_t field)
+{
+    const char *text = text_of(debt, field);
+
+    return text[0] != '\0' ? tl_person_hash(r->records, (const char *[]){text}, 1) : 0;
+}
+
+static bool has_texts(const struct tl_list_debt *debt)
+{
+    return (text_of(debt, 0)[0] | text_of(debt, 1)[0]) != 0;
+}
+
+static bool take_hashes(void *host, const struct tl_db_row *row)
+{
+    int64_t *hash = host;
+
+    for (size_t field = 0; field < FIELDS; field++)
+        hash[field] = row->cell[field].number;
+    return false;
+}
+
+static void compare(const struct tl_reconcile *r, struct tl_list_debt *debt)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    int64_t stored[FIELDS] = {0};
+
+    if (debt->exists)
+        tl_db_few(r->records->db,
+                  "SELECT po_hash, description_hash FROM list_fields WHERE case_id = ?",
+                  (const struct tl_cell[]){tl_cell_case(hex, &debt->id)}, 1,
+                  &(struct tl_db_visitor){take_hashes, stored});
+    for (size_t field = 0; field < FIELDS; field++)
+        if (text_of(debt, field)[0] != '\0' && hash_of(r, debt, field) != stored[field])
+            debt->new_fields |= 1u << field;
+}
+
+enum tl_status tl_list_fields_compare(struct tl_reconcile *r, struct tl_why *why)
+{
+    enum tl_status status;
+    size_t first = 0;
+
+    while (first < r->debts && !has_texts(&r->debt[first]))
+        first++;
+    if (first == r->debts)
+        return TL_OK;
+    if (!r->has_records) {
+        tl_warn(
+            tl_workspace_listener(r->ws), NULL,
+            "PO numbers and descriptions are not stored, because the key lacks the vault right");
+        return TL_OK;
+    }
+    status = tl_records_need(r->records, &part, why);
+    for (size_t i = first; i < r->debts && status == TL_OK; i++)
+        if (has_texts(&r->debt[i]))
+            compare(r, &r->debt[i]);
+    return status == TL_OK ? tl_db_status(r->records->db, why) : status;
+}
+
+/* The vault has lost them, or drops them with the debt's former customer. */
+static bool lacks_all(const struct tl_list_debt *debt)
+{
+    return debt->lost || debt->stored.name == TL_NAME_FORMER;
+}
+
+bool tl_list_fields_are_due(const struct tl_reconcile *r, const struct tl_list_debt *debt)
+{
+    return r->has_records && has_texts(debt) && (debt->new_fields != 0 || lacks_all(debt)) &&
+           tl_list_debt_is_named(debt) && !debt->erased &&
+           (debt->exists ||
+            (debt->difference.kind == TL_CHANGE_NEW && (debt->fault == NULL || debt->flagged)));
+}
+
+void tl_list_fields_add(const struct tl_reconcile *r, struct tl_people *people,
+                        struct tl_list_debt *debt)
+{
+    static const char *const names[FIELDS] = {TL_FIELD_PO_NUMBER, TL_FIELD_DESCRIPTION};
+
+    if (debt->fields_sent || !tl_list_fields_are_due(r, debt))
+        return;
+    debt->fields_sent = true;
+    for (size_t field = 0; field < FIELDS; field++)
+        if (text_of(debt, field)[0] != '\0' &&
+            (lacks_all(debt) || (debt->new_fields >> field & 1u) != 0))
+            tl_people_add(people, &debt->id,
+                          &(struct tl_vault_text){tl_bytes_str(names[field]),
+                                                  tl_bytes_str(text_of(debt, field))});
+}
+
+static void note(const struct tl_reconcile *r, const struct tl_list_debt *debt)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_db_put(r->records->db,
+              "INSERT INTO list_fields VALUES (?, ?, ?) ON CONFLICT (case_id) DO UPDATE SET"
+              " po_hash = coalesce(nullif(excluded.po_hash, 0), list_fields.po_hash),"
+              " description_hash = coalesce(nullif(excluded.description_hash, 0),"
+              " list_fields.description_hash)",
+              (const struct tl_cell[]){tl_cell_case(hex, &debt->id),
+                                       tl_cell_int(hash_of(r, debt, 0)),
+                                       tl_cell_int(hash_of(r, debt, 1))},
+              3);
+}
+
+enum tl_status tl_list_fields_send(struct tl_reconcile *r, struct tl_why *why)
+{
+    struct tl_people people = {.count = 0};
+    enum tl_status status = TL_OK;
+    uint64_t put = 0;
+    bool any = false;
+
+    for (size_t i = 0; i < r->debts; i++) {
+        tl_list_fields_add(r, &people, &r->debt[i]);
+        any = any || r->debt[i].fields_sent;
+    }
+    if (people.count > 0)
+        status = tl_people_send(&people, r->ws->client, &put, why);
+    tl_people_free(&people);
+    r->people += put;
+    if (status != TL_OK || !any)
+        return status;
+    tl_db_begin(r->records->db);
+    for (size_t i = 0; i < r->debts; i++)
+        if (r->debt[i].fields_sent)
+            note(r, &r->debt[i]);
+    if (!r->single) /* an erasure may have come in between */
+        tl_db_script(r->records->db, "DELETE FROM list_fields WHERE case_id IN"
+                                     " (SELECT case_id FROM label WHERE sealed IS NULL)");
+    return tl_records_commit(r->records->db, why);
+}

@@ -1,0 +1,161 @@
+/* Stores the lines of closed months. */
+#include "closed.h"
+
+#include "postings.h"
+
+#include "records/closed_months.h"
+
+int32_t tl_closed_through(struct tl_records *records)
+{
+    if (!tl_closed_months_exist(records->db))
+        return TL_DATE_MIN - 1;
+    return (int32_t)tl_db_number(records->db,
+                                 "SELECT last_day FROM closed_month ORDER BY last_day DESC LIMIT 1",
+                                 NULL, 0, TL_DATE_MIN - 1);
+}
+
+void tl_closed_set_through(struct tl_records *records, int32_t day)
+{
+    const struct tl_cell cell = tl_cell_int(day);
+
+    tl_db_put(records->db, "INSERT INTO closed_month VALUES (?) ON CONFLICT DO NOTHING", &cell, 1);
+}
+
+void tl_closed_forget(struct tl_records *records, int32_t after)
+{
+    const struct tl_cell cell = tl_cell_int(after);
+
+    tl_db_put(records->db, "DELETE FROM closed_month WHERE last_day > ?", &cell, 1);
+    tl_db_put(records->db, "DELETE FROM closed_line WHERE day > ?", &cell, 1);
+    tl_db_put(records->db, "DELETE FROM closed_interest WHERE day > ?", &cell, 1);
+}
+
+/* ---- lines ---- */
+
+#define LINES                                                                                      \
+    "SELECT place, day, dated, leaf, case_id, posting, is_offset, kind, change, currency,"         \
+    " amount_minor, fee_minor, method, member, reference, deposit, routes FROM closed_line WHERE "
+
+struct reading {
+    struct tl_db *db;
+    tl_closed_visit *visit;
+    void *host;
+};
+
+static const char *text_of(const struct tl_cell *cell)
+{
+    return cell->bytes.len > 0 ? (const char *)cell->bytes.ptr : "";
+}
+
+static bool take_line(void *host, const struct tl_db_row *row)
+{
+    const struct reading *reading = host;
+    const struct tl_cell *cell = row->cell;
+    const struct tl_daybook_line line = {.day = (int32_t)cell[1].number,
+                                         .dated = (int32_t)cell[2].number,
+                                         .leaf = cell[3].number,
+                                         .case_id = text_of(&cell[4]),
+                                         .posting = text_of(&cell[5]),
+                                         .offset = cell[6].number != 0,
+                                         .kind = (enum tl_daybook_kind)cell[7].number,
+                                         .change = (enum tl_daybook_change)cell[8].number,
+                                         .currency = (uint16_t)cell[9].number,
+                                         .amount_minor = cell[10].number,
+                                         .fee_minor = cell[11].number,
+                                         .method = text_of(&cell[12]),
+                                         .member = text_of(&cell[13]),
+                                         .reference = text_of(&cell[14]),
+                                         .deposit = text_of(&cell[15]),
+                                         .routes = text_of(&cell[16])};
+
+    if ((uint64_t)cell[7].number >= TL_DAYBOOK_KINDS ||
+        (uint64_t)cell[8].number > TL_DAYBOOK_MATCH) {
+        tl_db_fail(reading->db, TL_ERR_ENCODING,
+                   "a closed month has a line of an unknown kind; upgrade this program");
+        return false;
+    }
+    reading->visit(reading->host, &line, cell[0].number);
+    return true;
+}
+
+void tl_closed_each(struct tl_records *records, const struct tl_daybook_query *query,
+                    tl_closed_visit *visit, void *host)
+{
+    const struct tl_cell cells[] = {tl_cell_int(query->since), tl_cell_int(query->until)};
+
+    if (query->since > query->until)
+        return;
+    tl_db_each(records->db,
+               query->money ? LINES "day BETWEEN ? AND ? AND posting IN " TL_POSTINGS_OF_MONEY
+                            : LINES "day BETWEEN ? AND ?",
+               cells, 2,
+               &(struct tl_db_visitor){take_line, &(struct reading){records->db, visit, host}});
+}
+
+void tl_closed_at(struct tl_records *records, int64_t place, tl_closed_visit *visit, void *host)
+{
+    const struct tl_cell cell = tl_cell_int(place);
+
+    tl_db_few(records->db, LINES "place = ?", &cell, 1,
+              &(struct tl_db_visitor){take_line, &(struct reading){records->db, visit, host}});
+}
+
+int64_t tl_closed_last_place(struct tl_records *records)
+{
+    return tl_db_number(records->db, "SELECT place FROM closed_line ORDER BY place DESC LIMIT 1",
+                        NULL, 0, 0);
+}
+
+void tl_closed_put(struct tl_records *records, const struct tl_daybook_line *line, int64_t place)
+{
+    const struct tl_cell cells[] = {
+        tl_cell_int(place),          tl_cell_int(line->day),          tl_cell_int(line->dated),
+        tl_cell_int(line->leaf),     tl_cell_text(line->case_id),     tl_cell_text(line->posting),
+        tl_cell_int(line->offset),   tl_cell_int(line->kind),         tl_cell_int(line->change),
+        tl_cell_int(line->currency), tl_cell_int(line->amount_minor), tl_cell_int(line->fee_minor),
+        tl_cell_text(line->method),  tl_cell_text(line->member),      tl_cell_text(line->reference),
+        tl_cell_text(line->deposit), tl_cell_text(line->routes)};
+
+    tl_db_put(records->db,
+              "INSERT INTO closed_line VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+              cells, sizeof cells / sizeof cells[0]);
+}
+
+/* ---- interest ---- */
+
+struct interest_reading {
+    size_t index;
+    tl_daybook_interest_visit *visit;
+    void *host;
+};
+
+static bool take_interest(void *host, const struct tl_db_row *row)
+{
+    const struct interest_reading *reading = host;
+
+    reading->visit(reading->host, &(struct tl_daybook_interest){
+                                      reading->index, text_of(&row->cell[0]),
+                                      (uint16_t)row->cell[1].number, row->cell[2].number});
+    return true;
+}
+
+void tl_closed_interest_each(struct tl_records *records, int32_t day, size_t index,
+                             tl_daybook_interest_visit *visit, void *host)
+{
+    const struct tl_cell cell = tl_cell_int(day);
+
+    tl_db_each(
+        records->db, "SELECT case_id, currency, amount_minor FROM closed_interest WHERE day = ?",
+        &cell, 1,
+        &(struct tl_db_visitor){take_interest, &(struct interest_reading){index, visit, host}});
+}
+
+void tl_closed_interest_put(struct tl_records *records, int32_t day,
+                            const struct tl_daybook_interest *interest)
+{
+    const struct tl_cell cells[] = {tl_cell_int(day), tl_cell_text(interest->case_id),
+                                    tl_cell_int(interest->currency),
+                                    tl_cell_int(interest->amount_minor)};
+
+    tl_db_put(records->db, "INSERT INTO closed_interest VALUES (?, ?, ?, ?)", cells, 4);
+}

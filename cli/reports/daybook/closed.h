@@ -1,0 +1,30 @@
+/* closed.h -- the closed months, as the member's records store them.
+ *
+ * Failures stay in records->db.  Only tl_closed_through works without the tables
+ * (records/closed_months.h).  The functions that write run in the caller's transaction. */
+#ifndef TL_DAYBOOK_CLOSED_H
+#define TL_DAYBOOK_CLOSED_H
+
+#include "daybook.h"
+
+/* TL_DATE_MIN - 1: no month is closed. */
+int32_t tl_closed_through(struct tl_records *records);
+void tl_closed_set_through(struct tl_records *records, int32_t day);
+/* tl_closed_forget drops all that is stored about later days. */
+void tl_closed_forget(struct tl_records *records, int32_t after);
+
+/* Lines have rising places. */
+typedef void tl_closed_visit(void *host, const struct tl_daybook_line *line, int64_t place);
+void tl_closed_each(struct tl_records *records, const struct tl_daybook_query *query,
+                    tl_closed_visit *visit, void *host);
+void tl_closed_at(struct tl_records *records, int64_t place, tl_closed_visit *visit, void *host);
+int64_t tl_closed_last_place(struct tl_records *records);
+void tl_closed_put(struct tl_records *records, const struct tl_daybook_line *line, int64_t place);
+
+/* The interest of a month's last day.  The visitor gets `index` back. */
+void tl_closed_interest_each(struct tl_records *records, int32_t day, size_t index,
+                             tl_daybook_interest_visit *visit, void *host);
+void tl_closed_interest_put(struct tl_records *records, int32_t day,
+                            const struct tl_daybook_interest *interest);
+
+#endif

@@ -1,0 +1,173 @@
+/* Closes and reopens months. */
+#include "closed.h"
+
+#include "base/mem.h"
+#include "base/tell.h"
+#include "records/closed_months.h"
+#include "records/sightings.h"
+#include "result/emit.h"
+#include "workspace/inside.h"
+
+#include "tl/entry.h"
+#include "tl/months.h"
+
+static const struct tl_column columns[] = {TL_COLUMN("closed_through", "closed through", DATE),
+                                           TL_COLUMN("may_close", "may be closed through", DATE),
+                                           TL_COLUMN_END};
+const struct tl_shape tl_months_shape = {"months", "Closed months", {{.columns = columns}}};
+
+static void set_date(struct tl_json *row, const char *key, int32_t day)
+{
+    char text[11];
+
+    if (day < TL_DATE_MIN)
+        return;
+    tl_date_text(text, day);
+    tl_json_set_str(row, key, text);
+}
+
+static enum tl_status send(const struct tl_daybook *daybook, struct tl_sink *sink,
+                           struct tl_why *why)
+{
+    const int32_t closed_on = daybook->book->closed_on;
+    struct tl_json *row = tl_json_object();
+
+    set_date(row, "closed_through", daybook->closed_through);
+    if (closed_on >= TL_DATE_MIN && closed_on < TL_DATE_MAX &&
+        tl_month_first(closed_on + 1) - 1 > daybook->closed_through)
+        set_date(row, "may_close", tl_month_first(closed_on + 1) - 1);
+    return tl_emit(sink, &tl_months_shape, &row, why);
+}
+
+enum tl_status tl_months_show(struct tl_workspace *ws, struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_daybook daybook;
+    const enum tl_status status = tl_daybook_open(&daybook, ws, why);
+
+    return status == TL_OK ? send(&daybook, sink, why) : status;
+}
+
+static enum tl_status month_read(const char *month, int32_t *first, struct tl_why *why)
+{
+    char date[16];
+
+    (void)snprintf(date, sizeof date, "%.8s-01", month != NULL ? month : "");
+    if (!tl_date_parse(tl_bytes_str(date), first))
+        return tl_why_field(why, TL_ERR_USAGE, "month", "write the month like 2026-03");
+    return TL_OK;
+}
+
+/* Others may close a month at the same time, so the last one is read again in the transaction. */
+static enum tl_status begin(struct tl_daybook *daybook, struct tl_why *why)
+{
+    enum tl_status status;
+
+    if (daybook->records->apart) /* two copies of a closed month could not be merged */
+        return tl_why_set(why, TL_ERR_DENIED,
+                          "closed months are kept in the member's records, which are out of reach; "
+                          "do this on the node's machine");
+    status = tl_closed_months_need(daybook->records, why);
+    if (status == TL_OK) /* or what it takes from earlier releases would look new afterward */
+        status = tl_sightings_need(daybook->records, why);
+    if (status != TL_OK)
+        return status;
+    tl_db_begin(daybook->records->db);
+    daybook->closed_through = tl_closed_through(daybook->records);
+    return TL_OK;
+}
+
+static enum tl_status end(const struct tl_daybook *daybook, struct tl_sink *sink,
+                          struct tl_why *why)
+{
+    enum tl_status status = tl_casebook_status(daybook->book, why);
+
+    if (status != TL_OK) {
+        tl_db_rollback(daybook->records->db);
+        return status;
+    }
+    status = tl_records_commit(daybook->records->db, why);
+    return status == TL_OK ? send(daybook, sink, why) : status;
+}
+
+struct closing {
+    struct tl_records *records;
+    int64_t place;
+    int32_t first; /* the first day with a line */
+    const int32_t *days;
+};
+
+static void keep_line(void *host, const struct tl_daybook_line *line)
+{
+    struct closing *c = host;
+
+    tl_closed_put(c->records, line, ++c->place);
+    c->first = line->day < c->first ? line->day : c->first;
+}
+
+static void keep_interest(void *host, const struct tl_daybook_interest *interest)
+{
+    const struct closing *c = host;
+
+    tl_closed_interest_put(c->records, c->days[interest->index], interest);
+}
+
+static void close_through(struct tl_daybook *daybook, int32_t last)
+{
+    const int32_t since = daybook->closed_through + 1;
+    struct closing c = {daybook->records, tl_closed_last_place(daybook->records), last, NULL};
+    size_t count;
+    int32_t *days;
+
+    tl_daybook_each(daybook, &(struct tl_daybook_query){since, last, false}, keep_line, &c);
+    days = tl_month_ends(tl_daybook_has_closed(daybook) ? since : c.first, last, &count);
+    c.days = days + 1;
+    tl_daybook_interest_each(daybook, c.days, count - 1u, keep_interest, &c);
+    for (size_t i = 1; i < count; i++)
+        tl_closed_set_through(daybook->records, days[i]);
+    tl_mem_free(days);
+    daybook->closed_through = last;
+}
+
+enum tl_status tl_month_close(struct tl_workspace *ws, const char *month, struct tl_sink *sink,
+                              struct tl_why *why)
+{
+    struct tl_daybook daybook;
+    int32_t first;
+    enum tl_status status = month_read(month, &first, why);
+
+    if (status == TL_OK)
+        status = tl_daybook_open(&daybook, ws, why);
+    if (status == TL_OK && tl_month_last(first) > daybook.book->closed_on)
+        status = tl_why_field(why, TL_ERR_USAGE, "not_over",
+                              "%s is not over, because its last business day is not closed", month);
+    if (status == TL_OK)
+        status = begin(&daybook, why);
+    if (status != TL_OK)
+        return status;
+    if (tl_month_last(first) > daybook.closed_through)
+        close_through(&daybook, tl_month_last(first));
+    return end(&daybook, sink, why);
+}
+
+enum tl_status tl_month_reopen(struct tl_workspace *ws, const char *month, struct tl_sink *sink,
+                               struct tl_why *why)
+{
+    struct tl_daybook daybook;
+    int32_t first;
+    enum tl_status status = month_read(month, &first, why);
+
+    if (status == TL_OK)
+        status = tl_daybook_open(&daybook, ws, why);
+    if (status == TL_OK)
+        status = begin(&daybook, why);
+    if (status != TL_OK)
+        return status;
+    if (first <= daybook.closed_through)
+        tl_warn(tl_workspace_listener(ws), NULL,
+                "late entries now count in their own months, so files that you took for %s or a "
+                "later month may no longer agree",
+                month);
+    tl_closed_forget(daybook.records, first - 1);
+    daybook.closed_through = tl_closed_through(daybook.records);
+    return end(&daybook, sink, why);
+}

@@ -1,0 +1,157 @@
+/* Sums up the sightings of each payment. */
+#include "routes.h"
+
+#include "base/fnv.h"
+#include "base/mem.h"
+#include "records/sightings.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* One sighting, on one case. */
+struct row {
+    uint64_t key; /* a hash of kind, case and payment */
+    enum tl_route route;
+    int32_t day;
+    int64_t fee_minor;
+    char *reference; /* NULL: none */
+    char *deposit;
+};
+
+struct tl_daybook_routes {
+    struct row *row; /* by key */
+    size_t count;
+    size_t cap;
+    char routes[TL_ROUTES * 16u];
+};
+
+static uint64_t key_of(enum tl_sighting_kind kind, const char *case_id, const char *payment)
+{
+    const uint8_t first = (uint8_t)kind;
+
+    return tl_fnv(tl_fnv(tl_fnv(TL_FNV_START, tl_bytes(&first, 1)), tl_bytes_str(case_id)),
+                  tl_bytes_str(payment));
+}
+
+static char *copy_of(const char *text)
+{
+    return text[0] != '\0' ? tl_mem_copy(text, strlen(text)) : NULL;
+}
+
+static void take(void *host, const struct tl_sighting *s)
+{
+    struct tl_daybook_routes *seen = host;
+    char id[2 * TL_ID_BYTES + 1];
+
+    tl_hex(id, tl_bytes(s->case_id.b, TL_ID_BYTES));
+    seen->row = tl_mem_grow(seen->row, &seen->cap, seen->count + 1u, sizeof *seen->row);
+    seen->row[seen->count++] = (struct row){.key = key_of(s->kind, id, s->payment),
+                                            .route = s->route,
+                                            .day = s->day,
+                                            .fee_minor = s->fee_minor,
+                                            .reference = copy_of(s->reference),
+                                            .deposit = copy_of(s->deposit)};
+}
+
+/* The order within a key decides whose reference and deposit are shown. */
+static int in_order(const void *one, const void *other)
+{
+    const struct row *a = one;
+    const struct row *b = other;
+
+    if (a->key != b->key)
+        return a->key < b->key ? -1 : 1;
+    if (a->route != b->route)
+        return a->route < b->route ? -1 : 1;
+    if (a->day != b->day)
+        return a->day < b->day ? -1 : 1;
+    return strcmp(a->deposit != NULL ? a->deposit : "", b->deposit != NULL ? b->deposit : "");
+}
+
+struct tl_daybook_routes *tl_daybook_routes_load(struct tl_records *records)
+{
+    struct tl_daybook_routes *seen = tl_mem_new(1, sizeof *seen);
+
+    tl_sightings_where(records->db, "1 = 1", NULL, 0, &(struct tl_sighting_visitor){take, seen});
+    if (seen->count != 0)
+        qsort(seen->row, seen->count, sizeof *seen->row, in_order);
+    return seen;
+}
+
+void tl_daybook_routes_free(struct tl_daybook_routes *seen)
+{
+    for (size_t i = 0; i < seen->count; i++) {
+        tl_mem_free(seen->row[i].reference);
+        tl_mem_free(seen->row[i].deposit);
+    }
+    tl_mem_free(seen->row);
+    tl_mem_free(seen);
+}
+
+static size_t first_with(const struct tl_daybook_routes *seen, uint64_t key)
+{
+    size_t low = 0;
+
+    for (size_t high = seen->count; low < high;) {
+        const size_t middle = low + (high - low) / 2u;
+
+        if (seen->row[middle].key < key)
+            low = middle + 1u;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+static bool has_key(const struct tl_daybook_routes *seen, uint64_t key)
+{
+    const size_t at = first_with(seen, key);
+
+    return at < seen->count && seen->row[at].key == key;
+}
+
+static const char *routes_text(struct tl_daybook_routes *seen, unsigned routes)
+{
+    size_t len = 0;
+
+    seen->routes[0] = '\0';
+    for (unsigned i = 0; i < TL_ROUTES; i++)
+        if ((routes & 1u << i) != 0)
+            len += (size_t)snprintf(seen->routes + len, sizeof seen->routes - len, "%s%s",
+                                    len != 0 ? " " : "", tl_route_names[i]);
+    return seen->routes;
+}
+
+static enum tl_sighting_kind sighted_as(const struct tl_daybook_line *line)
+{
+    if (strcmp(line->posting, "payment") == 0)
+        return TL_SIGHTED_PAYMENT;
+    return strcmp(line->posting, "refund") == 0 ? TL_SIGHTED_REFUND : TL_SIGHTED_REVERSAL;
+}
+
+int32_t tl_daybook_routes_describe(struct tl_daybook_routes *seen, struct tl_daybook_line *line)
+{
+    const enum tl_sighting_kind kind = sighted_as(line);
+    const uint64_t key = key_of(kind, line->case_id, line->reference);
+    unsigned routes = kind == TL_SIGHTED_PAYMENT ? 1u << tl_route_of_name(line->reference) : 0;
+    int32_t last = TL_DATE_NONE;
+    int64_t fee = 0;
+
+    /* The ledger has no reason for a reversal that says so. */
+    if (kind == TL_SIGHTED_REVERSAL &&
+        has_key(seen, key_of(TL_SIGHTED_REFUND, line->case_id, line->reference)))
+        line->kind = TL_DAYBOOK_REFUND;
+    for (size_t i = first_with(seen, key); i < seen->count && seen->row[i].key == key; i++) {
+        const struct row *row = &seen->row[i];
+
+        routes |= 1u << row->route;
+        last = row->day > last ? row->day : last;
+        fee = row->fee_minor > fee ? row->fee_minor : fee;
+        line->reference = row->reference != NULL ? row->reference : line->reference;
+        line->deposit = row->deposit != NULL ? row->deposit : line->deposit;
+    }
+    line->fee_minor = line->change == TL_DAYBOOK_AMOUNT ? -fee : fee;
+    line->routes = routes_text(seen, routes);
+    return last;
+}

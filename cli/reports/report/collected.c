@@ -1,0 +1,189 @@
+/* Takes the money of closed months out of the view `collected`, and puts the daybook's lines in. */
+#include "collected.h"
+
+#include "base/mem.h"
+#include "daybook/daybook.h"
+#include "daybook/postings.h"
+#include "result/emit.h"
+
+#include <string.h>
+
+static const char *const figures[] = {"payments",
+                                      "collected_minor",
+                                      "reversed_minor",
+                                      "refunded_minor",
+                                      "unexplained_decrease_minor",
+                                      "unexplained_increase_minor"};
+#define FIGURES (sizeof figures / sizeof figures[0])
+
+struct month_row {
+    char key[160]; /* month, member and currency */
+    struct tl_json *row;
+};
+
+struct collecting {
+    struct tl_sink sink;
+    const struct tl_report_job *job;
+    struct tl_daybook daybook;
+    struct tl_daybook_query period;
+    struct month_row *item; /* by key */
+    size_t count;
+    size_t cap;
+};
+
+/* Gives the row with the same month, member and currency, which is `row` if there was none. */
+static struct tl_json *row_like(struct collecting *c, const struct tl_json *row)
+{
+    struct month_row one;
+    size_t from = 0;
+
+    (void)snprintf(one.key, sizeof one.key, "%s %s %s", tl_json_get_str(row, "month"),
+                   tl_json_get_str(row, "received_by"), tl_json_get_str(row, "currency"));
+    for (size_t to = c->count; from < to;) {
+        const size_t middle = from + (to - from) / 2u;
+        const int order = strcmp(c->item[middle].key, one.key);
+
+        if (order == 0)
+            return c->item[middle].row;
+        if (order < 0)
+            from = middle + 1u;
+        else
+            to = middle;
+    }
+    one.row = tl_json_keep(row);
+    c->item = tl_mem_grow(c->item, &c->cap, c->count + 1u, sizeof one);
+    (void)memmove(c->item + from + 1, c->item + from, (c->count++ - from) * sizeof one);
+    c->item[from] = one;
+    return one.row;
+}
+
+static enum tl_status take_row(struct tl_sink *sink, size_t section, const struct tl_json *row,
+                               struct tl_why *why)
+{
+    (void)section;
+    (void)why;
+    (void)row_like((struct collecting *)sink, row);
+    return TL_OK;
+}
+
+static void add_to(struct tl_json *row, const char *key, int64_t more)
+{
+    tl_json_set_int(row, key, tl_json_get_int(row, key) + more);
+}
+
+static void count(struct collecting *c, const struct tl_daybook_line *line, int32_t day,
+                  int64_t sign)
+{
+    const int64_t minor = sign * line->amount_minor;
+    struct tl_json *blank = tl_json_object();
+    struct tl_json *row;
+    char month[11];
+
+    tl_date_text(month, day);
+    month[7] = '\0';
+    tl_json_set_str(blank, "month", month);
+    tl_json_set_str(blank, "received_by", line->member[0] != '\0' ? line->member : "(before you)");
+    tl_report_set_currency(blank, line->currency);
+    for (size_t i = 0; i < FIGURES; i++)
+        tl_json_set_int(blank, figures[i], 0);
+    row = row_like(c, blank);
+    tl_json_free(blank);
+    if (strcmp(line->posting, "refund") == 0) {
+        add_to(row, "refunded_minor", minor);
+        return;
+    }
+    add_to(row, "payments", minor < 0 ? 1 : -1);
+    add_to(row, "collected_minor", -minor);
+    if (strcmp(line->posting, "returned_payment") == 0)
+        add_to(row, "reversed_minor", minor);
+}
+
+static bool is_money(const struct collecting *c, const struct tl_daybook_line *line)
+{
+    for (size_t i = 0; i < tl_json_count(c->job->rivals); i++)
+        if (tl_json_has_str(tl_json_at(c->job->rivals, i), "agency", line->member))
+            return false;
+    return line->amount_minor != 0 &&
+           (line->kind == TL_DAYBOOK_PAYMENT || line->kind == TL_DAYBOOK_RETURN ||
+            line->kind == TL_DAYBOOK_REFUND);
+}
+
+/* The view counts what came back on the day of its payment. */
+static int32_t day_in_view(const struct collecting *c, const struct tl_daybook_line *line)
+{
+    const struct tl_cell leaf = tl_cell_int(line->leaf);
+
+    if (line->kind == TL_DAYBOOK_PAYMENT || strcmp(line->posting, "refund") == 0)
+        return line->dated;
+    return (int32_t)tl_db_number(c->daybook.book->db, "SELECT paid_day FROM payment WHERE leaf = ?",
+                                 &leaf, 1, line->dated);
+}
+
+static void take_out(void *host, const struct tl_daybook_line *line, int32_t seen_on)
+{
+    struct collecting *c = host;
+    const int32_t day = is_money(c, line) ? day_in_view(c, line) : TL_DATE_MAX;
+
+    (void)seen_on;
+    if (day <= c->daybook.closed_through && day >= c->period.since && day <= c->period.until)
+        count(c, line, day, -1);
+}
+
+static void put_in(void *host, const struct tl_daybook_line *line)
+{
+    struct collecting *c = host;
+
+    if (is_money(c, line) && (line->dated <= c->daybook.closed_through ||
+                              day_in_view(c, line) <= c->daybook.closed_through))
+        count(c, line, line->day, 1);
+}
+
+static bool is_empty(const struct tl_json *row)
+{
+    for (size_t i = 0; i < FIGURES; i++)
+        if (tl_json_get_int(row, figures[i]) != 0)
+            return false;
+    return true;
+}
+
+static enum tl_status send(struct collecting *c)
+{
+    const struct tl_report_job *job = c->job;
+    enum tl_status status;
+
+    if (c->period.since <= c->daybook.closed_through)
+        tl_postings_each(&c->daybook, &(struct tl_daybook_query){TL_DATE_MIN, TL_DATE_MAX, true},
+                         take_out, c);
+    tl_daybook_each(&c->daybook, &c->period, put_in, c);
+    status = tl_daybook_status(&c->daybook, job->why);
+    if (status == TL_OK)
+        status = tl_emit_begin(job->sink, job->question->shape, job->why);
+    for (size_t i = 0; i < c->count && status == TL_OK; i++)
+        if (!is_empty(c->item[i].row))
+            status = tl_emit_row(job->sink, 0, tl_json_keep(c->item[i].row), job->why);
+    return status == TL_OK ? tl_emit_end(job->sink, job->why) : status;
+}
+
+enum tl_status tl_collected_ask(const struct tl_report_job *job, struct tl_casebook *book)
+{
+    const struct tl_report_request *request = job->request;
+    struct collecting c = {.sink = {.row = take_row},
+                           .job = job,
+                           .period = {request->has_since ? request->since : TL_DATE_MIN,
+                                      request->has_until ? request->until : TL_DATE_MAX, true}};
+    struct tl_report_job view = *job;
+    enum tl_status status = tl_daybook_open_on(&c.daybook, job->ws, book, job->why);
+
+    if (status != TL_OK)
+        return status;
+    if (!tl_daybook_has_closed(&c.daybook))
+        return tl_report_ask(job, book);
+    view.sink = &c.sink;
+    status = tl_report_ask(&view, book);
+    if (status == TL_OK)
+        status = send(&c);
+    for (size_t i = 0; i < c.count; i++)
+        tl_json_free(c.item[i].row);
+    tl_mem_free(c.item);
+    return status;
+}

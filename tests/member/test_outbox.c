@@ -1,0 +1,333 @@
+/* The outbox: edits, skips, approvals, staff's own emails, and answers to replies. */
+#include "sending.h"
+
+#include "base/mem.h"
+#include "dry_run/rules.h"
+#include "settings/changes.h"
+#include "workspace/inside.h"
+
+#include "tl/outbox.h"
+
+static struct tl_records *records(void)
+{
+    struct tl_records *all;
+
+    assert_int_equal(tl_workspace_records(member_workspace(), &all, NULL), TL_OK);
+    return all;
+}
+
+static int64_t count_of(const char *table)
+{
+    return tl_db_number(records()->db, format("SELECT count(*) FROM %s", table), NULL, 0, -1);
+}
+
+/* With the copy of the settings that the routine would leave. */
+static void start(const char *policy)
+{
+    const struct tl_send_rules rules = {.reminders = {TL_WAY_EMAIL},
+                                        .reminder_count = 1,
+                                        .letters = true,
+                                        .from_min = 9 * 60,
+                                        .to_min = 19 * 60,
+                                        .weekdays = 0x1f};
+    struct tl_json *copy;
+
+    sending_start(policy);
+    settings("max_age: {list: 0}", NULL);
+    copy = kept(tl_json_keep(parse("{\"from\": \"billing@example.com\", \"sender\": {\"name\": "
+                                   "\"Acme Supply\", \"address\": \"12 Mill Road\"}}")));
+    tl_json_set(copy, "rules", tl_send_rules_copy(&rules));
+    assert_int_equal(tl_changes_need(records(), NULL), TL_OK);
+    tl_settings_copy_keep(records(), TL_COPY_SENDING, copy);
+}
+
+static const char *outbox(const char *paths)
+{
+    return sorted(tally("outbox"), paths);
+}
+
+static const char *history(const char *number)
+{
+    return list(at(tally("case timeline %s", number), "events"), "title");
+}
+
+static const char *last_raw(const char *id)
+{
+    EACH (path, files(MEMBER "/sent/cur/*"))
+        if (strstr(read_file(text(path, "")), format("Message-ID: %s", id)) != NULL)
+            return read_file(text(path, ""));
+    fail_at(__FILE__, __LINE__, "no email has the id %s", id);
+}
+
+static void it_has_a_row_for_each_message_of_the_next_days(void **state)
+{
+    const struct tl_json *shown;
+
+    (void)state;
+    start(NULL);
+    invoice(1);
+    invoice(2, .customer = 1, .amount = "50.00");
+    invoice(3, .due = "2070-06-09");
+    invoice(4, .due = "2070-09-01");
+    load();
+    same(outbox("on step debts total_minor state"),
+         "2070-06-02 reminder 2 15000 planned; 2070-06-03 predue_reminder 1 10000 planned");
+    shown = tally("outbox show INV-2");
+    has(text(shown, "text"), "INV-1", "INV-2", "$150.00");
+    same(text(only(pass(0, "")), "subject"), text(shown, "subject"));
+    tally_exits(3, "outbox edit INV-4 Hello");
+    morning(1, 10);
+    same(list(pass(0, ""), "to"), "ap3");
+}
+
+static void an_edit_goes_out_unless_an_amount_has_changed(void **state)
+{
+    const struct tl_json *sent;
+
+    (void)state;
+    start(NULL);
+    invoice(1);
+    invoice(2);
+    invoice(3, .due = "2070-06-09");
+    load();
+    tally("outbox edit INV-1 '# Hi **Pat**, {{link}} <b>' --subject 'As agreed'");
+    tally("outbox edit INV-2 'Please send the $100.00.'");
+    tally("outbox edit INV-3 'See you at the fair.'");
+    tally("pay INV-2 40.00");
+    sent = only(pass(0, ""));
+    same(fields(sent, "to subject"), "ap1 As agreed");
+    has(text(sent, "text"), "# Hi **Pat**, {{link}} <b>", "INV-1", "$100.00", "STOP");
+    lacks(text(sent, "text"), "overlooked");
+    has(why_unsent(2), "out of date");
+    same(text(tally("outbox show INV-2"), "state"), "changed");
+    tally("outbox edit INV-2 'Thank you for the $40.00.'");
+    has(text(only(pass(0, "--unattended")), "text"), "Thank you for the $40.00.", "$60.00");
+    morning(3, 10);
+    has(text(find(pass(0, ""), "to", "ap3"), "text"), "See you at the fair.");
+
+    /* The next step has its own wording again. */
+    for (int day = 4; day < 30; day++) {
+        morning(day, 10);
+        lacks(text(pass(ANY_EXIT, ""), ""), "Hi **Pat**", "at the fair");
+    }
+    assert_true(count(where(all_emails(), "to", "ap1")) > 1);
+}
+
+static void the_step_after_a_skipped_one_comes_in_its_time(void **state)
+{
+    const struct tl_json *sent = NULL;
+
+    (void)state;
+    start(NULL);
+    for (int n = 1; n <= 3; n++)
+        invoice(n);
+    invoice(4, .due = "2070-06-09");
+    invoice(5, .due = "2070-06-09");
+    load();
+    tally("outbox skip INV-1");
+    same(list(tally("skip INV-3"), "step recorded"), "reminder true");
+    tally("outbox skip INV-4");
+    tally("outbox skip INV-5");
+    tally_exits(ANY_EXIT, "outbox now INV-5");
+    has(output(), "is skipped");
+    same(text(tally("outbox reset INV-5"), "state"), "planned");
+    same(list(pass(0, ""), "to"), "ap2");
+    has(history("INV-1"), "Skipped: reminder");
+    morning(3, 10);
+    same(list(pass(0, ""), "to"), "ap5");
+    has(history("INV-4"), "Skipped: reminder before the due date");
+    for (int day = 4; sent == NULL || count(where(sent, "to", "ap2")) == 0; day++) {
+        assert_true(day < 30);
+        morning(day, 10);
+        sent = pass(ANY_EXIT, "");
+    }
+    /* They got none, so theirs is a first reminder. */
+    has(text(find(sent, "to", "ap1"), "text"), "overlooked");
+    has(text(find(sent, "to", "ap3"), "text"), "overlooked");
+    lacks(text(find(sent, "to", "ap2"), "text"), "overlooked");
+}
+
+static void now_waives_only_the_members_own_pauses(void **state)
+{
+    (void)state;
+    start(NULL);
+    for (int n = 1; n <= 3; n++)
+        invoice(n);
+    invoice(4, .due = "2070-06-09");
+    load();
+    morning(0, 19);
+    none(pass(0, "--unattended"));
+    tally("outbox now INV-1");
+    tally("outbox now INV-2");
+    tally("outbox now INV-4");
+    tally("send opt-out ap2@example.com");
+    same(sorted(pass(0, "--unattended"), "to"), "ap1; ap4");
+    none(pass(0, ""));
+    morning(3, 10);
+    same(list(pass(0, ""), "to"), "ap3");
+    has(history("INV-4"), "Already sent");
+}
+
+static void an_approval_is_for_the_message_that_was_seen(void **state)
+{
+    const char *seen;
+    struct tl_why why = {0};
+
+    (void)state;
+    start(NULL);
+    for (int n = 1; n <= 4; n++)
+        invoice(n);
+    load();
+    tally("outbox approval all");
+    none(pass(0, "--unattended"));
+    same(outbox("state"), "approval; approval; approval; approval");
+    seen = text(tally("outbox show INV-2"), "version");
+    for (int n = 1; n <= 3; n++)
+        tally("outbox approve INV-%d", n);
+    tally("pay INV-2 1.00");
+    tally("outbox edit INV-3 'Other words.'");
+    tally("outbox now INV-4");
+    tally("outbox write K1 'Hello again.'");
+    same(list(pass(0, "--unattended"), "to"), "ap1");
+    assert_int_equal(
+        tl_outbox_decide(member_workspace(),
+                         &(struct tl_outbox_decision){"INV-2", TL_OUTBOX_APPROVE, .seen = seen},
+                         NULL, &why),
+        TL_ERR_CONFLICT);
+    tally("outbox approval demands");
+    same(sorted(pass(0, "--unattended"), "to"), "ap1; ap2; ap3; ap4");
+}
+
+static void a_demand_waits_for_approval(void **state)
+{
+    (void)state;
+    start(NULL);
+    settings("max_age: {list: 0}\nletters: {folder: letters}", NULL);
+    invoice(1, .issued = "2070-01-05", .due = "2070-02-05");
+    load();
+    tally("outbox approval demands");
+    for (int day = 0; strstr(outbox("step state"), "demand approval") == NULL ||
+                      strcmp(text(tally("outbox show INV-1"), "on"), today()) != 0;) {
+        assert_true(day < 90);
+        (void)pass(ANY_EXIT, "");
+        if (count(where(tally("work"), "kind", "call")) > 0)
+            tally("skip INV-1");
+        morning(day += day % 7 == 0 ? 3 : 4, 10);
+    }
+    (void)pass(0, "");
+    has(why_unsent(1), "waits for approval");
+    has(text(tally("outbox edit INV-1 'We regret this letter.'"), "text"), "We regret this letter.",
+        "Pay $100.00 by");
+    tally("outbox approve INV-1");
+    (void)pass(0, "");
+    same(text(pass_result(), "letters"), "1");
+    has(text(tally("send show %s", text(pass_result(), "messages.0.id")), ""), "We regret");
+}
+
+static void an_own_email_obeys_the_rules_and_is_proven(void **state)
+{
+    const struct tl_json *sent;
+    const char *id;
+
+    (void)state;
+    start(NULL);
+    settings("max_age: {list: 0}\nweekly_cap: 2", NULL);
+    for (int n = 1; n <= 4; n++)
+        invoice(n, .due = "2070-09-01");
+    load();
+    tally("vault attach INV-1 %s --kind other", write_file("delivery.pdf", "%PDF-1"));
+    tally("outbox write K1 'Dear Pat,' --subject Papers --statement --documents INV-1:1");
+    has(text(tally_exits(ANY_EXIT, "outbox write K2 Hello --documents INV-1:1"), ""),
+        "another customer's");
+    tally("outbox write K2 'You owe $100.00.'");
+    tally("outbox write K3 Hello");
+    id = text(tally("outbox write K4 Hello"), "id");
+    tally("outbox skip %s", id);
+    tally("pay INV-2 100.00");
+    tally("send opt-out ap3@example.com");
+    has(text(tally_exits(ANY_EXIT, "outbox write K3 Again"), ""), "opted out");
+    sent = only(pass(0, ""));
+    same(fields(sent, "to subject"), "ap1 Papers");
+    has(text(sent, "text"), "Dear Pat,", "Sincerely,", "STOP");
+    same(list(at(sent, "files"), "name"), "delivery.pdf; statement.pdf");
+    same(text(sent, "files.0.hex"), "255044462d31");
+    lacks(last_raw(text(sent, "id")), "Auto-Submitted");
+    has(history("INV-1"), "Email sent to the customer");
+    has(text(tally("send show %.20s", text(sent, "id") + 1), ""), "[Attachment: delivery.pdf]");
+    same(outbox("state"), "blocked; changed");
+    none(pass(0, ""));
+
+    /* A customer who has paid can be written to. */
+    tally("outbox edit %s Thanks.", text(find(tally("outbox"), "state", "changed"), "id"));
+    tally("outbox write K1 Second --customer");
+    tally("outbox write INV-1 Third --invoice");
+    same(sorted(pass(0, ""), "to"), "ap1; ap2");
+    has(outbox("waits"), "weekly cap");
+}
+
+static void an_answer_joins_the_thread_and_is_erased_with_the_person(void **state)
+{
+    const struct tl_json *sent;
+    struct tl_bytes file;
+    const char *first;
+    const char *id;
+
+    (void)state;
+    start(replace(shipped_policy(), "\nrules:\n", strstr(ERASABLE_POLICY, "\nrules:\n")));
+    invoice(1);
+    load();
+    first = text(only(pass(0, "")), "id");
+    receive(
+        format("From: Lou <lou@example.com>\nTo: billing@example.com\nSubject: RE: Short\n"
+               "Message-ID: <b2@example.net>\nIn-Reply-To: %s\n"
+               "References: <a1@example.net> <bad\"id@x>\n %s\n"
+               "Content-Type: multipart/mixed; boundary=b\n\n--b\n\nTwo crates were broken.\n--b\n"
+               "Content-Type: image/png\nContent-Disposition: attachment; filename=crate.png\n"
+               "Content-Transfer-Encoding: base64\n\nAAEC\n--b--\n",
+               first, first));
+    none(pass(0, ""));
+    id = text(only(tally("send replies")), "id");
+    assert_int_equal(tl_message_file(member_workspace(), id, 0, &file, NULL), TL_OK);
+    assert_true(tl_bytes_eq(file, tl_bytes("\0\1\2", 3)));
+    tl_mem_free((void *)file.ptr);
+    has(text(tally_exits(ANY_EXIT, "outbox answer %s Hello --documents INV-1", id), ""),
+        "INV-1001:2");
+    tally("outbox skip %s", text(tally("outbox answer %s Hello --statement", id), "id"));
+    tally("dispute INV-1 --reason amount");
+    perform(&tl_op_reply_answer,
+            "{'reply': '%s', 'text': 'Sorry, Lou.', 'purpose': 'test', 'files': [{'name': "
+            "'credit.txt', 'base64': 'b2s='}]}",
+            id);
+    same_number(count(tally("send replies")), 1);
+    sent = only(pass(0, ""));
+    same(fields(sent, "to subject files.0.name files.0.hex"), "lou RE: Short credit.txt 6f6b");
+    has(last_raw(text(sent, "id")), "In-Reply-To:");
+    has(strstr(last_raw(text(sent, "id")), "References:"), "<a1@example.net>", first,
+        "<b2@example.net>");
+    lacks(last_raw(text(sent, "id")), "bad\"id");
+    none(tally("send replies"));
+    none(where(tally("send log"), "state", "unclear"));
+    has(history("INV-1"), "Email sent to the customer");
+
+    tally("dispute resolve INV-1 withdrawn");
+    tally("pay INV-1 100.00");
+    same_number(count_of("message_file"), 2);
+    tally("erasure request INV-1 --ground consent");
+    await("copies", "erasure attest --all --json");
+    same_number(count_of("message_file") + count_of("draft") + count_of("draft_case"), 0);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        MEMBER_TEST(it_has_a_row_for_each_message_of_the_next_days),
+        MEMBER_TEST(an_edit_goes_out_unless_an_amount_has_changed),
+        MEMBER_TEST(the_step_after_a_skipped_one_comes_in_its_time),
+        MEMBER_TEST(now_waives_only_the_members_own_pauses),
+        MEMBER_TEST(an_approval_is_for_the_message_that_was_seen),
+        MEMBER_TEST(a_demand_waits_for_approval),
+        MEMBER_TEST(an_own_email_obeys_the_rules_and_is_proven),
+        MEMBER_TEST(an_answer_joins_the_thread_and_is_erased_with_the_person)};
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

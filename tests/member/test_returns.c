@@ -1,0 +1,286 @@
+/* Money that goes back counts once, by whichever routes and in whatever order it is reported. */
+#include "receivables.h"
+
+#include "workspace/inside.h"
+
+#define ALL_OWED "INV-1 1044; INV-2 730; INV-3 250; INV-4 90; INV-5 611"
+
+/* The bank's files reach back far enough for an amount to decide. */
+static void begin(void)
+{
+    creditor_start(PLAIN_POLICY);
+    listed("INV-1 C1 1044; INV-2 C2 730; INV-3 C3 250; INV-4 C3 90; INV-5 C4 611", 40, "--yes");
+    bank("39 -15 MONTHLY SERVICE FEE");
+}
+
+static struct tl_db *records(void)
+{
+    struct tl_records *found;
+    struct tl_why why = {0};
+
+    assert_int_equal(tl_workspace_records(member_workspace(), &found, &why), TL_OK);
+    return found->db;
+}
+
+static int64_t return_fees(void)
+{
+    return tl_db_number(records(), "SELECT sum(fee_minor) FROM sighting WHERE kind = 'reversal'",
+                        NULL, 0, 0);
+}
+
+static const char *entry_of(const char *bank_text)
+{
+    return text(find(tally("bank list"), "text", bank_text), "entry");
+}
+
+static void money_out_of_a_receipts_amount_waits_whatever_its_words(void **state)
+{
+    (void)state;
+    begin();
+    bank("20 1044 CHECK DEPOSIT ALDER CAFE INV-1; 20 730 BIRCH TOOLS INV-2; 20 5000 FROM SAVINGS");
+    bank("18 -1044 ADJUSTMENT OF POSTED ITEM; 18 -730 CEDAR DENTAL INV-77; 18 -731 RENT; "
+         "18 -5000 TO SAVINGS; 18 -1056 MISC DEBIT; 17 -1056 DEBIT ALDER CAFE");
+    same(sorted(having(inbox(), "amount_minor", "-"), "amount_minor"),
+         "-104400; -105600; -500000; -73000");
+    tally("bank aside %s", waiting_entry("FROM SAVINGS"));
+    tally("bank ignore 'CEDAR DENTAL'");
+    tally("bank assign %s --candidate 1", waiting_entry("ADJUSTMENT OF POSTED ITEM"));
+    none(inbox());
+    same_number(collected(), 73000);
+}
+
+static void money_out_may_be_known_before_its_receipt(void **state)
+{
+    (void)state;
+    begin();
+    bank("38 -730 RETURNED ITEM BIRCH TOOLS; 18 -1044 CORRECTION");
+    listed("INV-1 C1 1044; INV-2 C2 730; INV-3 C3 250; INV-4 C3 90; INV-5 C4 611", 28, "--yes");
+    none(inbox());
+    bank("39 730 BIRCH TOOLS INV-2");
+    bank("20 1044 ALDER CAFE INV-1");
+    EACH (row, where(inbox(), "amount_minor", "73000"))
+        tally("bank assign %s INV-2 --not-in-list", text(row, "entry"));
+    bank("18 -1044 CORRECTION");
+    tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
+    same(balances(), ALL_OWED);
+    same_number(collected(), 0);
+}
+
+static void a_payment_may_be_typed_after_its_return(void **state)
+{
+    (void)state;
+    begin();
+    bank("20 730 DEPOSIT; 17 -730 RETURNED ITEM; 16 -611 CORRECTION; 15 -90 RETURNED ITEM CEDAR "
+         "DENTAL");
+    tally("pay INV-2 730 --date %s", ago(20));
+    tally("pay INV-4 90 --date %s", ago(20));
+    none(inbox());
+    tally("pay INV-5 611 --date %s", ago(20));
+    only(inbox());
+    tally("pay reverse INV-5 --reason bounced");
+    none(inbox());
+    same(balances(), ALL_OWED);
+}
+
+static void a_check_comes_out_of_a_sum(void **state)
+{
+    (void)state;
+    begin();
+    EACH (row,
+          table("INV-1 1044 --ref CHK-11; INV-2 730 --ref CHK-12; C3 340 --ref CHK-13", "words"))
+        tally("pay %s --method check --date %s", text(row, "words"), ago(21));
+    bank("20 2114 DEPOSIT; 17 -352 RETURNED CHECK 13; 16 -730 RETURNED DEPOSITED ITEM; 14 730 "
+         "DEPOSIT CHECK 12");
+    none(inbox());
+    same(balances(), "INV-3 250; INV-4 90; INV-5 611");
+    same(sorted(where(tally("report payments --since %s", ago(30)), "kind", "return"),
+                "gross_minor"),
+         "-25000; -73000; -9000");
+    same_number(sum(tally("report payments --since %s", ago(30)), "fee_minor"), 1200);
+}
+
+static void a_fee_in_a_return_is_our_cost(void **state)
+{
+    (void)state;
+    begin();
+    bank("20 1044 ALDER CAFE INV-1; 20 730 BIRCH TOOLS INV-2; 20 611 MULLER SOHNE INV-5");
+    bank("16 -1056 RETURNED ITEM ALDER CAFE INV-1; 16 -745 RETURNED ITEM BIRCH TOOLS; "
+         "16 -711 RETURNED ITEM");
+    same_number(return_fees(), 1200);
+    has(text(find(inbox(), "amount_minor", "-74500"), "candidates.0.reason"), "fee of 15.00");
+    tally("bank assign %s --candidate 1", waiting_entry("RETURNED ITEM BIRCH TOOLS"));
+    tally_exits(2, "bank assign %s INV-5 --fee 99", waiting_entry("RETURNED ITEM"));
+    tally("bank assign %s INV-5 --fee 100", waiting_entry("RETURNED ITEM"));
+    same(balances(), ALL_OWED);
+    same_number(return_fees(), 12700);
+    tally("bank undo %s", entry_of("RETURNED ITEM"));
+    same_number(return_fees(), 2700);
+}
+
+static void checks_come_out_of_their_deposit(void **state)
+{
+    (void)state;
+    begin();
+    bank("20 2725 DEPOSIT; 17 -730 RETURNED DEPOSITED ITEM; 17 -611 ADJUSTMENT");
+    has(text(find(inbox(), "amount_minor", "-73000"), "reason"), "deposit that waits");
+    tally("bank assign %s INV-1 INV-2 INV-3 INV-4 INV-5", waiting_entry("DEPOSIT"));
+    same(balances(), "INV-2 730");
+    tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
+    bank("15 -340 RETURNED ITEM CEDAR DENTAL; 14 -730 RETURNED ITEM");
+    same(balances(), "INV-2 730; INV-3 250; INV-4 90; INV-5 611");
+    same(list(inbox(), "reason"), "no payment fits this return");
+    tally("bank undo %s", entry_of("RETURNED DEPOSITED ITEM"));
+    tally_exits(6, "bank undo %s", entry_of("DEPOSIT"));
+}
+
+static void one_return_covers_several_payments(void **state)
+{
+    (void)state;
+    begin();
+    bank("20 1044 ALDER CAFE INV-1; 19 730 BIRCH TOOLS INV-2; 16 -1794 ACH RETURNS RETURNED");
+    tally_exits(2, "bank assign %s INV-1 C1", text(only(inbox()), "entry"));
+    tally("bank assign %s INV-1 C2", text(only(inbox()), "entry"));
+    same(balances(), ALL_OWED);
+    same_number(return_fees(), 2000);
+}
+
+/* Weekly equal payments: each report finds the other route's reversal, and no second payment. */
+static void staff_and_the_bank_report_one_bounce(void **state)
+{
+    (void)state;
+    begin();
+    for (int week = 0; week < 3; week++)
+        tally("pay INV-1 100 --ref CHK-%d --date %s", 501 + week, ago(30 - 7 * week));
+    tally("pay reverse INV-1 --ref CHK-502 --reason bounced --date %s", ago(15));
+    bank("14 -100 RETURNED ITEM ALDER CAFE");
+    same_number(collected(), 20000);
+    bank("12 -100 RETURNED CHECK 503");
+    tally("pay reverse INV-1 --ref CHK-503 --reason bounced");
+    same_number(collected(), 10000);
+    none(inbox());
+    /* Staff reversed one invoice's share, and the bank returns the whole check. */
+    bank("10 340 CHECK 77 CEDAR DENTAL INV-3 INV-4");
+    tally("pay reverse INV-3 --ref 77 --reason bounced --date %s", ago(8));
+    bank("7 -340 RETURNED ITEM CEDAR DENTAL");
+    same_number(collected(), 10000);
+}
+
+static void a_check_is_deposited_again(void **state)
+{
+    (void)state;
+    begin();
+    tally("pay INV-2 730 --ref CHK-88 --date %s", ago(20));
+    bank("20 730 CHECK 88 BIRCH TOOLS; 17 -730 RETURNED CHECK 88; 15 730 CHECK 88 BIRCH TOOLS");
+    none(inbox());
+    same_number(collected(), 73000);
+    bank("12 -730 RETURNED CHECK 88");
+    same_number(collected(), 0);
+    bank("10 730 REDEPOSIT CHECK 88");
+    same_number(collected(), 73000);
+    same_number(net("INV-2"), 0);
+    none(inbox());
+}
+
+static void a_refund_counts_once(void **state)
+{
+    (void)state;
+    begin();
+    tally("pay INV-1 1044 --date %s", ago(30));
+    tally("pay INV-1 1044 --date %s --again", ago(29));
+    tally("pay INV-2 800 --date %s", ago(30));
+    tally("pay INV-5 711 --date %s", ago(30));
+    tally("customer refund C1 1044 --date %s", ago(20));
+    bank("15 -1044 CHECK 3001; 15 -70 REFUND BIRCH TOOLS; 15 -40 REFUND MULLER SOHNE");
+    tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
+    for (int twice = 0; twice < 2; twice++)
+        tally("customer refund C2 70 --ref R-1");
+    has(text(tally_exits(6, "customer refund C4 40"), ""), "already has a refund");
+    same(balances(), "INV-3 250; INV-4 90; INV-5 -60");
+    tally("customer refund C4 40 --again --ref R-2");
+    tally("bank undo %s", entry_of("REFUND BIRCH TOOLS"));
+    same(balances(), "INV-2 -70; INV-3 250; INV-4 90; INV-5 -20");
+}
+
+static const char *refunds(void)
+{
+    return list(where(tally("report payments --since %s", ago(60)), "kind", "refund"),
+                "invoice gross_minor");
+}
+
+static void a_refund_by_check_names_nobody_and_waits(void **state)
+{
+    (void)state;
+    begin();
+    tally("pay INV-3 329 --date %s", ago(35));
+    tally("pay INV-4 151 --date %s", ago(34));
+    bank("2 -61 CHECK 3001; 2 -62 CHECK 3002");
+    tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
+    same(refunds(), "INV-4 -6100");
+    same_number(net("INV-3"), -7900);
+}
+
+static void a_list_may_show_a_refund_first(void **state)
+{
+    static const char rest[] = "INV-3 C3 250; INV-4 C3 90";
+
+    (void)state;
+    begin();
+    tally("pay INV-1 1111 --date %s", ago(35));
+    tally("pay INV-2 773 --date %s", ago(35));
+    tally("pay INV-5 700 --date %s", ago(35));
+    listed(format("%s; PMT-1 C1 -67; PMT-2 C2 -43; PMT-3 C4 -89", rest), 30,
+           "--yes --allow-closing");
+    listed(rest, 10, "--yes --allow-closing");
+    tally_exits(6, "customer refund C1 60");
+    tally("customer refund C1 67");
+    bank("5 -67 CHECK 3001; 5 -43 ACH REFUND BIRCH TOOLS; 5 -89 CHECK 3002");
+    tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
+    same_number(
+        sum(where(tally("report payments --since %s", ago(60)), "kind", "refund"), "gross_minor"),
+        -19900);
+    same(balances(), "INV-3 250; INV-4 90");
+    tally("bank undo %s", entry_of("CHECK 3002"));
+    same(balances(), "INV-3 250; INV-4 90");
+}
+
+/* Earlier releases kept no sighting of a typed payment. */
+static void payments_of_earlier_releases_are_paired(void **state)
+{
+    const struct tl_json *pairs;
+
+    (void)state;
+    begin();
+    bank("30 100 ALDER CAFE INV-1; 23 100 ALDER CAFE INV-1; 16 100 ALDER CAFE INV-1; "
+         "20 705 BIRCH TOOLS INV-2; 20 250 CEDAR DENTAL INV-3");
+    EACH (row, table("INV-1 100 22; INV-1 100 15; INV-2 730 21; INV-4 90 20", "invoice amount ago"))
+        tally("pay %s --date %s --again", fields(row, "invoice amount"),
+              ago((int)number(row, "ago")));
+    tl_db_script(records(), "DELETE FROM sighting WHERE route = 'staff'");
+    pairs = tally("report double-payments");
+    same(list(pairs, "customer first_route first_minor second_route second_minor"),
+         "C1 bank 10000 staff 10000; C1 bank 10000 staff 10000; C2 staff 73000 bank 70500");
+    same(text(pairs, "0.first_on"), ago(23));
+    has(text(pairs, "2.remedy"), entry_of("BIRCH TOOLS INV-2"));
+    tally("pay reverse C1 --ref %s --reason error", text(pairs, "0.second"));
+    same_number(count(tally("report double-payments")), 2);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        MEMBER_TEST(money_out_of_a_receipts_amount_waits_whatever_its_words),
+        MEMBER_TEST(money_out_may_be_known_before_its_receipt),
+        MEMBER_TEST(a_payment_may_be_typed_after_its_return),
+        MEMBER_TEST(a_check_comes_out_of_a_sum),
+        MEMBER_TEST(a_fee_in_a_return_is_our_cost),
+        MEMBER_TEST(checks_come_out_of_their_deposit),
+        MEMBER_TEST(one_return_covers_several_payments),
+        MEMBER_TEST(staff_and_the_bank_report_one_bounce),
+        MEMBER_TEST(a_check_is_deposited_again),
+        MEMBER_TEST(a_refund_counts_once),
+        MEMBER_TEST(a_refund_by_check_names_nobody_and_waits),
+        MEMBER_TEST(a_list_may_show_a_refund_first),
+        MEMBER_TEST(payments_of_earlier_releases_are_paired)};
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
