@@ -118,6 +118,8 @@ def calls_and_email(ledger):
     ledger.done(AGENCY, [(emails[0]["reference"], "sent", emails[0]["send_from"])])
     ledger.done(AGENCY, [(emails[0]["reference"], "bounced")])
     expect("returned" in ledger.export(AGENCY, "email")[1]["D1"], "a bounced address is used again")
+    ledger.enter(AGENCY, "submit", "VAULT_PUT", "--case", "D1", "--set", "version=1", "--set", "commitment=" + "ab" * 32, code=6)
+    expect("returned" in ledger.export(AGENCY, "email")[1]["D1"], "a correction that was denied counts as a new address")
     letters, _ = ledger.export(AGENCY, "letters")
     same(sorted(row["number"] for row in letters), ["A1", "C1", "D1", "E1"], "letters for the rest")
     ledger.done(AGENCY, [(row["reference"], "sent") for row in letters])

@@ -83,7 +83,8 @@ static bool take_label(void *host, const struct tl_label *label)
         return false;
     d.accepted = d.copy.state == TL_COPY_UNTRUSTED;
     d.put_leaf = tl_db_number(r->w->book->db,
-                              "SELECT max(leaf) FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT'",
+                              "SELECT max(leaf) FROM leaf WHERE case_id = ? AND type = 'VAULT_PUT'"
+                              " AND void = 0",
                               &id, 1, 0);
     r->debt = tl_mem_grow(r->debt, &r->cap, r->count + 1u, sizeof d);
     r->debt[r->count++] = d;

@@ -380,7 +380,7 @@ static bool take_due(void *host, const struct tl_db_row *row)
     "SELECT w.leaf, w.kind, w.rule, w.number, w.customer, w.case_id, w.record,"                    \
     " (SELECT count(*) FROM returned r WHERE r.case_id = w.case_id AND r.way = ?"                  \
     " AND NOT EXISTS (SELECT 1 FROM leaf v WHERE v.case_id = r.case_id"                            \
-    " AND v.type = 'VAULT_PUT' AND v.leaf > r.leaf)) AS came_back, w.due_on,"                      \
+    " AND v.type = 'VAULT_PUT' AND v.void = 0 AND v.leaf > r.leaf)) AS came_back, w.due_on,"       \
     " coalesce(a.balance_minor, 0) AS balance, coalesce(x.demand_days, 0) AS days FROM (%s) w"     \
     " LEFT JOIN action a ON a.leaf = w.leaf LEFT JOIN next_step x ON x.case_id = w.case_id"        \
     " ORDER BY w.kind, w.due_on, w.owed_minor DESC, w.leaf"
@@ -512,7 +512,7 @@ void tl_due_returned(struct tl_due_list *list, struct tl_casebook *book, enum tl
     load(&(struct loading){.list = list, .book = book},
          "SELECT 0 AS leaf, NULL AS kind, NULL AS rule, n.number, n.customer, n.case_id, c.record,"
          " CASE WHEN EXISTS (SELECT 1 FROM leaf v WHERE v.case_id = r.case_id AND v.leaf > r.leaf"
-         " AND v.type = 'VAULT_PUT') THEN 0 ELSE 1 END AS came_back FROM name n"
+         " AND v.type = 'VAULT_PUT' AND v.void = 0) THEN 0 ELSE 1 END AS came_back FROM name n"
          " CROSS JOIN returned r CROSS JOIN case_now c WHERE r.case_id = n.case_id"
          " AND c.case_id = n.case_id AND n.customer = ? AND c.party <> 0 AND r.way = ?",
          customer, tl_ways[way].in_book);

@@ -221,7 +221,7 @@ bool tl_given_knows_returns(struct tl_given *given, const struct tl_due *due, en
     tl_db_few(given->book,
               "SELECT coalesce(l.ref, '') FROM returned r JOIN leaf l ON l.leaf = r.leaf WHERE"
               " r.case_id = ? AND r.way = ? AND NOT EXISTS (SELECT 1 FROM leaf v WHERE v.case_id ="
-              " r.case_id AND v.type = 'VAULT_PUT' AND v.leaf > r.leaf)",
+              " r.case_id AND v.type = 'VAULT_PUT' AND v.void = 0 AND v.leaf > r.leaf)",
               (const struct tl_cell[]){tl_cell_text(id), tl_cell_text(tl_ways[way].in_book)}, 2,
               &(struct tl_db_visitor){match_return, &m});
     return m.known;
