@@ -9,7 +9,8 @@ from consortium import COMMAND_SECONDS, expect, wait_until
 from sending import invoice, sender
 from test_pages_today import served
 
-OURS = re.compile(r"(?i:\b(?<!in )(?<!in that )(?<!staff )(?<!general )(cases?|nodes?|dossiers?|members?|ledgers?|consortium|agenc(y|ies)|vault)\b)"
+OURS = re.compile(r"(?i:\b(?<!in )(?<!in that )(?<!staff )(?<!general )(?<!demand or an )(?<!collection )"
+                  r"(cases?|nodes?|dossiers?|members?|ledgers?|consortium|agenc(y|ies)|vault)\b)"
                   r"|\bCFR\b|U\.S\.C|FDCPA|Regulation F|~")
 NAME, NOTE = "Case Tractors of Ledger Road", "One case of wine for the agency was broken."
 

@@ -37,7 +37,8 @@ def everything(acme):
         # 'followed' how far it has read the ledger.
         stored = {line for line in records.iterdump()
                   if not line.startswith(("CREATE ", 'INSERT INTO "step"', 'INSERT INTO "followed"', 'INSERT INTO "lineage'))}
-    return stored | {f"ledger of {acme.ask('status')['log_size']}", *map(str, acme.ask("vault", "log"))}
+    reads = [str(read) for read in acme.ask("vault", "log") if read["method"] != "FEED"]  # the same background work
+    return stored | {f"ledger of {acme.ask('status')['log_size']}", *reads}
 
 
 def scanners_change_nothing(acme, portal, emails):

@@ -34,7 +34,7 @@ def portal_recall(build, rng):
             more = hosted(maya.get("/pay").submit("Review payment", amount="500"), "Continue to pay")
             ledger.enter("creditor", "placement", "recall", "A1")
             ledger.level("creditor", AGENCY)
-            payment = p.pay(url)
+            payment = p.pay(url, faster=True)
             owes(30000)
             dispute = p.charge_back(payment, 5000)
             owes(35000)
@@ -44,7 +44,7 @@ def portal_recall(build, rng):
             same((total["ledger_minor"], total["waiting_minor"]), (20000, 0), "the agency's totals")
             maya.get(p.session(url)["success_url"].removeprefix(portal.url)).has("We received your payment")
 
-            payment, name = p.pay(more), p.session(more)["client_reference_id"]
+            payment, name = p.pay(more, faster=True), p.session(more)["client_reference_id"]
             same(notes(), ["200.00 USD was overpaid on a debt that has left you"], "the notes")
             maya.get("/account").has("credit of $200.00")
             ledger.run(AGENCY, "card", "refund", name, "50")
