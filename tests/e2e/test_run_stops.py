@@ -19,7 +19,8 @@ def alerts(m, day, hour=10):
     m.round()
     mine = [one for one in m.server.messages[before:] if one.recipients == [OWNER]]
     for text in (text_of(one).replace("\r", "") for one in mine):
-        expect("tally " not in text, f"an email names a command: {text}")
+        expect("tally " not in text and "\\u" not in text, f"an email names a command, or has an escape: {text}")
+        expect(re.search(r"(?m)^ *http://\S+$", text), f"no link has a line of its own: {text}")
         expect(all("http://" in line or line == "nothing" for line in re.findall(r"(?m)^- (.*(?:\n  .*)*)", text)), f"a line has no link: {text}")
     return [(one.parsed["Subject"], " ".join(text_of(one).split())) for one in mine if "Collections at" not in one.parsed["Subject"]]
 
@@ -52,6 +53,9 @@ def run_stops(build, _):
             same(alerts(m, 8) + alerts(m, 15), [], "alerts on later days")
             m.load([invoice(n, n) for n in range(1, 3)])
             today(owner).lacks("Sending stops")
+            m.tally("pay", "INV-1", "40.00")
+            has(" ".join(m.tally("run", "--summary").split()), "CAME IN - in the last 7 days: 1 payment, net 40.00 USD",
+                "lists show 200.00 USD less")
         m.drop("lists/broken.csv", "no list at all\n")
         same(alerts(m, 15, 11), [], "alerts of a hold that may pass")
         (subject, text), = alerts(m, 15, 14)

@@ -140,7 +140,7 @@ void tl_job_alarm(const struct tl_round *round)
     if (alarms == 0 || alarms == tl_sender_number(round->records, TL_SAFETY_TOLD) ||
         round->plan->staff_count == 0)
         return;
-    tl_run_append(
+    tl_run_append_lines(
         text,
         "A customer's message may speak of self-harm. Read it now.\n\n"
         "It is the first of the replies:\n%s/replies\n\n"
@@ -165,7 +165,7 @@ static void fault_tell(const struct tl_round *round, const struct tl_json *hold)
     if (tl_sender_number(round->records, told) == since_s ||
         tl_now_s() - tl_sender_number(round->records, tried) < ALARM_RETRY_S)
         return;
-    tl_run_append(
+    tl_run_append_lines(
         text,
         "At %s, %s.\n\nThe messages stay due, and go out once a trial message succeeds. "
         "When the fault is fixed, you can also choose \"It is fixed\" here:\n%s/sending\n",

@@ -41,16 +41,16 @@ void tl_round_pulse(const struct tl_round *round, int64_t within_s)
 /* ---- texts ---- */
 
 /* A file's name may hold any bytes, and the records take only UTF-8. */
-static void append_list(char out[TL_ROUTINE_TEXT], const char *format, va_list args)
-    TL_PRINTF(2, 0);
-static void append_list(char out[TL_ROUTINE_TEXT], const char *format, va_list args)
+static void append_list(char out[TL_ROUTINE_TEXT], bool lines, const char *format, va_list args)
+    TL_PRINTF(3, 0);
+static void append_list(char out[TL_ROUTINE_TEXT], bool lines, const char *format, va_list args)
 {
     char raw[TL_ROUTINE_TEXT + 4u];
     size_t len = strlen(out);
     char *shown;
 
     (void)vsnprintf(raw, sizeof raw, format, args);
-    shown = tl_shown(raw, false);
+    shown = tl_shown(raw, lines);
     for (struct tl_bytes rest = tl_bytes_str(shown); rest.len > 0;) {
         const uint8_t *at = rest.ptr;
         const bool valid = tl_word_next(&rest) != 0xfffd;
@@ -70,7 +70,16 @@ void tl_run_append(char out[TL_ROUTINE_TEXT], const char *format, ...)
     va_list args;
 
     va_start(args, format);
-    append_list(out, format, args);
+    append_list(out, false, format, args);
+    va_end(args);
+}
+
+void tl_run_append_lines(char out[TL_ROUTINE_TEXT], const char *format, ...)
+{
+    va_list args;
+
+    va_start(args, format);
+    append_list(out, true, format, args);
     va_end(args);
 }
 
@@ -292,7 +301,7 @@ void tl_round_fail(const struct tl_round *round, const char *name, const char *c
     tl_routine_job_read(round->records, name, &job);
     job = (struct tl_routine_job){.period = job.period, .state = TL_ROUTINE_FAILED};
     va_start(args, format);
-    append_list(job.text, format, args);
+    append_list(job.text, false, format, args);
     va_end(args);
     tl_run_append(job.command, "%s", command != NULL ? command : "");
     tl_round_keep(round, name, &job);

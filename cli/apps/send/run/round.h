@@ -62,6 +62,8 @@ void tl_result_cause(char *out, size_t cap, const struct tl_run_result *result);
 
 /* tl_run_append adds to a text, and cuts it at a whole character. */
 void tl_run_append(char out[TL_ROUTINE_TEXT], const char *format, ...) TL_PRINTF(2, 3);
+/* tl_run_append_lines keeps line ends, for the body of an email. */
+void tl_run_append_lines(char out[TL_ROUTINE_TEXT], const char *format, ...) TL_PRINTF(2, 3);
 /* tl_run_append_word adds a word of a command, quoted for the shell if it must be. */
 void tl_run_append_word(char out[TL_ROUTINE_TEXT], const char *word);
 /* tl_run_append_money adds an amount whose currency is in the same row. */

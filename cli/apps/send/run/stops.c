@@ -34,13 +34,15 @@ static void foreseen_tell(const struct tl_round *round, const struct tl_json *st
 
     (void)snprintf(name, sizeof name, TOLD "%s %s", begun ? "begun" : "near",
                    tl_json_get_str(stop, "key"));
-    tl_run_append(text, "%s\n\n%s:\n%s%s\n", tl_json_get_str(stop, "text"),
-                  tl_json_get_str(stop, "action"), round->pages, tl_json_get_str(stop, "page"));
+    tl_run_append_lines(text, "%s\n\n%s:\n%s%s\n", tl_json_get_str(stop, "text"),
+                        tl_json_get_str(stop, "action"), round->pages,
+                        tl_json_get_str(stop, "page"));
     if (tl_json_has_str(stop, "page", "/money"))
-        tl_run_append(text,
-                      "\nIf nobody can, as during a vacation, you can allow more days. Customers "
-                      "who have paid meanwhile may then get a reminder.\n%s/settings/limits\n",
-                      round->pages);
+        tl_run_append_lines(
+            text,
+            "\nIf nobody can, as during a vacation, you can allow more days. Customers "
+            "who have paid meanwhile may then get a reminder.\n%s/settings/limits\n",
+            round->pages);
     if (tl_sender_number(round->records, name) != 0 ||
         email(round, begun ? "Sending to customers has stopped" : "Sending to customers stops soon",
               text))
@@ -80,8 +82,9 @@ static void hold_tell(const struct tl_round *round, bool foreseen)
     tl_sender_text(round->records, HOLD, told, sizeof told);
     if (page == NULL || since_s == 0 || tl_now_s() - since_s < LASTING_S || told[0] != '\0')
         return;
-    tl_run_append(text, "No messages go out to customers: %.1000s.\n\nSee what to do:\n%s%s\n",
-                  cause, round->pages, page);
+    tl_run_append_lines(text,
+                        "No messages go out to customers: %.1000s.\n\nSee what to do:\n%s%s\n",
+                        cause, round->pages, page);
     if (email(round, "Sending to customers has stopped", text))
         tl_sender_set(round->records, HOLD, since_s, "told");
 }
