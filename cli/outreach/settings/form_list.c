@@ -47,7 +47,8 @@ static const struct tl_setting_field ages[] = {
     {"max_age.list", TL_ENTER_NUMBER, "Days after the last list of invoices", .preset = "10",
      RANGE(0, 366)},
     {"max_age.bank", TL_ENTER_NUMBER, "Days after the last bank file", .preset = "5", RANGE(0, 366),
-     .note = "If you upload no bank files, leave this as it is."},
+     .note = "Counted from its last transaction: enter 10 if you upload one a week. If you "
+             "upload none, leave this as it is."},
     {"max_age.import", TL_ENTER_NUMBER, "Days after the last import", .preset = "0", RANGE(0, 366),
      .rare = true},
     {.key = NULL}};
