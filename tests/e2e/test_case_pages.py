@@ -70,7 +70,9 @@ def listing(ledger, clerk, viewer):
         wanted = sorted(ledger.ask("creditor", "query"), key=lambda row, k=key: (row[k], row["case"]), reverse=True)
         same(numbers, [row["number"] for row in wanted], f"the cases by {order}")
     rows = csv.DictReader(io.StringIO(clerk.get("/cases?past_due_min=70&past_due_max=90").follow("CSV").raw.decode("utf-8-sig")))
+    rows = list(rows)
     same(sorted(row["number"] for row in rows), ["E1", "M1", "M2", "S1"], "the cases from 70 to 90 days")
+    expect(all(row["currency"] == "USD" and row["owed"][-3] == "." for row in rows), f"amounts as a spreadsheet shows them: {rows}")
     for least, most, count in ((87, 87, 4), (88, 150, 0), (58, 86, 17), (1, 55, 0), (0, 1, 0)):
         rows = csv.DictReader(io.StringIO(clerk.get(f"/cases.csv?past_due_min={least}&past_due_max={most}").raw.decode("utf-8-sig")))
         same([row["days_past_due"] for row in rows], [str(least)] * count, f"the cases from {least} to {most} days")

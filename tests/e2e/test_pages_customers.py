@@ -51,7 +51,7 @@ def listing(m, admin, viewer):
 
     rows = table_of(page.follow("Download CSV"))
     same((len(rows), rows[3]["name"]), (55, "'" + FORMULA), "the file")
-    same({row["customer"]: int(row["past_due_minor"] or 0) for row in rows if row["currency"]},
+    same({row["customer"]: int(row["past_due"].replace(".", "") or 0) for row in rows if row["currency"] == "USD"},
          {row["customer"]: row["past_due_minor"] for row in m.ask("customer", "list")}, "overdue amounts beside the command's")
     viewer.get("/customers").has("Customer of INV-1").lacks("Birch", "K1", "No email", "Continue")
     expect(b"Birch" not in viewer.get("/customers.csv").raw, "a viewer's file has names")

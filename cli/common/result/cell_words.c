@@ -34,6 +34,22 @@ static const struct tl_currency *currency_of(const struct tl_json *value)
     return tl_json_number(value, &number) ? tl_currency_numbered(number) : NULL;
 }
 
+const char *tl_cell_decimal(char room[TL_CELL_WORDS], const struct tl_column *column,
+                            const struct tl_json *row)
+{
+    const struct tl_json *value = tl_json_get(row, column->key);
+    const char *key = column->currency != NULL ? column->currency : "currency";
+    char digits[TL_CELL_WORDS];
+    const char *minor = tl_cell_raw(digits, value);
+
+    if (column->kind == TL_COLUMN_CURRENCY && currency_of(value) != NULL)
+        return currency_of(value)->code;
+    if (column->kind != TL_COLUMN_MONEY || minor[0] == '\0')
+        return tl_cell_raw(room, value);
+    tl_money_digits(room, minor, currency_of(tl_json_get(row, key)), TL_MONEY_PLAIN);
+    return room;
+}
+
 static bool shows_currency(const struct tl_section *section, const char *key)
 {
     for (const struct tl_column *c = section->columns; section->list && c->key != NULL; c++)

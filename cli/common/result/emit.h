@@ -24,6 +24,11 @@ bool tl_column_in(const struct tl_column *column, unsigned format);
 bool tl_column_is_figure(const struct tl_column *column);
 /* tl_cell_raw is tl_cell_words for programs: numbers as they are. */
 const char *tl_cell_raw(char room[TL_CELL_WORDS], const struct tl_json *value);
+/* tl_cell_decimal is tl_cell_raw for a spreadsheet: amounts as 1500.00, currencies as codes. */
+const char *tl_cell_decimal(char room[TL_CELL_WORDS], const struct tl_column *column,
+                            const struct tl_json *row);
+/* tl_sink_csv_decimal writes such cells, and headings without "_minor". */
+struct tl_sink *tl_sink_csv_decimal(FILE *to);
 /* tl_emit_flush is a writer's `end`: TL_ERR_IO names the stream's file and the cause. */
 TL_MUST_USE enum tl_status tl_emit_flush(FILE *to, struct tl_why *why);
 

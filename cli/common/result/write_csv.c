@@ -5,10 +5,13 @@
 #include "base/mem.h"
 #include "base/shown.h"
 
+#include <string.h>
+
 struct csv {
     struct tl_sink sink;
     FILE *to;
     bool verbatim;
+    bool decimal;
     size_t section;
     uint8_t *room; /* for one quoted cell */
     size_t cap;
@@ -28,6 +31,20 @@ static void put_cell(struct csv *csv, const char *text, bool guard)
     (void)fwrite(buf.ptr, 1, buf.len, csv->to);
 }
 
+static const char *text_of(char room[TL_CELL_WORDS], const struct csv *csv,
+                           const struct tl_column *column, const struct tl_json *row)
+{
+    const char *unit = strstr(column->key, "_minor");
+
+    if (row != NULL)
+        return csv->decimal ? tl_cell_decimal(room, column, row)
+                            : tl_cell_raw(room, tl_json_get(row, column->key));
+    if (!csv->decimal || column->kind != TL_COLUMN_MONEY || unit == NULL)
+        return column->key;
+    (void)snprintf(room, TL_CELL_WORDS, "%.*s", (int)(unit - column->key), column->key);
+    return room;
+}
+
 /* Without a row, the heading. */
 static void put_line(struct csv *csv, const struct tl_json *row)
 {
@@ -39,8 +56,7 @@ static void put_line(struct csv *csv, const struct tl_json *row)
         if (!tl_column_in(c, TL_IN_CSV))
             continue;
         (void)fputs(separator, csv->to);
-        put_cell(csv, row == NULL ? c->key : tl_cell_raw(room, tl_json_get(row, c->key)),
-                 !csv->verbatim && !tl_column_is_figure(c));
+        put_cell(csv, text_of(room, csv, c, row), !csv->verbatim && !tl_column_is_figure(c));
         separator = ",";
     }
     (void)fputs("\r\n", csv->to);
@@ -88,4 +104,12 @@ struct tl_sink *tl_sink_csv(FILE *to, bool verbatim)
     *csv =
         (struct csv){.sink = {begin, put_row, end, release, NULL}, .to = to, .verbatim = verbatim};
     return &csv->sink;
+}
+
+struct tl_sink *tl_sink_csv_decimal(FILE *to)
+{
+    struct tl_sink *sink = tl_sink_csv(to, false);
+
+    ((struct csv *)sink)->decimal = true;
+    return sink;
 }

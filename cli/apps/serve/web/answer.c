@@ -6,6 +6,7 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "call/say.h"
+#include "result/emit.h"
 #include "wording/draft.h"
 
 #include "tl/check.h"
@@ -344,7 +345,7 @@ struct tl_json *tl_page_link(const char *path, const char *const *pairs)
     char *text = NULL;
     size_t len = 0;
     FILE *to = open_memstream(&text, &len);
-    char joint = '?';
+    char joint = strchr(path, '?') != NULL ? '&' : '?';
     struct tl_json *link;
 
     if (to == NULL)
@@ -394,8 +395,10 @@ FILE *tl_page_file(struct tl_page *page, const char *type, const char *name)
 struct tl_sink *tl_page_csv(struct tl_page *page, const char *name)
 {
     FILE *to = tl_page_file(page, "text/csv; charset=utf-8", name);
+    const char *amounts = tl_page_value(page, "amounts");
 
-    page->visit->sink = tl_sink_csv(to, false);
+    page->visit->sink = amounts != NULL && strcmp(amounts, "decimal") == 0 ? tl_sink_csv_decimal(to)
+                                                                           : tl_sink_csv(to, false);
     return page->visit->sink;
 }
 

@@ -124,7 +124,8 @@ bool tl_page_fail(struct tl_page *page, enum tl_status status, const struct tl_w
 FILE *tl_page_file(struct tl_page *page, const char *type, const char *name);
 /* After a download: the next page shows the notice and warnings. */
 void tl_page_tell_later(struct tl_page *page);
-/* Like tl_page_file, for a result as CSV; it lends the sink. */
+/* Like tl_page_file, for a result as CSV; it lends the sink.  Amounts are in minor units, unless
+ * the address has amounts=decimal. */
 struct tl_sink *tl_page_csv(struct tl_page *page, const char *name);
 /* Like tl_page_file, for HTML with its own styles that we did not write with the page templates,
  * such as a statement.  The browser shows it, also in a frame, but in a sandbox without an origin.

@@ -173,7 +173,7 @@ void tl_cases_page(struct tl_page *page)
     if (status == TL_OK || status == TL_ERR_USAGE) {
         add_controls(page);
         add_items(page, rows);
-        tl_json_set(page->data, "csv", link_to(page, "/cases.csv", "", NULL));
+        tl_json_set(page->data, "csv", link_to(page, "/cases.csv?amounts=decimal", "", NULL));
         if (tl_json_get(result, "next") != NULL)
             tl_json_set(page->data, "next",
                         link_to(page, "/cases", "", tl_json_get_str(result, "next")));

@@ -74,7 +74,7 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, int64_t
     tl_json_set(page->data, "matches", tl_say_count(matches, "customer", "customers"));
     tl_json_set(page->data, "several",
                 tl_json_bool(matches > 1 && matches <= (int64_t)TL_MANY_MAX));
-    tl_json_set(page->data, "csv", tl_customers_link(page, "/customers.csv", 1));
+    tl_json_set(page->data, "csv", tl_customers_link(page, "/customers.csv?amounts=decimal", 1));
     if (number > 1)
         tl_json_set(page->data, "before", tl_customers_link(page, "/customers", number - 1));
     if (number * (int64_t)TL_PAGE_ROWS < matches)
