@@ -34,7 +34,7 @@ def staff_accept(m, server):
     same((list(sent), disputes(m, 3, 103), m.holds(4)), ([3], [0, 0], 0), "what guesses do by email")
     lacks(text_of(sent[3]), "dispute")
     queue = {number % 100: row["id"] for number, row in m.queue().items()}
-    staff = paging.sign_in(server)
+    staff = paging.sign_in(server, "clerk")
     page = staff.get(f"/replies/{queue[3]}").has("The assistant suggests", "INV-103")
     page.submit("Open a written dispute", 422, invoice=None).has("hoose the invoices")
     page = staff.get(page.path).submit("Open a written dispute", invoice=m.ask("case", "show", "INV-103")["case"])

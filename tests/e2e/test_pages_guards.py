@@ -20,16 +20,16 @@ STAFF = "clerk collector compliance manager admin"
 # Who may post, from docs/staff/users.md and not from the code.  The first pattern that fits counts.
 MAY_POST = (
     (r"/(sign-in|sign-out|welcome|account)", f"viewer {STAFF}"),
-    (r"/settings/(staff|tokens|sending/mail|test|backups)", "admin"),
+    (r"/settings/(staff|tokens|sending/mail|test|backups)|/compliance/erasures|/cases/.*/(erase|document-withdrawal)$", "admin"),
     (r"/outbox/(approval|.*/approve)$", "manager admin"),
     (r"/outbox|/cases/.*/skip$", "clerk collector manager admin"),
     (r"/replies/.*/accept|/customers$", STAFF),
     (r"/settings|/setup|/money/(month-end/reopen|dropped/.*/replace)|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
-    (r"/money|/forms/invoice|.*/(invoice|credit|reversal|apply|refund|due-date|void|write-off|write-off-undo|waive-fee)$", "clerk manager admin"),
-    (r"/sending/resume|/compliance|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end)$", "compliance manager admin"),
-    (r"/replies/.*/undo|/guesses", "compliance manager admin"),
-    (r"/sending/pause|/replies/.*/stop|.*/(dispute|creditor-request|hold|complaint|report|note|document)$", STAFF),
-    (r"/customers/|/next|/lists|/sending|/replies|.*/(call|payment|promise|plan|settlement|address|code)$", "clerk collector manager admin"))
+    (r"/money|/forms/(invoice|link|unlink|card-)|.*/(invoice|credit|reversal|apply|refund|due-date|void|write-off|write-off-undo|waive-fee)$", "clerk manager admin"),
+    (r"/sending/resume|/compliance|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end|unstop)$", "compliance manager admin"),
+    (r"/replies/.*/undo|/guesses", "clerk compliance manager admin"),
+    (r"/sending/pause|/replies/.*/stop|/forms/stop|.*/(autopay-stop|dispute|creditor-request|hold|complaint|report|note|document)$", STAFF),
+    (r"/customers/|/next|/lists|/sending|/replies|.*/(call|payment|promise|plan|plan-move|plan-change|plan-end|debits|hours|settlement|address|code)$", "clerk collector manager admin"))
 
 
 def place(ledger):

@@ -7,7 +7,9 @@ import portaling
 from carding import hosted, shop, signature
 from consortium import expect, sized, wait_until
 from one_member import ends
+from paging import sign_in
 from receivables import same
+from serving import Server
 
 DEBTS = (("A-1", "C1", "Maya Able", 45, "1248.00"), ("B-1", "C2", "Luis Baker", 70, "300.00"), ("B-2", "C2", "Luis Baker", 20, "100.00"),
          ("C-1", "C3", "Ann Cole", 30, "80.00"), ("D-1", "C4", "Bo Dunn", 30, "9000.00"), ("E-1", "C5", "Eve East", 30, "512.34"),
@@ -116,7 +118,13 @@ def refunds_a_second_payment(s):
     name = p.session(urls[1])["client_reference_id"]
     expect("only 80.00 USD" in s.node.run("card", "refund", name, "80.01", check=False).stderr, "more than the credit is refunded")
     p.faults.append("lost")
-    s.node.run("card", "refund", name, "30", book=str(s.lender.home / "b.db"))
+    with Server(s.node) as server:
+        form = sign_in(server, "clerk").get("/money/cards").follow("Refund to the card")
+        form.submit("Send refund", 422, amount_minor="80.01").has("80.00")
+        form.visitor.get(form.path).submit("Send refund", amount_minor="30").has("$30.00 is being refunded")
+        api = server.client()
+        expect(name in [row["id"] for row in api.rows("/v1/card-payments", key="payments")], "the API lacks the payment")
+        api.post("/v1/card-payments/0000000000/close", 404)
     s.chores("C-1")
     wait_until(lambda: s.net("C-1") == -5000, 60, "the refund")
     s.chores("C-1")  # while the portal posts, its list does not tie out

@@ -8,8 +8,10 @@
 #include "base/words.h"
 #include "client/vault_read.h"
 #include "db/db_json.h"
+#include "people/contacts.h"
 #include "people/person.h"
 #include "records/customer_keys.h"
+#include "records/customers.h"
 #include "records/labels.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
@@ -29,6 +31,7 @@ static const struct tl_column head_columns[] = {
 static const struct tl_column hit_columns[] = {
     TL_COLUMN("name", "name", TEXT, .rank = 1, .personal = true),
     TL_COLUMN("case", "case", CASE, .rank = 2),
+    TL_COLUMN("record", "record of a customer without cases", TEXT, .in = TL_IN_DATA),
     TL_COLUMN("number", "account", TEXT, .in = TL_IN_DATA),
     TL_COLUMN("customer", "customer", TEXT, .rank = 4, .personal = true),
     TL_COLUMN("city", "city", TEXT, .personal = true),
@@ -48,6 +51,7 @@ const struct tl_shape tl_search_shape = {
 struct search {
     struct tl_workspace *ws;
     struct tl_db *book;
+    const char *text;
     const char *purpose;
     const char *matched; /* by what the rows that are being added were found */
     struct tl_json *seen;
@@ -192,6 +196,8 @@ static void find_numbers(struct search *s, const char *text)
 
 /* ---- the index ---- */
 
+static const char *const term_kinds[] = {"name", "phone", "email"};
+
 struct range {
     char from[TL_TERM_TEXT];
     char to[TL_TERM_TEXT + 1u];
@@ -243,7 +249,6 @@ static size_t ranges_of(struct search *s, struct range range[QUERY_TERMS])
 
 static void find_people(struct search *s)
 {
-    static const char *const kinds[] = {"name", "phone", "email"};
     static const char also[] = " AND EXISTS (SELECT 1 FROM search_term o WHERE o.case_id ="
                                " t.case_id AND o.term >= ? AND o.term < ?)";
     struct range range[QUERY_TERMS];
@@ -260,7 +265,7 @@ static void find_people(struct search *s)
         (void)snprintf(sql + strlen(sql), sizeof sql - strlen(sql), "%s",
                        i + 1u < count ? also : " ORDER BY t.term, t.case_id LIMIT " CANDIDATES);
     }
-    s->matched = kinds[s->query.term[0].kind];
+    s->matched = term_kinds[s->query.term[0].kind];
     tl_db_few(s->ws->records.db, sql, cells, 2u * count,
               &(struct tl_db_visitor){take_candidate, s});
 }
@@ -286,6 +291,63 @@ static void take_person(void *host, size_t index, const struct tl_answer *answer
     tl_wipe(&person, sizeof person);
 }
 
+/* ---- customers without cases, whom neither the index nor the vault knows ---- */
+
+static void add_detail(void *terms, const char *key, const struct tl_json *value)
+{
+    if (tl_json_chars(value) != NULL)
+        tl_terms_add_field(terms, tl_bytes_str(key), tl_bytes_str(tl_json_chars(value)));
+}
+
+static void terms_of_record(struct tl_terms *out, const struct tl_customer_record *record)
+{
+    const char *contacts = tl_json_get_str(record->details, TL_FIELD_CONTACTS);
+    struct tl_contact_list others = {.count = 0};
+
+    out->count = 0;
+    tl_json_each(record->details, add_detail, out);
+    if (contacts[0] != '\0')
+        tl_contacts_add_field(&others, tl_bytes_str(contacts));
+    for (size_t i = 0; i < others.count; i++) {
+        tl_terms_add_field(out, tl_bytes_str("name"), tl_bytes_str(others.at[i].name));
+        tl_terms_add_field(out, tl_bytes_str("email"), tl_bytes_str(others.at[i].email));
+    }
+    tl_wipe(others.at, others.count * sizeof others.at[0]);
+}
+
+static bool take_record(void *host, const struct tl_customer_record *record)
+{
+    struct search *s = host;
+    const char *number = tl_json_get_str(record->about, "number");
+    const bool numbered = tl_word_same(tl_bytes_str(number), tl_bytes_str(s->text));
+    struct tl_json *row;
+
+    terms_of_record(&s->person, record);
+    if (!numbered && (s->query.count == 0 || !tl_terms_match(&s->query, &s->person)))
+        return true;
+    if (s->count == TL_SEARCH_HITS_MAX) {
+        s->more = true;
+        return false;
+    }
+    row = tl_json_object();
+    tl_json_set_str(row, "record", record->id.text);
+    tl_json_set_str(row, "customer", number);
+    tl_json_set(row, "name", tl_json_keep(tl_json_get(record->details, "name")));
+    tl_json_set(row, "city", tl_json_keep(tl_json_get(record->details, "city")));
+    tl_json_set_str(row, "matched", numbered ? "customer" : term_kinds[s->query.term[0].kind]);
+    tl_json_set_int(row, "cases", 0);
+    s->row[s->count] = row;
+    s->confirmed[s->count++] = true;
+    return true;
+}
+
+static enum tl_status find_records(struct search *s, struct tl_why *why)
+{
+    tl_customer_records_each(&s->ws->records, &(struct tl_customer_filter){.without_debts = true},
+                             &(struct tl_customer_visitor){take_record, s});
+    return tl_db_status(s->ws->records.db, why);
+}
+
 static enum tl_status find(struct search *s, const char *text, struct tl_json *head,
                            struct tl_why *why)
 {
@@ -305,6 +367,8 @@ static enum tl_status find(struct search *s, const char *text, struct tl_json *h
         status = tl_vault_read_each(
             s->ws->client, &(struct tl_vault_reading){s->id, s->count, s->purpose, take_person, s},
             why);
+    if (status == TL_OK && s->purpose != NULL)
+        status = find_records(s, why);
     tl_json_set(head, "complete", tl_json_bool(!lag.unknown && lag.waiting == 0));
     if (!lag.unknown)
         tl_json_set_int(head, "waiting", lag.waiting);
@@ -350,6 +414,7 @@ enum tl_status tl_search(struct tl_workspace *ws, const struct tl_search_request
     s = tl_mem_new(1, sizeof *s);
     s->ws = ws;
     s->book = book->db;
+    s->text = text;
     s->purpose = request->purpose;
     s->seen = tl_json_object();
     take[0] = tl_json_object();

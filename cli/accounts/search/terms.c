@@ -127,24 +127,27 @@ static bool names_somebody(struct tl_bytes field)
             !is_named(field, "employer") && !is_named(field, "street"));
 }
 
+void tl_terms_add_field(struct tl_terms *out, struct tl_bytes name, struct tl_bytes value)
+{
+    if (is_named(name, "mail")) {
+        add_emails(out, value);
+    } else if (is_named(name, "phone") || is_named(name, "mobile") || is_named(name, "cell")) {
+        add_phones(out, value);
+    } else if (names_somebody(name)) {
+        add_words(out, value, false);
+        if (is_named(value, "'") || is_named(value, "\xe2\x80\x99"))
+            add_words(out, value, true);
+    }
+}
+
 void tl_terms_of_person(struct tl_terms *out, const struct tl_personal *data)
 {
     struct tl_list fields = data->fields;
     struct tl_personal_field field;
 
     out->count = 0;
-    while (tl_list_next(&fields, &tl_personal_field_record, &field)) {
-        if (is_named(field.name, "mail")) {
-            add_emails(out, field.value);
-        } else if (is_named(field.name, "phone") || is_named(field.name, "mobile") ||
-                   is_named(field.name, "cell")) {
-            add_phones(out, field.value);
-        } else if (names_somebody(field.name)) {
-            add_words(out, field.value, false);
-            if (is_named(field.value, "'") || is_named(field.value, "\xe2\x80\x99"))
-                add_words(out, field.value, true);
-        }
-    }
+    while (tl_list_next(&fields, &tl_personal_field_record, &field))
+        tl_terms_add_field(out, field.name, field.value);
 }
 
 void tl_terms_of_query(struct tl_terms *out, const char *text)

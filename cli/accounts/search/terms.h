@@ -22,6 +22,8 @@ struct tl_terms {
 };
 
 void tl_terms_of_person(struct tl_terms *out, const struct tl_personal *data);
+/* Adds those of one field, by its name in the vault. */
+void tl_terms_add_field(struct tl_terms *out, struct tl_bytes name, struct tl_bytes value);
 /* What somebody typed: one email address, one phone number, or words. */
 void tl_terms_of_query(struct tl_terms *out, const char *text);
 /* Each term of the query is one of the person's, or begins one of the person's words. */

@@ -39,6 +39,9 @@ struct tl_when tl_in_when(const struct tl_arguments *in);
     TL_PARAM("case", TL_CASE_ABOUT "; give this or `customer`", TEXT, .max = TL_NAME_MAX,          \
              .field = "name"),                                                                     \
         TL_PARAM("customer", "the customer number", TEXT, .max = TL_NAME_MAX, .field = "name")
+#define TL_DEBTOR_PARAM                                                                            \
+    TL_PARAM("debtor", "0 is the first debtor; joint debtors count from 1", NUMBER,                \
+             .max = TL_DEBTORS_MAX - 1)
 #define TL_DATE_PARAM TL_PARAM("date", "the day it happened; default: today", DAY, .field = "on")
 #define TL_REF_PARAMS                                                                              \
     TL_PARAM("ref",                                                                                \
@@ -66,6 +69,10 @@ uint32_t tl_in_work_kinds(const struct tl_arguments *in);
 #define TL_ACTION(NAME, RUN, PARAMS)                                                               \
     .name = (NAME), .run = (RUN), .params = (PARAMS), .needs = TL_MAY_READ | TL_MAY_SUBMIT,        \
     .writes = true, .shape = &tl_action_shape
+/* Another one that writes.  It needs TL_MAY_VAULT as MORE if it touches personal data. */
+#define TL_CHANGE(NAME, RUN, PARAMS, SHAPE, MORE)                                                  \
+    .name = (NAME), .run = (RUN), .params = (PARAMS),                                              \
+    .needs = TL_MAY_READ | TL_MAY_SUBMIT | (MORE), .writes = true, .shape = (SHAPE)
 /* An operation that only reads. */
 #define TL_LOOKUP(NAME, RUN, PARAMS, SHAPE)                                                        \
     .name = (NAME), .run = (RUN), .params = (PARAMS), .needs = TL_MAY_READ, .shape = (SHAPE)

@@ -114,14 +114,11 @@ const struct tl_operation tl_op_hold_release = {TL_ACTION("release_hold", hold, 
 
 /* ---- the consumer ---- */
 
-#define DEBTOR_PARAM                                                                               \
-    TL_PARAM("debtor", "0 is the first debtor; joint debtors count from 1", NUMBER,                \
-             .max = TL_DEBTORS_MAX - 1)
 #define FACT_PARAMS                                                                                \
     TL_TARGET_PARAMS,                                                                              \
         TL_PARAM("fact", "what you learned", WORD, .words = &tl_consumer_fact_names,               \
                  .required = true),                                                                \
-        DEBTOR_PARAM
+        TL_DEBTOR_PARAM
 
 static struct tl_consumer_target who(const struct tl_arguments *in)
 {
@@ -188,7 +185,7 @@ static const struct tl_param verdict_params[] = {
     TL_CASE_PARAM,
     TL_PARAM("report", "its number in the list; default: the only one", NUMBER, .min = 1,
              .max = UINT32_MAX),
-    DEBTOR_PARAM, TL_REF_PARAMS, TL_PARAM_END};
+    TL_DEBTOR_PARAM, TL_REF_PARAMS, TL_PARAM_END};
 
 static enum tl_status verdict(struct tl_workspace *ws, const struct tl_arguments *in,
                               struct tl_sink *sink, struct tl_why *why)

@@ -163,6 +163,17 @@ extern const struct tl_operation tl_op_outbox, tl_op_outbox_message, tl_op_outbo
     tl_op_outbox_approve, tl_op_outbox_now, tl_op_outbox_skip, tl_op_outbox_reset,
     tl_op_outbox_approval, tl_op_outbox_write, tl_op_reply_answer, tl_op_reply_file,
     tl_op_step_skip;
+extern const struct tl_operation tl_op_erase, tl_op_erasures, tl_op_erasures_attest;
+extern const struct tl_operation tl_op_plan_show, tl_op_plan_change, tl_op_plan_move,
+    tl_op_plan_end, tl_op_debit_authorize, tl_op_autopay_stop;
+extern const struct tl_operation tl_op_cards, tl_op_card_refund, tl_op_card_close;
+extern const struct tl_operation tl_op_search, tl_op_customer_link, tl_op_customer_unlink,
+    tl_op_consumer_hours, tl_op_consumer_move;
+extern const struct tl_operation tl_op_documents, tl_op_document, tl_op_document_add,
+    tl_op_document_withdraw;
+extern const struct tl_operation tl_op_send_switch, tl_op_send_status, tl_op_send_waiting,
+    tl_op_messages, tl_op_message, tl_op_message_resolve, tl_op_reply_done, tl_op_address_stop,
+    tl_op_address_lift;
 extern const struct tl_operation tl_op_engagement, tl_op_engagements;
 extern const struct tl_operation tl_op_replies, tl_op_suggestion_accept, tl_op_reply_undo,
     tl_op_guessed_acts, tl_op_guessed_acts_undo, tl_op_guessed_acts_keep;

@@ -28,7 +28,8 @@ enum {
     TL_CAN_DECIDE = 32,   /* end disputes and holds, answer complaints, resume sending */
     TL_CAN_MANAGE = 64,   /* approve, place and recall; change the schedule and templates */
     TL_CAN_OVERSEE = 128, /* see who read whose data */
-    TL_CAN_ADMIN = 256    /* manage staff accounts, tokens and the mail server */
+    TL_CAN_ADMIN = 256,   /* manage staff accounts, tokens and the mail server; erase people */
+    TL_CAN_CORRECT = 512  /* undo what the assistant did */
 };
 /* TL_CAN_ bits. */
 unsigned tl_staff_abilities(enum tl_staff_role role);

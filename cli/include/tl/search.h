@@ -21,7 +21,8 @@ struct tl_search_request {
     const char *purpose;
 };
 
-/* A row under "hits" for each customer.  "more" says that further customers may match.  Unless
+/* A row under "hits" for each customer.  One who has no case is found only with a purpose, and has
+ * "record" in place of "case".  "more" says that further customers may match.  Unless
  * "complete" is true, the index lacks some people; "waiting" counts them, if that is known. */
 extern const struct tl_shape tl_search_shape;
 TL_MUST_USE enum tl_status tl_search(struct tl_workspace *ws,

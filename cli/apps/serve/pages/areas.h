@@ -15,6 +15,7 @@ extern const struct tl_page_route tl_people_routes[];
 extern const struct tl_page_route tl_token_routes[];
 extern const struct tl_page_route tl_compliance_routes[];
 extern const struct tl_page_route tl_reads_routes[];
+extern const struct tl_page_route tl_erasure_routes[];
 extern const struct tl_page_route tl_node_routes[];
 
 extern const struct tl_page_route tl_today_routes[];

@@ -62,7 +62,7 @@ static struct tl_json *menu_of(const struct tl_page *page)
 static struct tl_json *abilities_of(unsigned can)
 {
     static const char *const words[] = {"view",   "personal", "protect", "collect", "bookkeep",
-                                        "decide", "manage",   "oversee", "admin"};
+                                        "decide", "manage",   "oversee", "admin",   "correct"};
     struct tl_json *flags = tl_json_object();
 
     for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)

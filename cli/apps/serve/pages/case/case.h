@@ -60,6 +60,9 @@ enum {
     TL_IS_CONSUMERS = 1024,
     TL_IS_IN_CREDIT = 2048,
     TL_IS_ONE_OF_SEVERAL = 4096,
+    TL_IS_ON_PLAN = 1 << 14,
+    TL_IS_ARRANGED = 1 << 15, /* by a plan or a settlement */
+    TL_IS_NAMED = 1 << 16,    /* its personal data is not erased */
     TL_IS_CHARGED_A_FEE = 1 << 20,
     TL_IS_WRITTEN_OFF = 8192
 };
@@ -76,6 +79,7 @@ struct tl_case_form {
     const struct tl_operation *operation;
     const char *without; /* parameters that get no field; the case gives its own and its currency */
     const char *step;    /* a fixed argument of that name; optional */
+    const char *next;    /* the page that follows, if not the case's */
     /* Instead of an operation. */
     enum tl_status (*run)(const struct tl_open_case *c, struct tl_why *why);
     enum tl_form_group group;

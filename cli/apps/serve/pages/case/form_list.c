@@ -72,6 +72,56 @@ static const struct tl_form_field plan_fields[] = {
     RARE_DATE("Agreed on"),
     END};
 
+static const struct tl_form_field plan_change_fields[] = {
+    {"amount_minor", .label = "Each installment"},
+    {"first_on", .label = "First one is due on"},
+    {"every", "How often", .preset = "month",
+     TL_CHOICES("month", "Every month", "two-weeks", "Every two weeks", "week", "Every week")},
+    RARE_DATE("Agreed on"),
+    END};
+
+static const struct tl_form_field plan_move_fields[] = {
+    {"due_on", .label = "New date"}, RARE_DATE("Agreed on"), END};
+
+static const struct tl_form_field plan_end_fields[] = {RARE_DATE("Ended on"), END};
+
+static const struct tl_form_field debit_fields[] = {
+    {"account", "Routing number and account number, or IBAN",
+     .note = "Leave it empty to keep the account on file."},
+    {"savings", .label = "It is a savings account"},
+    {"date", "Signed on", .note = "Leave it empty for today."},
+    {"amount_minor", "Amount of one debit", .note = "Leave it empty for the next installment."},
+    {"first_on", "First debit on or after", .rare = true},
+    {"varies", "A debit may be larger, after a notice", .rare = true},
+    END};
+
+static const struct tl_form_field autopay_stop_fields[] = {SCOPE, RARE_DATE("Stopped on"), END};
+
+static const struct tl_form_field hours_fields[] = {
+    {"hours", "Hours", .look = TL_INPUT_SHORT,
+     .note = "On the customer's clock, such as 06:00-07:30. Enter none to end the consent."},
+    {"until", "Last day", .note = "Leave it empty if there is none."},
+    DEBTOR,
+    SCOPE,
+    RARE_DATE("Agreed on"),
+    END};
+
+static const struct tl_form_field lift_fields[] = {
+    {"email", "Email address or phone number", .param = "address"}, DEBTOR, END};
+
+static const struct tl_form_field withdraw_fields[] = {
+    {"document", "Which document", .look = TL_INPUT_OFFERED, .required = true}, END};
+
+static const struct tl_form_field erase_fields[] = {
+    {"ground", "Why?",
+     TL_CHOICES("not_needed", "We no longer need the data", "consent",
+                "The customer withdrew consent", "objection", "The customer objected", "unlawful",
+                "We had no right to keep it", "obligation", "A law requires it", "expired",
+                "Our retention period is over")},
+    SCOPE,
+    {"confirm", "I understand that this cannot be undone", .required = true},
+    END};
+
 static const struct tl_form_field settlement_fields[] = {
     {"amount_minor", .label = "Amount to be paid"},
     {"pay_by", .label = "To be paid by"},
@@ -307,6 +357,32 @@ const struct tl_case_form tl_case_forms[] = {
      .about = "The installments add up to the balance, without interest.", .button = "Save plan",
      .done = "The payment plan is recorded.", .fields = plan_fields, .operation = &tl_op_plan,
      .group = TL_FORMS_COLLECT, .can = TL_CAN_COLLECT, .is = TL_IS_OPEN},
+    {"plan-move", "Move the next installment",
+     .about = "The other installments keep their dates. Your plan menu says how often and how far.",
+     .button = "Move installment", .done = "The installment is moved.", .fields = plan_move_fields,
+     .operation = &tl_op_plan_move, .group = TL_FORMS_COLLECT, .can = TL_CAN_COLLECT,
+     .is = TL_IS_ON_PLAN},
+    {"plan-change", "Change the payment plan",
+     .about = "The new plan covers what is still owed. For terms outside your plan menu, end the "
+              "plan and agree on a new one.",
+     .button = "Save plan", .done = "The payment plan is changed.", .fields = plan_change_fields,
+     .operation = &tl_op_plan_change, .group = TL_FORMS_COLLECT, .can = TL_CAN_COLLECT,
+     .is = TL_IS_ON_PLAN},
+    {"plan-end", "End the payment plan",
+     .about = "Reminders go on. The plan does not count as broken.", .button = "End plan",
+     .done = "The payment plan is ended.", .fields = plan_end_fields, .operation = &tl_op_plan_end,
+     .group = TL_FORMS_COLLECT, .can = TL_CAN_COLLECT, .is = TL_IS_ON_PLAN},
+    {"debits", "Record a debit authorization",
+     .about = "The customer has signed that you may debit the installments. Keep that paper.",
+     .button = "Save authorization", .done = "The authorization is recorded.",
+     .fields = debit_fields, .operation = &tl_op_debit_authorize, .group = TL_FORMS_COLLECT,
+     .can = TL_CAN_COLLECT, .is = TL_IS_ARRANGED},
+    {"autopay-stop", "Stop automatic payments",
+     .about =
+         "No more debits or card charges are made. One that has left already may still arrive.",
+     .button = "Stop them", .done = "Automatic payments are stopped.",
+     .fields = autopay_stop_fields, .operation = &tl_op_autopay_stop, .group = TL_FORMS_COLLECT,
+     .can = TL_CAN_PROTECT, .is = TL_IS_ARRANGED},
     {"settlement", "Settle for less",
      .about = "If the customer pays this in time, the rest is forgiven. The policy limits how "
               "much. If the customer accepts an offer that you sent, leave both fields empty.",
@@ -398,6 +474,17 @@ const struct tl_case_form tl_case_forms[] = {
      .button = "Withdraw", .done = "It is withdrawn.", .fields = report_end_fields,
      .operation = &tl_op_consumer_undo, .group = TL_FORMS_PROTECT, .can = TL_CAN_DECIDE,
      .whole = true},
+    {"unstop", "Allow messages again",
+     .about = "Only if the customer asks for it. The address leaves the stop list, and the opt-out "
+              "is withdrawn.",
+     .button = "Allow messages", .done = "This address can get messages again.",
+     .fields = lift_fields, .operation = &tl_op_address_lift, .group = TL_FORMS_PROTECT,
+     .can = TL_CAN_DECIDE},
+    {"hours", "Record other hours for contact",
+     .about = "The customer has agreed to be contacted outside the usual hours.",
+     .button = "Save hours", .done = "The hours are recorded.", .fields = hours_fields,
+     .operation = &tl_op_consumer_hours, .group = TL_FORMS_PROTECT, .can = TL_CAN_COLLECT,
+     .is = TL_IS_OPEN | TL_IS_CONSUMERS},
     {"complaint", "Record a complaint",
      .about = "It stays on the work list until it is answered. Put what was said into a note.",
      .button = "Save complaint", .done = "The complaint is recorded.", .fields = complaint_fields,
@@ -426,6 +513,11 @@ const struct tl_case_form tl_case_forms[] = {
      .shared = "It goes with the case to an agency.", .button = "Add document",
      .done = "The document is on file.", .fields = document_fields, .run = tl_case_save_document,
      .group = TL_FORMS_CASE, .can = TL_CAN_PERSONAL},
+    {"document-withdrawal", "Remove a document",
+     .about = "For a file that was added in error. It is destroyed, which cannot be undone.",
+     .shared = "An agency's copy goes too.", .button = "Destroy document",
+     .done = "The document is removed.", .fields = withdraw_fields,
+     .operation = &tl_op_document_withdraw, .group = TL_FORMS_CASE, .can = TL_CAN_ADMIN},
     {"address", "Change contact details",
      .about = "The change applies to all of this customer's open and future invoices.",
      .button = "Save details", .done = "The contact details are saved.", .fields = address_fields,
@@ -461,4 +553,12 @@ const struct tl_case_form tl_case_forms[] = {
     {"return", "Return to the creditor", .about = "You will no longer see this case.",
      .button = "Return case", .done = "The case is returned.", .fields = return_fields, PLACEMENT,
      .step = "return", .group = TL_FORMS_CASE, .can = TL_CAN_MANAGE, .is = TL_IS_PLACED_IN},
+    {"erase", "Erase personal data",
+     .about = "This destroys the name, addresses, account and customer numbers, notes, documents "
+              "and messages. The customer's record goes with the last case. Amounts, dates and "
+              "opt-outs stay. A hold, or your policy's retention period, prevents it.",
+     .shared = "Every member that had the data destroys it too.", .button = "Erase for good",
+     .done = "The personal data is erased.", .fields = erase_fields, .operation = &tl_op_erase,
+     .next = "/compliance/erasures", .group = TL_FORMS_CASE, .can = TL_CAN_ADMIN,
+     .is = TL_IS_OWNED | TL_IS_NAMED},
     {.path = NULL}};

@@ -1,6 +1,7 @@
 /* Shows and saves any form of a case. */
 #include "case.h"
 
+#include "tl/attachments.h"
 #include "tl/permit.h"
 
 #include <inttypes.h>
@@ -37,6 +38,10 @@ static const char *obstacle_of(const struct tl_case_form *form, const struct tl_
         {TL_IS_CHARGED_A_FEE, tl_json_get_int(s, "fee_minor") > 0, "No fee is owed."},
         {TL_IS_WRITTEN_OFF, tl_json_get_int(s, "written_off_minor") > 0, "Nothing is written off."},
         {TL_IS_ONE_OF_SEVERAL, tl_json_get_int(s, "cases") > 1, "The customer has no other case."},
+        {TL_IS_ON_PLAN, has_flag(s, "plan"), "No payment plan is running."},
+        {TL_IS_ARRANGED, has_flag(s, "plan") || has_flag(s, "settlement"),
+         "No payment plan or settlement is running."},
+        {TL_IS_NAMED, !has_flag(s, "erased"), "The personal data is erased."},
         {TL_IS_DISPUTED, has_flag(s, "dispute"), "No dispute is open."},
         {TL_IS_ON_HOLD, has_flag(s, "hold"), "Staff have set no hold on this case."},
         {TL_IS_COMPLAINED_OF, has_flag(s, "complaint"), "No complaint waits for an answer."},
@@ -79,7 +84,8 @@ static bool is_offered(const struct tl_open_case *c, const struct tl_case_form *
 {
     if (((form->can | TL_CAN_PERSONAL) & ~c->page->can) != 0)
         return false;
-    if (whole && tl_json_get_int(c->standing, "cases") > 1)
+    if (whole && tl_json_get_int(c->standing, "cases") > 1 && form->operation != &tl_op_erase &&
+        form->operation != &tl_op_address_lift)
         return (takes_scope(form) || form->operation == &tl_op_note ||
                 form->run == tl_case_save_person || form->operation == &tl_op_call ||
                 form->operation == &tl_op_credit_apply) &&
@@ -193,16 +199,45 @@ static void offer_rows(struct tl_page *page, struct tl_json *offered, const stru
     }
 }
 
-static struct tl_json *offered_for(struct tl_page *page, const struct tl_json *s)
+static void offer_documents(const struct tl_open_case *c, struct tl_json *offered)
 {
+    const struct tl_attachment_request request = {.case_name.name = c->id};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_attachments(c->page->ws, &request, sink, &why);
+    const struct tl_json *rows = status == TL_OK ? tl_sink_tree_value(sink) : NULL;
+
+    for (size_t i = 0; i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        char number[24];
+
+        (void)snprintf(number, sizeof number, "%" PRId64, tl_json_get_int(row, "document"));
+        if (!tl_json_has_str(row, "state", "withdrawn"))
+            offer(offered, "document", number,
+                  tl_say("%s (document %s)", tl_json_get_str(row, "name"), number));
+    }
+    if (tl_json_get(offered, "document") == NULL)
+        tl_json_set(c->page->data, "obstacle",
+                    tl_say_sentence(status == TL_OK ? "this case has no document" : why.text));
+    tl_sink_free(sink);
+}
+
+static struct tl_json *offered_for(const struct tl_open_case *c, const struct tl_case_form *form)
+{
+    const struct tl_json *s = c->standing;
     const int64_t cases = tl_json_get_int(s, "cases");
     struct tl_json *offered = tl_json_object();
     struct tl_json *number = tl_case_number(s);
 
-    offer_rows(page, offered, s);
+    offer_rows(c->page, offered, s);
+    if (form->operation == &tl_op_document_withdraw)
+        offer_documents(c, offered);
     if (cases > 1) {
         offer(offered, "scope", "case", tl_say("Only %s", tl_json_chars(number)));
-        offer(offered, "scope", "customer", tl_json_str("All of this customer's open cases"));
+        offer(offered, "scope", "customer",
+              form->operation == &tl_op_erase
+                  ? tl_say("All %" PRId64 " of this customer's cases", cases)
+                  : tl_json_str("All of this customer's open cases"));
         offer(offered, "others", "true",
               tl_json_str("All of this customer's cases that are due for a call"));
         offer(offered, "others", "false", tl_say("Only %s", tl_json_chars(number)));
@@ -271,13 +306,16 @@ static struct tl_json *way_back(const struct tl_open_case *c)
 static void show(const struct tl_open_case *c, const struct tl_case_form *form, const char *invalid)
 {
     struct tl_json *data = c->page->data;
-    struct tl_json *offered = offered_for(c->page, c->standing);
+    struct tl_json *offered = offered_for(c, form);
     struct tl_json *presets = tl_json_object();
     struct tl_form_fields room;
     char path[96];
 
     for (const struct tl_form_field *f = form->fields;
-         (form->run != NULL || form->operation == &tl_op_invoice_change) && f->name != NULL; f++)
+         (form->run != NULL || form->operation == &tl_op_invoice_change ||
+          form->operation == &tl_op_address_lift) &&
+         f->name != NULL;
+         f++)
         tl_row_copy(presets, tl_json_get(c->standing, "person"), f->name);
     tl_json_set_str(presets, "scope", form->whole || is_from_customer(c) ? "customer" : "case");
     (void)snprintf(path, sizeof path, "%s/%s", c->path, form->path);
@@ -321,6 +359,14 @@ static const struct tl_json *entry_that_is(const struct tl_json *result, const c
     return NULL;
 }
 
+static bool is_partly_kept(const struct tl_json *erasure)
+{
+    for (size_t i = 0; i < tl_json_count(erasure); i++)
+        if (!tl_json_get_bool(tl_json_at(erasure, i), "erased"))
+            return true;
+    return false;
+}
+
 /* What forbids a call to the first debtor now, or NULL.  Some rules deny
  * permission, but make no violation of a call that has happened. */
 static const char *bar_to_call(const struct tl_open_case *c, const struct tl_case_form *form)
@@ -347,7 +393,8 @@ static void tell(const struct tl_open_case *c, const struct tl_case_form *form,
             ? tl_say_amount(tl_json_get(row, "balance_minor"), tl_json_get(row, "currency"))
             : NULL;
 
-    if (entry_that_is(result, "denied") != NULL)
+    if (entry_that_is(result, "denied") != NULL ||
+        (form->operation == &tl_op_erase && is_partly_kept(result)))
         tl_page_warn(page, "only a part of this was recorded; see the history");
     else if (entry_that_is(result, "violation") != NULL)
         tl_page_warn(page, "%s  It broke a compliance rule, which is on record too", form->done);
@@ -447,7 +494,7 @@ static void save(const struct tl_open_case *c, const struct tl_case_form *form)
                    strstr("return reject", form->step) != NULL
                ? tl_json_str("/cases")
                : way_back(c);
-    tl_page_go(c->page, "%s", tl_json_chars(back));
+    tl_page_go(c->page, "%s", form->next != NULL ? form->next : tl_json_chars(back));
     tl_json_free(back);
 }
 

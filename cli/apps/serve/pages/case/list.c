@@ -130,7 +130,7 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
 
     if (name[0] != '\0') {
         tl_json_set_str(item, "name", name);
-        tl_page_saw(page, tl_json_get_str(row, "case"));
+        tl_page_saw(page, tl_json_get_chars(row, "case"));
     }
     tl_json_set(item, "number",
                 cases > 1
@@ -138,6 +138,10 @@ static struct tl_json *item_of(struct tl_page *page, const struct tl_json *row)
                     : tl_case_number(row));
     tl_json_set(item, "link",
                 tl_say("/%s/%s", cases > 1 ? "customers" : "cases", tl_json_get_str(row, "case")));
+    if (tl_json_get(row, "record") != NULL) {
+        tl_json_set_str(item, "number", "No invoice");
+        tl_json_set(item, "link", tl_say("/customers/%s", tl_json_get_str(row, "record")));
+    }
     if (tl_json_get_str(row, "stage")[0] != '\0')
         tl_json_set(item, "stage", tl_stage_tag(tl_page_stage(row)));
     tl_json_set(item, "days", days > 0 ? tl_say_count(days, "day", "days") : NULL);

@@ -30,6 +30,26 @@ static const struct tl_form_field payment_fields[] = {
     TL_FORM_SAME_AS,
     {.name = NULL}};
 
+static const struct tl_form_field link_fields[] = {
+    {"customer", "Customer to keep", .note = "Its number, or its name if you use no numbers."},
+    {"other", .label = "Its duplicate"},
+    {.name = NULL}};
+
+static const struct tl_form_field unlink_fields[] = {
+    {"other", "The duplicate", .note = "Its own number, or its name if you use no numbers."},
+    {.name = NULL}};
+
+static const struct tl_form_field stop_fields[] = {
+    {"address", .label = "Email address or phone number"}, {.name = NULL}};
+
+static const struct tl_form_field card_refund_fields[] = {
+    {"payment", "Card payment", .look = TL_INPUT_SHORT},
+    {"amount_minor", "Amount", .note = "Leave it empty for all that no invoice took."},
+    {.name = NULL}};
+
+static const struct tl_form_field card_close_fields[] = {
+    {"payment", "Card payment", .look = TL_INPUT_SHORT}, {.name = NULL}};
+
 const struct tl_plain_form tl_plain_forms[] = {
     {"payment", "Record a payment",
      .about = "This also works for an account that was recalled or returned.",
@@ -40,5 +60,32 @@ const struct tl_plain_form tl_plain_forms[] = {
      .about = "The customer's details apply to all of the customer's open cases.",
      .button = "Save invoice", .done = "The invoice is recorded.", .back = "/cases",
      .operation = &tl_op_invoice, .fields = invoice_fields,
+     .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
+    {"link", "Join two customers",
+     .about = "For one customer that you have twice. The duplicate's invoices, also later ones, "
+              "appear under the customer that you keep.",
+     .button = "Join customers", .done = "The customers are joined.", .back = "/customers",
+     .operation = &tl_op_customer_link, .fields = link_fields, .opposite = "unlink",
+     .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
+    {"unlink", "Separate joined customers",
+     .about = "Payments and credit that crossed between the two stay where they are.",
+     .button = "Separate customers", .done = "The customers are separate again.",
+     .back = "/customers", .operation = &tl_op_customer_unlink, .fields = unlink_fields,
+     .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
+    {"stop", "Stop messages to an address",
+     .about = "It counts as an opt-out, for every customer with that address.",
+     .button = "Stop messages", .done = "No more automatic messages go to this address.",
+     .back = "/sending", .operation = &tl_op_address_stop, .fields = stop_fields,
+     .can = TL_CAN_PROTECT | TL_CAN_PERSONAL},
+    {"card-refund", "Refund to the card",
+     .about = "This sends money back, and cannot be undone. Only credit, or money that waits, can "
+              "be refunded here.",
+     .button = "Send refund", .done = "The refund goes to the processor within minutes.",
+     .back = "/money/cards", .operation = &tl_op_card_refund, .fields = card_refund_fields,
+     .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
+    {"card-close", "Close a card payment's note",
+     .about = "Money that still waits is then never posted, so first record it or refund it.",
+     .button = "Close note", .done = "The note is closed.", .back = "/money/cards",
+     .operation = &tl_op_card_close, .fields = card_close_fields,
      .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
     {.path = NULL}};

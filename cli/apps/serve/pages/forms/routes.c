@@ -14,6 +14,8 @@ static void show(struct tl_page *page, const struct tl_plain_form *form,
     tl_json_set_str(page->data, "path", form->path);
     tl_json_set(page->data, "upload", tl_json_bool(form->operation == &tl_op_invoice));
     tl_json_set_str(page->data, "back", form->back);
+    if (form->opposite != NULL)
+        tl_json_set_str(page->data, "opposite", form->opposite);
     tl_json_set(page->data, "form",
                 tl_form_tree(page, &(struct tl_form){.fields = fields, .invalid = invalid}));
     tl_page_show(page, "forms/form", form->title);

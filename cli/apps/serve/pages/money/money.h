@@ -36,6 +36,7 @@ void tl_money_entry(struct tl_page *page, struct tl_json *to, const struct tl_js
 bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *more);
 void tl_money_inbox(struct tl_page *page);
 void tl_money_decided(struct tl_page *page);
+void tl_money_cards(struct tl_page *page);
 void tl_money_doubles(struct tl_page *page);
 void tl_money_doubles_file(struct tl_page *page);
 void tl_money_entry_page(struct tl_page *page);

@@ -25,6 +25,7 @@ const struct tl_page_route tl_money_routes[] = {
     {"GET", "/money/loads", tl_money_loads, BOOKS, 0},
     {"POST", "/money/loads/{run}/undo", tl_money_load_undo, BOOKS, 0},
     {"GET", "/money/inbox", tl_money_inbox, BOOKS, 0},
+    {"GET", "/money/cards", tl_money_cards, BOOKS, 0},
     {"GET", "/money/double-payments", tl_money_doubles, BOOKS, 0},
     {"GET", "/money/double-payments.csv", tl_money_doubles_file, BOOKS, 0},
     {"GET", "/money/entries", tl_money_decided, BOOKS, 0},

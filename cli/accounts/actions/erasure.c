@@ -1,0 +1,92 @@
+/* Asks for the erasure of a case's personal data, or of a customer's. */
+#include "tl/erasure.h"
+
+#include "act.h"
+
+#include "base/tell.h"
+#include "client/submit_today.h"
+#include "result/emit.h"
+
+#include <string.h>
+
+static const struct tl_column columns[] = {TL_COLUMN("case", "case", TEXT),
+                                           TL_COLUMN("erased", "erased", FLAG),
+                                           TL_COLUMN("reason", "why not", TEXT), TL_COLUMN_END};
+const struct tl_shape tl_erase_shape = {
+    "erasure.request", "Erasure", {{.list = true, .columns = columns}}};
+
+/* The contract's own words are part of the ledger, and cannot be made plainer there. */
+static const char *plainly(const char *denial)
+{
+    if (strstr(denial, "no gate of the policy") != NULL)
+        return "your policy keeps the data until the debt is closed and its retention period is "
+               "over";
+    if (strstr(denial, "legal hold") != NULL)
+        return "a hold or a dispute keeps the data; end that first";
+    return denial;
+}
+
+static void check_debts(struct tl_action_session *a)
+{
+    for (size_t i = 0; i < a->debts; i++) {
+        if (a->debt[i].c.owner != a->self)
+            tl_act_fail(a, TL_ERR_REFUSED, NULL, "only the creditor can erase a debtor's data");
+        if (a->whole && !tl_case_ended(&a->debt[i].c))
+            tl_act_fail(a, TL_ERR_REFUSED, NULL, "nothing was erased, because %s is still open",
+                        a->debt[i].number);
+    }
+}
+
+/* Gives the row's reason if the contract keeps the data, which is no failure. */
+static const char *ask(struct tl_action_session *a, const struct tl_act_debt *debt,
+                       const struct tl_body_erasure *body, struct tl_json *rows)
+{
+    struct tl_why cause = {0};
+    const enum tl_status status =
+        tl_submit_today(a->ws->client, TL_ENTRY_ERASURE_REQUEST, &debt->c.id, body, &cause);
+    const bool erased =
+        status == TL_OK || (status == TL_ERR_REFUSED && strstr(cause.text, "already") != NULL);
+    struct tl_json *row = tl_json_object();
+    char hex[TL_ACT_HEX];
+
+    if (status != TL_OK && status != TL_ERR_REFUSED)
+        tl_act_fail(a, status, NULL, "the erasure stopped after %zu of %zu cases: %s",
+                    tl_json_count(rows), a->debts, cause.text);
+    tl_json_set_str(row, "case", tl_act_hex(hex, debt));
+    tl_json_set(row, "erased", tl_json_bool(erased));
+    if (!erased)
+        tl_json_set_str(row, "reason", plainly(cause.text));
+    tl_json_add(rows, row);
+    return tl_json_get_chars(row, "reason");
+}
+
+enum tl_status tl_erase(struct tl_workspace *ws, const struct tl_target *target,
+                        enum tl_erasure_ground ground, struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_body_erasure body = {(uint8_t)ground};
+    struct tl_json *rows = tl_json_array();
+    struct tl_action_session a;
+    const char *reason = NULL;
+    size_t kept = 0;
+
+    tl_act_begin(&a, ws, target, TL_TARGET_EITHER, why);
+    check_debts(&a);
+    for (size_t i = 0; i < a.debts && a.status == TL_OK; i++) {
+        const char *denial = ask(&a, &a.debt[i], &body, rows);
+
+        kept += denial != NULL;
+        reason = reason != NULL ? reason : denial;
+    }
+    if (reason != NULL && kept == a.debts)
+        tl_act_fail(&a, TL_ERR_REFUSED, NULL, "nothing was erased: %s", reason);
+    if (reason != NULL && a.status == TL_OK)
+        tl_warn(
+            tl_workspace_listener(ws), NULL,
+            "%zu of the customer's %zu cases are not erased, so the customer's record stays: %s",
+            kept, a.debts, reason);
+    if (a.status == TL_OK)
+        a.status = tl_emit(sink, &tl_erase_shape, &rows, why);
+    else
+        tl_json_free(rows);
+    return tl_act_free(&a);
+}

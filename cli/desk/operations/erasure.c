@@ -1,0 +1,61 @@
+/* Describes the erasure of personal data. */
+#include "tl/erasure.h"
+
+#include "input.h"
+
+#include "result/emit.h"
+
+static enum tl_status unconfirmed(struct tl_why *why)
+{
+    return tl_why_field(why, TL_ERR_USAGE, "confirm", "this cannot be undone, so confirm it");
+}
+
+static const struct tl_param erase_params[] = {
+    TL_TARGET_PARAMS,
+    TL_PARAM("ground", "why the data must go", WORD, .words = &tl_erasure_ground_names,
+             .required = true),
+    TL_PARAM("confirm", "must be true: this cannot be undone", FLAG, .required = true),
+    TL_PARAM_END};
+
+static enum tl_status erase(struct tl_workspace *ws, const struct tl_arguments *in,
+                            struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_target target = tl_in_target(in);
+
+    return tl_in_flag(in, "confirm") ? tl_erase(ws, &target, tl_in_word(in, "ground"), sink, why)
+                                     : unconfirmed(why);
+}
+
+const struct tl_operation tl_op_erase = {
+    TL_CHANGE("erase_person", erase, erase_params, &tl_erase_shape, TL_MAY_VAULT),
+    .summary = "Erase the personal data of a case or a customer",
+    .about = "Every holder destroys the name, addresses, numbers, notes, documents and messages. "
+             "Amounts and dates stay. A hold, or the policy's retention period, refuses it."};
+
+static const struct tl_param attest_params[] = {
+    TL_PARAM("confirm", "must be true: you have deleted your earlier backups", FLAG,
+             .required = true),
+    TL_PARAM_END};
+
+static enum tl_status list_or_attest(struct tl_workspace *ws, const struct tl_arguments *in,
+                                     struct tl_sink *sink, struct tl_why *why)
+{
+    struct tl_json *rows = tl_json_array();
+    const enum tl_status status = !in->operation->writes ? tl_erasures(ws, NULL, rows, why)
+                                  : tl_in_flag(in, "confirm")
+                                      ? tl_erasures_attest(ws, NULL, false, rows, why)
+                                      : unconfirmed(why);
+
+    if (status == TL_OK)
+        return tl_emit(sink, in->operation->shape, &rows, why);
+    tl_json_free(rows);
+    return status;
+}
+
+const struct tl_operation tl_op_erasures = {
+    TL_LOOKUP("list_erasures", list_or_attest, tl_no_params, &tl_erasures_shape),
+    .summary = "List the erasures that a holder has not attested"};
+const struct tl_operation tl_op_erasures_attest = {
+    TL_CHANGE("attest_erasures", list_or_attest, attest_params, &tl_erasures_attest_shape,
+              TL_MAY_VAULT),
+    .summary = "Attest that you have destroyed all copies of erased data"};

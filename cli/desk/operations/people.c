@@ -1,0 +1,92 @@
+/* Describes the search, links between customers, and a consumer's hours and moves. */
+#include "input.h"
+
+#include "tl/consumer.h"
+#include "tl/facets.h"
+#include "tl/search.h"
+
+static const struct tl_param search_params[] = {
+    TL_PARAM("text", "a number, a phone number, an email address, or words of a name", TEXT,
+             .required = true),
+    TL_PURPOSE_PARAM(true), TL_PARAM_END};
+
+static enum tl_status search(struct tl_workspace *ws, const struct tl_arguments *in,
+                             struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_search_request request = {tl_in_text(in, "text"), tl_in_text(in, TL_PURPOSE)};
+
+    return tl_search(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_search = {
+    TL_LOOKUP("search_customers", search, search_params, &tl_search_shape),
+    .summary = "Find customers by name, number, phone or email"};
+
+#define OTHER_PARAM                                                                                \
+    TL_PARAM("other", "the second customer's number, or an invoice without a customer", TEXT,      \
+             .required = true, .max = TL_NAME_MAX)
+static const struct tl_param link_params[] = {TL_CUSTOMER_PARAM, OTHER_PARAM, TL_PARAM_END};
+static const struct tl_param unlink_params[] = {OTHER_PARAM, TL_PARAM_END};
+
+static enum tl_status relink(struct tl_workspace *ws, const struct tl_arguments *in,
+                             struct tl_sink *sink, struct tl_why *why)
+{
+    const char *other = tl_in_text(in, "other");
+
+    return in->operation == &tl_op_customer_link
+               ? tl_customer_link(ws, tl_in_text(in, "customer"), other, sink, why)
+               : tl_customer_unlink(ws, other, sink, why);
+}
+
+const struct tl_operation tl_op_customer_link = {
+    TL_CHANGE("link_customers", relink, link_params, &tl_customer_link_shape, TL_MAY_VAULT),
+    .summary = "Say that two customers are one",
+    .about = "The debts of `other`, also later ones, appear under `customer`."};
+const struct tl_operation tl_op_customer_unlink = {
+    TL_CHANGE("unlink_customer", relink, unlink_params, &tl_customer_link_shape, TL_MAY_VAULT),
+    .summary = "Separate a linked customer again"};
+
+static struct tl_consumer_target who(const struct tl_arguments *in)
+{
+    return (struct tl_consumer_target){tl_in_target(in), (uint32_t)tl_in_number(in, "debtor")};
+}
+
+static const struct tl_param hours_params[] = {
+    TL_TARGET_PARAMS,
+    TL_PARAM("hours", "on the consumer's clock, such as 06:00-07:30; `none` ends the consent", TEXT,
+             .required = true, .max = 20),
+    TL_PARAM("until", "the last day of the consent", DAY),
+    TL_DEBTOR_PARAM,
+    TL_ENTRY_PARAMS,
+    TL_PARAM_END};
+
+static enum tl_status hours(struct tl_workspace *ws, const struct tl_arguments *in,
+                            struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_consumer_hours_request request = {who(in), tl_in_text(in, "hours"),
+                                                      tl_in_day(in, "until")};
+
+    return tl_consumer_hours(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_consumer_hours = {
+    TL_ACTION("record_contact_hours", hours, hours_params),
+    .summary = "Record consent to contact outside the usual hours"};
+
+static const struct tl_param move_params[] = {
+    TL_TARGET_PARAMS, TL_PARAM("state", "such as NY, or NYC", TEXT, .required = true, .max = 40),
+    TL_DEBTOR_PARAM, TL_ENTRY_PARAMS, TL_PARAM_END};
+
+static enum tl_status move(struct tl_workspace *ws, const struct tl_arguments *in,
+                           struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_consumer_move_request request = {.who = who(in),
+                                                     .state = tl_in_text(in, "state")};
+
+    return tl_consumer_move(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_consumer_move = {TL_ACTION("record_move", move, move_params),
+                                                 .summary =
+                                                     "Record a consumer's move to another state",
+                                                 .about = "Store the new address first."};
