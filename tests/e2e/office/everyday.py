@@ -12,7 +12,7 @@ def steps(office):
     clerk.record("Record a payment").type("Amount", "480").press("Save payment")
     clerk.record("Void the invoice").check("everyday-void")
     clerk.go("/search?q=INV-6102").record("Void the invoice").press("Void invoice").sees("is void")
-    clerk.go("/search?q=INV-6101").record("Record a payment").type("Amount", "7").press("Save payment")
+    clerk.go("/search?q=INV-6101").record("Record a payment").type("Amount", "27").press("Save payment")
     clerk.tab.locator("input[name=sure]").check()
     clerk.press("Save payment").record("Record a refund").press("Save refund").sees("The refund is recorded")
 

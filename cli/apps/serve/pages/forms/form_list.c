@@ -36,7 +36,7 @@ static const struct tl_form_field link_fields[] = {
     {.name = NULL}};
 
 static const struct tl_form_field unlink_fields[] = {
-    {"other", "The duplicate", .note = "Its own number, or its name if you use no numbers."},
+    {"other", "The duplicate", .note = "Its number, or its name if you use no numbers."},
     {.name = NULL}};
 
 static const struct tl_form_field stop_fields[] = {
