@@ -414,7 +414,7 @@ static void an_old_payment_stays_while_a_newer_one_waits(void **state)
         (void)world_line(&all, "MOBILE DEPOSIT", waits ? 30000 : 29999, 4);
         item = world_line(&all, "RETURNED CHECK ALDER CAFE", -30000, 1);
         world_match(&all);
-        check(item, waits ? "a newer receipt" : "INV-1001=30000");
+        check(item, waits ? "a receipt or deposit that waits" : "INV-1001=30000");
         tl_items_free(&all);
     }
 }

@@ -2,7 +2,7 @@
 from carding import hosted, page_for, shop
 from consortium import expect
 
-DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "A2", "B1", "C1", "D1", "E1", "F1", "F2", "G1", "G2", "H1", "H2", "J1", "L1")]
+DEBTS = [(n, f"K{n[0]}", f"Pat {n[0] * 4}", 120, "400.00") for n in ("A1", "A2", "B1", "C1", "D1", "E1", "F1", "F2", "G1", "G2", "H1", "H2", "J1", "L1", "M1")]
 
 
 def name_of(s, url):
@@ -15,7 +15,7 @@ def note_of(s, number):
 
 def refills_the_debt_that_was_charged_back(s):
     url = page_for(s, A1="400", A2="400")
-    s.node.run("pay", "A1", "400")
+    s.node.run("pay", "A1", "400", method="check")
     payment = s.processor.pay(url, faster=True)
     s.processor.refund(payment, 40000)
     dispute = s.processor.charge_back(payment, 40000)
@@ -23,6 +23,17 @@ def refills_the_debt_that_was_charged_back(s):
     s.processor.reinstate(dispute)
     s.owes("A1", 0)
     s.owes("A2", 0)
+
+
+def staff_record_it_before_its_event(s):
+    url = page_for(s, M1="150")
+    s.node.run("pay", "M1", "150", ref="TYPED")
+    payment = s.processor.pay(url, faster=True)
+    s.owes("M1", 25000)
+    expect("an equal payment was recorded meanwhile" in note_of(s, "M1"), note_of(s, "M1"))
+    s.node.run("pay", "reverse", "M1", ref="TYPED", reason="error")
+    s.processor.charge_back(payment, 5000)
+    s.owes("M1", 30000)
 
 
 def refunds_credit_once(s):
@@ -67,7 +78,7 @@ def pays_all_with_a_settlement(s):
 def keeps_disputed_shares(s):
     """Neither the close of a chargeback's note nor a refund of credit drops them.  The disputes end here."""
     g, h = page_for(s, G1="100", G2="70"), page_for(s, H1="400", H2="70")
-    s.node.run("pay", "H1", "400")
+    s.node.run("pay", "H1", "400", method="check")
     for number in ("G2", "H2"):
         s.node.run("dispute", number)
     s.processor.charge_back(s.processor.pay(g, faster=True), 2000)
@@ -119,6 +130,7 @@ def portal_card_returns(build, rng):
         tells_of_a_payment_that_a_list_absorbed(s)
         refills_the_debt_that_was_charged_back(s)
         refunds_credit_once(s)
+        staff_record_it_before_its_event(s)
         staff_and_the_processor_report_one_refund(s)
         pays_all_with_a_settlement(s)
         keeps_disputed_shares(s)

@@ -313,10 +313,33 @@ static void one_entry_returns_several_debits(void **state)
     none(inbox());
 }
 
+/* No run has posted the debits when staff enter them.  C's was entered before its day. */
+static void a_debit_may_be_entered_before_it_posts(void **state)
+{
+    (void)state;
+    debiting_start(NULL);
+    debts("A1 9000; A2 12200", (struct debt_kind){.customer = "ANN"});
+    debts("B 14600; C 17400", (struct debt_kind){0});
+    EACH (row, table("A2; B; C", "name")) {
+        plan(text(row, "name"), 2, "06-10", "");
+        authorize(text(row, "name"), "");
+    }
+    collect("06-09", "A2 6100; B 7300; C 8700");
+    tally("pay C 87");
+    on("06-11");
+    tally("pay B 73");
+    tally_exits(6, "pay ANN 61 --method transfer");
+    tally("pay ANN 61 --method direct_debit");
+    tally_prints(0, "bank debit --out outbox");
+    has(said(), "an equal payment was recorded");
+    owed("A1 9000; A2 6100; B 7300; C 0");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {MEMBER_TEST(each_answer_counts_once_and_its_code_decides),
-                                       MEMBER_TEST(one_entry_returns_several_debits)};
+                                       MEMBER_TEST(one_entry_returns_several_debits),
+                                       MEMBER_TEST(a_debit_may_be_entered_before_it_posts)};
 
     if (getenv("TALLY_RECORDS") != NULL) /* a server's database takes one ledger */
         cmocka_set_test_filter("each_answer_*");

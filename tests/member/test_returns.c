@@ -165,6 +165,83 @@ static void staff_and_the_bank_report_one_bounce(void **state)
     same_number(collected(), 10000);
 }
 
+/* The name fits last week's check, but this week's is in the deposit. */
+static void a_return_waits_for_the_deposit_that_may_hold_it(void **state)
+{
+    (void)state;
+    begin();
+    bank("20 90 CEDAR DENTAL INV-3; 13 701 DEPOSIT; 10 -90 RETURNED ITEM CEDAR DENTAL");
+    has(text(find(inbox(), "amount_minor", "-9000"), "reason"), "leave it");
+    tally("bank assign %s INV-4 INV-5", waiting_entry("DEPOSIT"));
+    same(list(at(only(inbox()), "candidates"), "shares.0.number"), "INV-4; INV-3");
+}
+
+static void a_check_that_was_typed_in_parts_comes_back_whole(void **state)
+{
+    (void)state;
+    begin();
+    EACH (row, table("INV-3 250; INV-4 90; INV-5 611", "words"))
+        tally("pay %s --method check --date %s", text(row, "words"), ago(21));
+    bank("20 951 DEPOSIT; 17 -340 RETURNED ITEM CEDAR DENTAL");
+    none(inbox());
+    same_number(collected(), 61100);
+}
+
+static void weekly_checks(void)
+{
+    begin();
+    for (int week = 0; week < 5; week++)
+        tally("pay INV-1 100 --ref CHK-%d --date %s", 501 + week, ago(35 - 7 * week));
+}
+
+static const char *returned(void)
+{
+    return sorted(where(tally("report payments --since %s", ago(60)), "kind", "return"),
+                  "reference");
+}
+
+static void a_person_names_the_payment_that_came_back(void **state)
+{
+    const char *entry;
+
+    (void)state;
+    weekly_checks();
+    bank("3 -112 RETURNED ITEM");
+    entry = text(only(inbox()), "entry");
+    has(text(tally_exits(2, "bank assign %s C1", entry), ""), "CHK-505");
+    tally_exits(ANY_EXIT, "bank assign %s C2 --same-as CHK-501", entry);
+    has(output(), "no payment 'CHK-501'");
+    tally("bank assign %s --same-as CHK-501", entry);
+    same(returned(), "CHK-501");
+    same_number(return_fees(), 1200);
+    tally("bank undo %s", entry);
+    same_number(collected(), 50000);
+}
+
+static void a_customer_means_the_payment_that_staff_have_reversed(void **state)
+{
+    (void)state;
+    weekly_checks();
+    tally("pay reverse INV-1 --ref CHK-501 --reason bounced --date %s", ago(2));
+    bank("3 -100 RETURNED ITEM");
+    has(text(only(inbox()), "candidates.0.reason"), "reversed already");
+    tally("bank assign %s C1", text(only(inbox()), "entry"));
+    same(returned(), "CHK-501");
+}
+
+/* Equal payments may have been linked crosswise. */
+static void two_routes_may_name_one_return_differently(void **state)
+{
+    (void)state;
+    weekly_checks();
+    bank("5 -100 RETURNED CHECK 505");
+    has(text(tally_exits(6, "pay reverse INV-1 --ref CHK-504 --reason bounced"), ""), "CHK-505");
+    same_number(collected(), 40000);
+    tally("pay reverse INV-1 --ref CHK-504 --reason bounced --again");
+    bank("1 -100 RETURNED CHECK 503");
+    same(list(at(only(inbox()), "candidates"), "shares.0.payment"), "CHK-503; CHK-504");
+}
+
 static void a_check_is_deposited_again(void **state)
 {
     (void)state;
@@ -276,6 +353,11 @@ int main(void)
         MEMBER_TEST(checks_come_out_of_their_deposit),
         MEMBER_TEST(one_return_covers_several_payments),
         MEMBER_TEST(staff_and_the_bank_report_one_bounce),
+        MEMBER_TEST(a_return_waits_for_the_deposit_that_may_hold_it),
+        MEMBER_TEST(a_check_that_was_typed_in_parts_comes_back_whole),
+        MEMBER_TEST(a_person_names_the_payment_that_came_back),
+        MEMBER_TEST(a_customer_means_the_payment_that_staff_have_reversed),
+        MEMBER_TEST(two_routes_may_name_one_return_differently),
         MEMBER_TEST(a_check_is_deposited_again),
         MEMBER_TEST(a_refund_counts_once),
         MEMBER_TEST(a_refund_by_check_names_nobody_and_waits),

@@ -189,6 +189,9 @@ enum tl_status tl_act_end(struct tl_action_session *a, struct tl_sink *sink);
 /* The payment has the target's reference as its name, or else from a route that saw it too. */
 bool tl_act_goes_by_ref(const struct tl_action_session *a, const struct tl_act_entries *payments,
                         const struct tl_act_entry *one);
+/* It fails if the bank has reversed an equal payment, which may be the return that is meant. */
+void tl_act_check_returned(struct tl_action_session *a, const struct tl_act_entry *meant,
+                           int64_t amount);
 /* tl_act_is_new for a refund, which another route may have recorded. */
 bool tl_act_is_new_refund(struct tl_action_session *a, struct tl_act_step step, bool again);
 /* After tl_act_send, it keeps the sightings of the reversals, or of the refunds. */

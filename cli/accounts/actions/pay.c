@@ -273,6 +273,9 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
     meant = choose(&a, request, &entries, amount);
     if (meant != NULL && a.on < meant->on)
         tl_act_fail(&a, TL_ERR_USAGE, "on", "a reversal cannot be dated before its payment");
+    else if (meant != NULL && !meant->reversed && !request->again &&
+             request->reason != TL_REVERSAL_ERROR)
+        tl_act_check_returned(&a, meant, whole_of(&entries, meant));
     for (size_t i = 0; meant != NULL && i < entries.count; i++) {
         const struct tl_act_entry *one = &entries.item[i];
         struct tl_act_step step = {one->debt, TL_ENTRY_PAYMENT_REVERSAL, "reversal",

@@ -4,12 +4,12 @@
 #include "move_payment.h"
 
 #include "base/mem.h"
+#include "records/labels.h"
 #include "records/sightings.h"
+#include "workspace/known_payments.h"
+#include "workspace/same_return.h"
 
 #include <string.h>
-
-/* So far apart may two routes date one refund. */
-#define NEAR_DAYS 30
 
 static enum tl_route own_route(const struct tl_action_session *a)
 {
@@ -95,6 +95,65 @@ bool tl_act_goes_by_ref(const struct tl_action_session *a, const struct tl_act_e
     return seen(a, one, "payment").by_ref;
 }
 
+/* Staff and programs take their word from the bank, so only the bank reports a return by itself. */
+static void see_reversal(void *host, const struct tl_sighting *s)
+{
+    struct tl_returnable *known = host;
+
+    if (s->route == TL_ROUTE_BANK)
+        known->sign = TL_SIGN_NAME;
+    else
+        known->seen = true;
+}
+
+static struct tl_returnable returned_of(const struct tl_action_session *a,
+                                        const struct tl_paid_parts *parts,
+                                        const struct tl_paid_part *part, int64_t amount)
+{
+    struct tl_returnable known = {TL_SIGN_NONE, part->known.on, .back_on = part->known.returned_on};
+    char hex[TL_ACT_HEX];
+    const struct tl_cell cells[] = {tl_cell_case(hex, &part->case_id), tl_cell_text(part->name)};
+
+    if (part->known.returned_on == 0 || part->currency != a->currency)
+        return known;
+    for (size_t i = 0; i < parts->count; i++)
+        amount -= tl_paid_parts_belong(part, &parts->part[i]) ? parts->part[i].known.minor : 0;
+    if (amount == 0)
+        tl_sightings_where(a->records->db, "case_id = ? AND payment = ? AND kind = 'reversal'",
+                           cells, 2, &(struct tl_sighting_visitor){see_reversal, &known});
+    return known;
+}
+
+void tl_act_check_returned(struct tl_action_session *a, const struct tl_act_entry *meant,
+                           int64_t amount)
+{
+    struct tl_paid_parts parts = {.count = 0};
+    struct tl_return_verdict verdict;
+    struct tl_returnable *known;
+    char money[TL_MONEY_TEXT];
+    char day[11];
+
+    tl_paid_parts_load(&parts, a->ws,
+                       &(struct tl_paid_query){.route = own_route(a),
+                                               .from_on = a->on - TL_FAR_DAYS,
+                                               .case_id = &a->debt[meant->debt].c.id,
+                                               .customer = a->customer});
+    known = tl_mem_new(parts.count + 1u, sizeof *known);
+    for (size_t i = 0; i < parts.count; i++)
+        known[i] = returned_of(a, &parts, &parts.part[i], amount);
+    known[parts.count] = (struct tl_returnable){TL_SIGN_ID, meant->on, .back_on = TL_DATE_NONE};
+    tl_same_return(&verdict, &(struct tl_return_report){.on = a->on}, known, parts.count + 1u);
+    if (verdict.kind == TL_RETURN_ASK) {
+        tl_date_text(day, known[verdict.best[1]].back_on);
+        tl_act_fail(a, TL_ERR_CONFLICT, "returned",
+                    "nothing was recorded, because the bank's return of %s on %s has reversed "
+                    "this customer's payment '%s' already",
+                    tl_act_money(money, a, amount), day, parts.part[verdict.best[1]].name);
+    }
+    tl_mem_free(known);
+    tl_paid_parts_free(&parts);
+}
+
 /* ---- refunds ---- */
 
 static bool has_credit(const struct tl_action_session *a, int64_t amount)
@@ -106,37 +165,42 @@ static bool has_credit(const struct tl_action_session *a, int64_t amount)
     return credit > 0 && credit >= amount;
 }
 
-static bool is_unseen(const struct tl_action_session *a, const struct tl_act_entries *refunds,
-                      const struct tl_act_entry *one, int64_t amount)
+static enum tl_sign sign_of(const struct tl_action_session *a, const struct tl_act_entries *refunds,
+                            const struct tl_act_entry *one, int64_t amount)
 {
-    struct seeing seeing;
-
-    if (one->reversed || one->name[0] == '\0' || one->on < a->on - NEAR_DAYS ||
-        one->on > a->on + NEAR_DAYS ||
-        (amount != 0 ? tl_act_entries_sum(refunds, one) != amount : has_credit(a, 0)))
-        return false;
-    seeing = seen(a, one, "refund");
-    return !seeing.by_own && (seeing.by_other || tl_route_of_name(one->name) == TL_ROUTE_CARD);
+    return one->reversed || one->name[0] == '\0' ||
+                   (amount != 0 ? tl_act_entries_sum(refunds, one) != amount : has_credit(a, 0))
+               ? TL_SIGN_NONE
+               : TL_SIGN_NAME;
 }
 
-/* The refund that this reference was taken for before, or else the last that may be this one. */
+/* The refund that this reference was taken for before, or else one that may be this one. */
 static const struct tl_act_entry *refund_like(const struct tl_action_session *a,
                                               const struct tl_act_entries *refunds, int64_t amount,
                                               bool *repeat)
 {
-    const struct tl_act_entry *like = NULL;
+    struct tl_returnable *known = tl_mem_new(refunds->count + 1u, sizeof *known);
+    struct tl_return_verdict verdict;
+    size_t at = 0;
 
-    for (size_t i = 0; i < refunds->count; i++) {
-        const struct tl_act_entry *one = &refunds->item[i];
+    for (; at < refunds->count; at++) {
+        const struct tl_act_entry *one = &refunds->item[at];
+        const struct seeing seeing = seen(a, one, "refund");
+        const bool others = seeing.by_other || tl_route_of_name(one->name) == TL_ROUTE_CARD;
 
         if (a->target->ref != NULL && strcmp(one->name, a->target->ref) == 0)
-            return NULL;
-        *repeat = seen(a, one, "refund").by_ref;
+            break;
+        *repeat = seeing.by_ref;
         if (*repeat)
-            return one;
-        like = is_unseen(a, refunds, one, amount) ? one : like;
+            break;
+        known[at] = (struct tl_returnable){sign_of(a, refunds, one, amount), one->on, one->on,
+                                           .seen = seeing.by_own || !others};
     }
-    return like;
+    tl_same_return(&verdict, &(struct tl_return_report){.on = a->on}, known, at);
+    tl_mem_free(known);
+    if (at < refunds->count)
+        return *repeat ? &refunds->item[at] : NULL;
+    return verdict.kind == TL_RETURN_KNOWN ? &refunds->item[verdict.best[0]] : NULL;
 }
 
 static void add_known(struct tl_action_session *a, const struct tl_act_entries *refunds,

@@ -77,6 +77,8 @@ static const struct tl_param reverse_params[] = {
     TL_CURRENCY_PARAM,
     TL_PARAM("paid_on", "the day of the payment", DAY),
     TL_DATE_PARAM,
+    TL_PARAM("again", "it is another return than the one that the bank has reported", FLAG,
+             .field = "returned"),
     TL_PARAM_END};
 
 static enum tl_status reverse(struct tl_workspace *ws, const struct tl_arguments *in,
@@ -85,7 +87,8 @@ static enum tl_status reverse(struct tl_workspace *ws, const struct tl_arguments
     struct tl_pay_reverse_request request = {.target = tl_in_target(in),
                                              .amount = tl_in_amount(in),
                                              .paid_on = tl_in_day(in, "paid_on"),
-                                             .reason = tl_in_word(in, "reason")};
+                                             .reason = tl_in_word(in, "reason"),
+                                             .again = tl_in_flag(in, "again")};
 
     request.target.ref = tl_in_text(in, "payment");
     request.target.not_personal = true; /* it must be on the ledger already */

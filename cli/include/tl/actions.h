@@ -76,6 +76,7 @@ struct tl_pay_reverse_request {
     struct tl_amount amount;
     struct tl_day paid_on;
     enum tl_reversal_reason reason;
+    bool again; /* it is not the return of an equal payment that the bank has reported */
 };
 TL_MUST_USE enum tl_status tl_pay_reverse(struct tl_workspace *ws,
                                           const struct tl_pay_reverse_request *request,

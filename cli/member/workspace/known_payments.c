@@ -2,6 +2,7 @@
 #include "known_payments.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 #include "records/labels.h"
 
 #include "tl/stored_values.h"
@@ -18,10 +19,19 @@
     " = p.case_id WHERE p.paid_day >= ?" where " GROUP BY p.case_id, p.payment, p.paid_day,"       \
     " CASE WHEN coalesce(p.payment, '') = '' THEN p.entry END"
 
+/* Of a case, a customer, and the case again.  At an agency, two creditors may use one number. */
+#define CUSTOMERS_CASES                                                                            \
+    "(SELECT CAST(? AS TEXT) UNION SELECT m.case_id FROM name m CROSS JOIN case_now o WHERE"       \
+    " m.customer = ? AND o.case_id = m.case_id AND o.owner = (SELECT owner FROM case_now WHERE"    \
+    " case_id = ?))"
+
 struct loading {
     struct tl_paid_parts *out;
     struct tl_workspace *ws;
     const struct tl_paid_query *query;
+    /* Of the payments under way that are being read: */
+    struct tl_id case_id;
+    enum tl_pay_method method;
 };
 
 static char *copy_of(const struct tl_cell *cell)
@@ -71,10 +81,10 @@ static bool take_payment(void *host, const struct tl_db_row *row)
 static bool take_started(void *host, const struct tl_db_row *row)
 {
     const struct loading *l = host;
-    const bool debit = l->query->method == TL_PAY_DIRECT_DEBIT;
-    struct tl_paid_part part = {.case_id = *l->query->case_id,
+    const bool debit = l->method == TL_PAY_DIRECT_DEBIT;
+    struct tl_paid_part part = {.case_id = l->case_id,
                                 .currency = l->query->currency,
-                                .known = {.method = l->query->method,
+                                .known = {.method = l->method,
                                           .routes = 1u << (debit ? TL_ROUTE_DEBIT : TL_ROUTE_CARD),
                                           .minor = row->cell[1].number,
                                           .order = INT64_MAX,
@@ -82,7 +92,8 @@ static bool take_started(void *host, const struct tl_db_row *row)
                                           .named = true}};
 
     for (size_t i = 0; i < l->out->count; i++)
-        if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(l->out->part[i].name)))
+        if (tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(l->out->part[i].name)) &&
+            memcmp(l->case_id.b, l->out->part[i].case_id.b, TL_ID_BYTES) == 0)
             return true;
     part.name = copy_of(&row->cell[0]);
     part.customer = tl_mem_copy("", 0);
@@ -91,24 +102,33 @@ static bool take_started(void *host, const struct tl_db_row *row)
     return true;
 }
 
-/* Their routes post them whatever the ledger has, because returns and refunds need those entries.
- * So they are known from their start, and never come second. */
-static void load_started(struct loading *l, const struct tl_cell *case_id)
+/* Their routes post them, because returns and refunds need those entries.  A debit whose day has
+ * come counts as if it were posted, whenever the next run is. */
+static bool load_started(void *host, const struct tl_db_row *row)
 {
+    struct loading *l = host;
     struct tl_db *db = l->ws->records.db;
     const struct tl_db_visitor visitor = {take_started, l};
+    const enum tl_pay_method said = l->query->method;
+    const struct tl_cell cells[] = {
+        row->cell[0], tl_cell_int(said == TL_PAY_DIRECT_DEBIT ? TL_DATE_MAX : tl_today())};
 
-    if (l->query->method == TL_PAY_DIRECT_DEBIT && tl_db_has(db, "debit"))
+    if (!tl_cell_to_case(&l->case_id, &row->cell[0]))
+        return true;
+    l->method = TL_PAY_DIRECT_DEBIT;
+    if (tl_db_has(db, "debit"))
         tl_db_few(db,
                   "SELECT id, amount_minor, settle_on FROM debit WHERE case_id = ? AND state = 0"
-                  " AND posted = 0",
-                  case_id, 1, &visitor);
-    if (l->query->method == TL_PAY_CARD && tl_db_has(db, "card_share"))
+                  " AND posted = 0 AND settle_on <= ?",
+                  cells, 2, &visitor);
+    l->method = TL_PAY_CARD;
+    if (said == TL_PAY_CARD && tl_db_has(db, "card_share"))
         tl_db_few(db,
                   "SELECT '" TL_CARD_PREFIX "' || c.id, s.amount_minor, c.made_s / 86400 FROM"
                   " card_share s JOIN card_checkout c ON c.id = s.checkout WHERE s.case_id = ? AND"
                   " c.state = 1",
-                  case_id, 1, &visitor);
+                  cells, 1, &visitor);
+    return true;
 }
 
 /* ---- sightings ---- */
@@ -202,7 +222,7 @@ static void load_sightings(struct loading *l, const struct tl_paid_query *query)
 void tl_paid_parts_load(struct tl_paid_parts *out, struct tl_workspace *ws,
                         const struct tl_paid_query *query)
 {
-    struct loading l = {out, ws, query};
+    struct loading l = {.out = out, .ws = ws, .query = query};
     const struct tl_db_visitor visitor = {take_payment, &l};
     char hex[2u * TL_ID_BYTES + 1u];
     struct tl_cell cells[4] = {tl_cell_int(query->from_on)};
@@ -212,14 +232,13 @@ void tl_paid_parts_load(struct tl_paid_parts *out, struct tl_workspace *ws,
     } else {
         cells[1] = cells[3] = tl_cell_case(hex, query->case_id);
         cells[2] = tl_cell_text(query->customer != NULL ? query->customer : "");
-        /* At an agency, two creditors may use one customer number. */
-        tl_db_each(ws->book.db,
-                   PAYMENTS(" AND p.case_id IN (SELECT CAST(? AS TEXT) UNION SELECT m.case_id FROM"
-                            " name m CROSS JOIN case_now o WHERE m.customer = ? AND o.case_id ="
-                            " m.case_id AND o.owner = (SELECT owner FROM case_now WHERE case_id ="
-                            " ?))"),
-                   cells, 4, &visitor);
-        load_started(&l, &cells[1]);
+        tl_db_each(ws->book.db, PAYMENTS(" AND p.case_id IN " CUSTOMERS_CASES), cells, 4, &visitor);
+        cells[0] = tl_cell_int(query->currency);
+        if (query->currency != 0)
+            tl_db_each(ws->book.db,
+                       "SELECT case_id FROM case_now WHERE currency = ? AND case_id IN"
+                       " " CUSTOMERS_CASES,
+                       cells, 4, &(struct tl_db_visitor){load_started, &l});
     }
     if (out->count > 1)
         qsort(out->part, out->count, sizeof *out->part, by_case);

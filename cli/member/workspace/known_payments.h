@@ -31,7 +31,8 @@ struct tl_paid_query {
     int32_t from_on;
     const struct tl_id *case_id; /* only this debt and the customer's others; NULL: all debts */
     const char *customer;        /* optional */
-    /* For that debt: the debits or card payments that are under way count too, if it is theirs. */
+    /* With a debt and a currency, the debits that are due count too; and so do the debits or card
+     * payments that are under way, if the method is theirs. */
     enum tl_pay_method method;
     uint32_t currency;
 };

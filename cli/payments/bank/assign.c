@@ -489,9 +489,6 @@ enum tl_status tl_bank_assign(struct tl_workspace *ws, const struct tl_bank_assi
     for (size_t i = 0; i < request->target_count && a.d.status == TL_OK; i++)
         target_find(&a, &request->targets[i], &a.target[i]);
     tl_deciding_begin(&a.d, true);
-    if (a.d.status == TL_OK && a.d.item->line.amount_minor < 0 &&
-        (request->same_as != NULL || request->again))
-        tl_deciding_fail(&a.d, TL_ERR_USAGE, "return", "money that went out holds no payments");
     if (a.d.status == TL_OK && a.d.item->line.amount_minor == 0)
         tl_deciding_fail(&a.d, TL_ERR_USAGE, "aside", "the entry has no money");
     if (a.d.status == TL_OK && a.d.item->line.booked_on > a.d.b.all.today)

@@ -3,9 +3,11 @@
 
 #include "money_out.h"
 
+#include "base/mem.h"
 #include "base/money_text.h"
 #include "base/tell.h"
 
+#include <stdio.h>
 #include <string.h>
 
 struct meaning {
@@ -21,16 +23,11 @@ static int64_t out_of(const struct tl_deciding *d)
 
 /* ---- the payment on a target ---- */
 
-/* Worst first.  A share counts only if it has the amount, and a reversed payment only then too. */
-enum rank { UNFIT, SMALLER, REPORTED, SHARE, EQUAL };
-
 struct looking {
     const struct tl_deciding *d;
     const struct tl_bank_debtor *target;
     int64_t minor;
-    struct tl_inflow found;
-    enum rank rank;
-    size_t count;
+    struct tl_returnables found;
 };
 
 static bool is_targets(const struct tl_bank_debtor *target, const struct tl_share *share)
@@ -57,31 +54,47 @@ static bool is_on(const struct looking *l, const struct tl_inflow *r)
     return on && (one || r->minor == l->minor);
 }
 
-static enum rank rank_of(const struct looking *l, const struct tl_inflow *r)
+/* A share counts only if it has the amount.  Any other amount counts least, and only if it stands.
+ */
+static enum tl_sign sign_of(const struct looking *l, const struct tl_inflow *r)
 {
-    const enum tl_inflow_state state = tl_inflow_state(&l->d->b.all, r, l->d->item, NULL);
-
-    if (state == TL_INFLOW_GONE || !is_on(l, r))
-        return UNFIT;
+    if (!is_on(l, r))
+        return TL_SIGN_NONE;
     if (r->minor == l->minor)
-        return state == TL_INFLOW_REPORTED    ? REPORTED
-               : r->extent == TL_EXTENT_SHARE ? SHARE
-                                              : EQUAL;
-    return state == TL_INFLOW_STANDS && r->extent != TL_EXTENT_SHARE && l->target->minor == 0
-               ? SMALLER
-               : UNFIT;
+        return r->extent == TL_EXTENT_SHARE ? TL_SIGN_NUMBER : TL_SIGN_ID;
+    if (r->extent == TL_EXTENT_SHARE || l->target->minor != 0)
+        return TL_SIGN_NONE;
+    if (r->minor < l->minor && l->minor - r->minor <= TL_RETURN_FEE_MINOR)
+        return TL_SIGN_NAME;
+    return tl_inflow_state(&l->d->b.all, r, l->d->item, NULL) == TL_INFLOW_STANDS ? TL_SIGN_AMOUNT
+                                                                                  : TL_SIGN_NONE;
 }
 
 static void look_at(void *host, const struct tl_inflow *r)
 {
     struct looking *l = host;
-    const enum rank rank = rank_of(l, r);
+    const enum tl_sign sign = sign_of(l, r);
 
-    if (rank == UNFIT || rank < l->rank || (rank == l->rank && tl_inflow_same(&l->found, r)))
-        return;
-    l->count = rank > l->rank ? 1 : l->count + 1u;
-    l->rank = rank;
-    l->found = *r;
+    if (sign != TL_SIGN_NONE)
+        tl_returnables_add(&l->found, &l->d->b.all, l->d->item, r, sign);
+}
+
+static void ask_which(const struct meaning *m, const char *target,
+                      const struct tl_return_fits *fits)
+{
+    char text[TL_WHY_MAX] = "";
+
+    for (size_t i = 0; i < fits->count; i++) {
+        const struct tl_inflow *r = &fits->best[i];
+        char day[11];
+
+        tl_date_text(day, r->on);
+        (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%s'%s' (%s)",
+                       i > 0 ? ", " : "", r->paid.share->payment, day);
+    }
+    tl_deciding_fail(m->d, TL_ERR_USAGE, "return",
+                     "'%s' has several payments that this return could take back, such as %s",
+                     target, text);
 }
 
 /* The one payment on the target that has the amount, or else its only one.  Of the payments that
@@ -91,6 +104,7 @@ static bool payment_on(const struct meaning *m, const struct tl_bank_debtor *tar
 {
     const struct tl_bank_line *line = &m->d->item->line;
     struct looking l = {m->d, target, .minor = target->minor != 0 ? target->minor : out_of(m->d)};
+    struct tl_return_fits fits;
     struct tl_inflow_query query = {
         line->currency, 1, TL_AMOUNT_MAX, line->booked_on - TL_SOON_DAYS, line->booked_on,
         look_at,        &l};
@@ -98,14 +112,89 @@ static bool payment_on(const struct meaning *m, const struct tl_bank_debtor *tar
     if (m->request->target_count > 1)
         tl_inflows_each(&m->d->b.all, &query);
     query.from_on = line->booked_on - TL_RETURN_DAYS;
-    if (l.count == 0)
+    if (l.found.count == 0)
         tl_inflows_each(&m->d->b.all, &query);
-    if (l.count != 1)
+    tl_returnables_weigh(&l.found, &(struct tl_return_report){.on = line->booked_on}, &fits);
+    if (fits.count == 0)
         tl_deciding_fail(m->d, TL_ERR_USAGE, "return",
-                         "'%s' has %s that this return could take back", target->name,
-                         l.count == 0 ? "no payment" : "several payments");
-    *out = l.found;
-    return l.count == 1;
+                         "'%s' has no payment that this return could take back", target->name);
+    else if (fits.count > 1)
+        ask_which(m, target->name, &fits);
+    else
+        *out = fits.best[0];
+    return fits.count == 1;
+}
+
+/* ---- payments by their names ---- */
+
+struct naming {
+    const struct meaning *m;
+    const struct tl_bank_debtor *targets;
+    const char *name;
+    struct tl_inflow all;
+    uint32_t party; /* that has a payment of this name; or TL_NO_DEBT */
+};
+
+static bool is_meant(const struct naming *n, const struct tl_share *share)
+{
+    bool on = n->m->request->target_count == 0;
+
+    for (size_t i = 0; i < n->m->request->target_count; i++)
+        on = on || is_targets(&n->targets[i], share);
+    return on && share->debt != TL_NO_DEBT && tl_share_is_called(&n->m->d->b.all, share, n->name);
+}
+
+static void take_named(void *host, const struct tl_inflow *r)
+{
+    struct naming *n = host;
+    struct tl_deciding *d = n->m->d;
+
+    for (size_t i = 0; i < r->paid.count && r->extent == TL_EXTENT_WHOLE; i++) {
+        struct tl_share *share = &r->paid.share[i];
+        const struct tl_inflow one = {r->credit,    {.share = share, .count = 1},
+                                      share->minor, r->currency,
+                                      r->on,        TL_EXTENT_PAYMENT};
+        const bool alone = n->all.paid.count == 0 || n->all.credit == r->credit;
+
+        if (!is_meant(n, share) || (r->paid.currency != 0 && r->paid.currency != r->currency) ||
+            tl_inflow_state(&d->b.all, &one, d->item, NULL) == TL_INFLOW_GONE)
+            continue;
+        if (n->party != TL_NO_DEBT && n->party != d->b.all.debts.debt[share->debt].party)
+            tl_deciding_fail(d, TL_ERR_USAGE, "return",
+                             "several customers have a payment '%.64s'; name the customer too",
+                             n->name);
+        n->party = d->b.all.debts.debt[share->debt].party;
+        if (tl_choices_overlap(&n->all.paid, &one.paid))
+            continue;
+        tl_inflow_join(&d->b.all, &n->all, &one);
+        n->all.credit = alone ? r->credit : NULL;
+    }
+}
+
+/* Targets narrow the payments to their shares on those invoices or customers. */
+static bool payments_named(const struct meaning *m, const struct tl_bank_debtor *targets,
+                           struct tl_inflow *out)
+{
+    const struct tl_bank_line *line = &m->d->item->line;
+    struct naming n = {.m = m, .targets = targets};
+
+    for (const char *at = m->request->same_as; at != NULL && m->d->status == TL_OK;) {
+        const size_t len = strcspn(at, ",");
+        char *name = tl_mem_copy(at, len);
+
+        n.name = name;
+        n.party = TL_NO_DEBT;
+        tl_inflows_each(&m->d->b.all, &(struct tl_inflow_query){line->currency, 1, TL_AMOUNT_MAX,
+                                                                line->booked_on - TL_RETURN_DAYS,
+                                                                line->booked_on, take_named, &n});
+        if (n.party == TL_NO_DEBT)
+            tl_deciding_fail(m->d, TL_ERR_NOT_FOUND, "return",
+                             "there is no payment '%.64s' that this return could take back", name);
+        tl_mem_free(name);
+        at = at[len] != '\0' ? at + len + 1u + strspn(at + len + 1u, " ") : NULL;
+    }
+    *out = n.all;
+    return m->d->status == TL_OK;
 }
 
 /* ---- what is meant ---- */
@@ -153,6 +242,8 @@ static bool targets_named(const struct meaning *m, const struct tl_bank_debtor *
 {
     const size_t count = m->request->target_count;
 
+    if (m->request->same_as != NULL)
+        return payments_named(m, target, out);
     *out = (struct tl_inflow){.minor = 0};
     for (size_t i = 0; i < count && m->d->status == TL_OK; i++) {
         struct tl_inflow one;
@@ -258,8 +349,7 @@ void tl_deciding_take_back(struct tl_deciding *d, const struct tl_bank_assign_re
     struct tl_inflow receipt;
 
     if (request->payer != NULL || request->once || request->rate != NULL ||
-        request->currency != NULL || request->same_as != NULL || request->again ||
-        (request->rest_aside && fee_minor != 0))
+        request->currency != NULL || request->again || (request->rest_aside && fee_minor != 0))
         tl_deciding_fail(d, TL_ERR_USAGE, "return", "a return names only its payments, and a fee");
     if (d->status != TL_OK)
         return;

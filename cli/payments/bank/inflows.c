@@ -20,6 +20,7 @@ struct facts {
     struct facts *next;
     struct tl_share share;
     uint64_t check;
+    bool debit;
     int32_t reversed_on;         /* or TL_DATE_NONE */
     const struct tl_item *by[2]; /* a statement and a return file may both have the reversal */
 };
@@ -119,6 +120,13 @@ bool tl_inflow_has_check(const struct tl_items *all, const struct tl_inflow *rec
     return false;
 }
 
+bool tl_inflow_is_awaited(const struct tl_items *all, const struct tl_inflow *receipt)
+{
+    const struct facts *facts = receipt->paid.count > 0 ? facts_of(all, receipt->paid.share) : NULL;
+
+    return facts != NULL && (facts->debit || facts->by[0] != NULL);
+}
+
 /* ---- credits and their parts ---- */
 
 bool tl_inflow_of(struct tl_item *credit, struct tl_inflow *out)
@@ -172,7 +180,8 @@ static uint32_t party_of(const struct tl_items *all, const struct tl_share *shar
     return share->debt != TL_NO_DEBT ? all->debts.debt[share->debt].party : TL_NO_DEBT;
 }
 
-/* A deposit that posted by itself has one name, so only the customer tells its payments apart. */
+/* A deposit that posted by itself has one name, so only the customer tells its payments apart.
+ * And one check may have been typed as a payment for each of its invoices. */
 static void divide(struct tl_items *all, const struct tl_inflow *whole)
 {
     const size_t count = whole->paid.count;
@@ -191,6 +200,12 @@ static void divide(struct tl_items *all, const struct tl_inflow *whole)
             shares_add(all, *whole, &share[from], to - from, TL_EXTENT_PAYMENT);
         for (size_t i = from; i < to && to - from > 1; i++)
             shares_add(all, *whole, &share[i], 1, TL_EXTENT_SHARE);
+    }
+    for (size_t from = 0, to = 1; from < count; from = to++) {
+        while (to < count && placed[from].party == placed[to].party)
+            to++;
+        if (to - from < count && by_payment(&placed[from], &placed[to - 1u]) != 0)
+            shares_add(all, *whole, &share[from], to - from, TL_EXTENT_PAYMENT);
     }
     tl_mem_free(placed);
 }
@@ -293,15 +308,24 @@ void tl_inflows_each(const struct tl_items *all, const struct tl_inflow_query *q
         show(q, &part->receipt);
 }
 
-const struct tl_item *tl_inflows_holder(const struct tl_items *all, const struct tl_bank_line *line,
-                                        int32_t days)
+static bool is_among(const struct tl_item *credit, const struct tl_inflow *receipt, size_t count)
 {
+    for (size_t i = 0; i < count; i++)
+        if (receipt[i].credit == credit)
+            return true;
+    return false;
+}
+
+const struct tl_item *tl_inflows_holder(const struct tl_items *all, const struct tl_bank_line *line,
+                                        const struct tl_inflow *except, size_t count)
+{
+    const int32_t days = TL_SOON_DAYS;
     const int64_t minor = -tl_bank_line_gross(line);
     const struct tl_places span =
         tl_items_credits(all, line, minor, line->booked_on - days, line->booked_on);
 
     for (size_t i = span.from; i < span.to && i - span.from < LOOK_MOST; i++)
-        if (all->credit[i]->state == TL_ITEM_WAITING)
+        if (all->credit[i]->state == TL_ITEM_WAITING && !is_among(all->credit[i], except, count))
             return all->credit[i];
     for (const struct holder *h = all->inflows->holders; h != NULL; h = h->next) {
         const struct tl_bank_line *deposit = &h->credit->line;
@@ -322,6 +346,7 @@ void tl_inflows_debit(struct tl_items *all, const struct tl_share *share, int32_
     struct tl_choice paid = tl_choice_new(all, 1, "", true);
 
     paid.share[paid.count++] = *share;
+    facts_for(all, share)->debit = true;
     if (store->debits == store->debit_cap) {
         const struct tl_inflow *full = store->debit;
 

@@ -129,6 +129,18 @@ void tl_choice_give(struct tl_choice *choice, const struct tl_items *all,
     choice->share[at].minor += minor;
 }
 
+bool tl_share_is_called(const struct tl_items *all, const struct tl_share *share, const char *name)
+{
+    const struct tl_bank_debt *debt = &all->debts.debt[share->debt];
+    const char *colon = strchr(name, ':');
+    const struct tl_bytes number = tl_bytes(name, colon != NULL ? (size_t)(colon - name) : 0);
+
+    return (name[0] != '\0' && strcmp(share->payment, name) == 0) ||
+           (colon != NULL && strcmp(share->payment, colon + 1) == 0 &&
+            (tl_bytes_eq(number, tl_bytes_str(debt->number)) ||
+             tl_bytes_eq(number, tl_bytes_str(debt->customer))));
+}
+
 bool tl_choice_same(const struct tl_choice *a, const struct tl_choice *b)
 {
     if (a->count != b->count || a->listed_on != b->listed_on || strcmp(a->other, b->other) != 0)

@@ -123,6 +123,8 @@ struct tl_choice tl_choice_new(struct tl_items *all, size_t shares, const char *
 /* It adds to the debt's share if it has one, and ignores 0. */
 void tl_choice_give(struct tl_choice *choice, const struct tl_items *all,
                     const struct tl_bank_debt *debt, int64_t minor);
+/* `name` is that of its payment, perhaps after its invoice or customer and a colon. */
+bool tl_share_is_called(const struct tl_items *all, const struct tl_share *share, const char *name);
 bool tl_choice_same(const struct tl_choice *a, const struct tl_choice *b);
 int64_t tl_choice_sum(const struct tl_choice *choice);
 void tl_item_suggest(struct tl_item *item, struct tl_choice choice);

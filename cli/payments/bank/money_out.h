@@ -7,10 +7,8 @@
 
 #include "items.h"
 
-/* A check or an ACH debit that fails comes back within these days. */
-#define TL_SOON_DAYS 14
-/* So old a receipt is recent, and so far apart may two routes date one reversal or refund. */
-#define TL_RECENT_DAYS 30
+#include "workspace/same_return.h"
+
 /* The most that a bank is taken to add to a return. */
 #define TL_RETURN_FEE_MINOR 7500
 
@@ -66,9 +64,12 @@ bool tl_choices_overlap(const struct tl_choice *a, const struct tl_choice *b);
 /* A route has given one of its payments this check number. */
 bool tl_inflow_has_check(const struct tl_items *all, const struct tl_inflow *receipt,
                          uint64_t check);
-/* A waiting credit of these days that has the line's amount, or may hold it as a deposit. */
+/* The bank itself has told of its return in another file, or it is a debit of ours. */
+bool tl_inflow_is_awaited(const struct tl_items *all, const struct tl_inflow *receipt);
+/* A waiting credit of the last days that has the line's amount, or may hold it as a deposit,
+ * other than the credits of `except`. */
 const struct tl_item *tl_inflows_holder(const struct tl_items *all, const struct tl_bank_line *line,
-                                        int32_t days);
+                                        const struct tl_inflow *except, size_t count);
 
 /* What is left of a receipt for one line of money out. */
 enum tl_inflow_state {
@@ -97,23 +98,27 @@ enum tl_reversal_reason tl_bank_return_reason(const struct tl_bank_line *line);
 /* Nothing in the line says that it takes money back. */
 bool tl_item_may_be_spending(const struct tl_item *item);
 
-/* What ties a receipt to a line, weakest first.  ODD: the amount, but it names somebody else. */
-enum tl_sign {
-    TL_SIGN_NONE,
-    TL_SIGN_ODD,
-    TL_SIGN_AMOUNT,
-    TL_SIGN_NAME,
-    TL_SIGN_NUMBER,
-    TL_SIGN_ID
-};
-
 struct tl_return_fits {
-    struct tl_inflow best[TL_CANDIDATES]; /* newest first */
+    struct tl_inflow best[TL_RETURNS_BEST]; /* several: only a person can choose */
     size_t count;
     enum tl_sign sign;
     bool with_fee;  /* the line is more, and the file does not say why */
     uint64_t check; /* the line's check number, or 0 */
 };
+/* Receipts that are gathered for tl_same_return.  Zeroed at first. */
+struct tl_returnables {
+    struct tl_returnable *known;
+    struct tl_inflow *receipt;
+    size_t count;
+    size_t cap[2];
+    enum tl_sign sign; /* the strongest */
+};
+void tl_returnables_add(struct tl_returnables *list, const struct tl_items *all,
+                        const struct tl_item *back, const struct tl_inflow *receipt,
+                        enum tl_sign sign);
+/* Sets `best`, `count` and `sign`, and frees the list. */
+void tl_returnables_weigh(struct tl_returnables *list, const struct tl_return_report *report,
+                          struct tl_return_fits *out);
 void tl_return_search(struct tl_items *all, const struct tl_item *item,
                       const struct tl_clues *clues, struct tl_return_fits *out);
 

@@ -1,6 +1,8 @@
 /* Finds the refund that money out is: one on the ledger, or one of a customer's credit. */
 #include "money_out.h"
 
+#include "base/mem.h"
+
 #include <string.h>
 
 static const char may_be_known[] = "this refund on the ledger; posts nothing";
@@ -135,23 +137,45 @@ static bool names_it(const struct tl_items *all, const struct tl_clues *clues,
     return tl_clues_name(clues, debt_of(all, paid));
 }
 
+static enum tl_sign sign_of(const struct tl_items *all, const struct tl_bank_line *line,
+                            const struct tl_clues *clues, const struct tl_inflow *refund)
+{
+    if (refund->currency != line->currency || refund->minor != -tl_bank_line_gross(line))
+        return TL_SIGN_NONE;
+    if (names_it(all, clues, &refund->paid))
+        return TL_SIGN_NAME;
+    return clues->named || clues->strong ? TL_SIGN_NONE : TL_SIGN_AMOUNT;
+}
+
 static void suggest_known(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues)
 {
-    const struct tl_bank_line *line = &item->line;
+    struct tl_returnable *known = NULL;
+    struct tl_choice *paid = NULL;
+    struct tl_return_verdict verdict;
+    size_t cap[2] = {0, 0};
+    size_t count = 0;
 
     for (const struct tl_refund *refund = all->refunds; refund != NULL; refund = refund->next) {
         const struct tl_inflow *r = &refund->receipt;
-        struct tl_choice choice = r->paid;
+        const enum tl_sign sign = sign_of(all, &item->line, clues, r);
 
-        if (refund->seen || r->currency != line->currency ||
-            r->minor != -tl_bank_line_gross(line) || r->on < line->booked_on - TL_RECENT_DAYS ||
-            r->on > line->booked_on + TL_RECENT_DAYS)
+        if (sign == TL_SIGN_NONE)
             continue;
-        choice.reason = may_be_known;
-        choice.named = names_it(all, clues, &choice);
-        if (choice.named || (!clues->named && !clues->strong))
-            tl_item_suggest(item, choice);
+        known = tl_mem_grow(known, &cap[0], count + 1u, sizeof *known);
+        paid = tl_mem_grow(paid, &cap[1], count + 1u, sizeof *paid);
+        known[count] = (struct tl_returnable){sign, r->on, r->on, .seen = refund->seen};
+        paid[count++] = r->paid;
     }
+    tl_same_return(&verdict, &(struct tl_return_report){.on = item->line.booked_on}, known, count);
+    if (verdict.kind == TL_RETURN_KNOWN && paid != NULL) {
+        struct tl_choice choice = paid[verdict.best[0]];
+
+        choice.reason = may_be_known;
+        choice.named = verdict.sign == TL_SIGN_NAME;
+        tl_item_suggest(item, choice);
+    }
+    tl_mem_free(known);
+    tl_mem_free(paid);
 }
 
 /* The one customer whom the line names; or TL_NO_DEBT. */

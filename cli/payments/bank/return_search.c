@@ -15,14 +15,15 @@
 #define DEBITS_MOST 60u
 /* Banks' fees are round. */
 #define FEE_STEP_MINOR 50
-/* Staff date a reversal within these days of the bank. */
-#define AGREED_DAYS 4
+/* The most equally likely payments that are weighed. */
+#define EQUALS_MOST 256u
 
 struct search {
     struct tl_items *all;
     const struct tl_item *item;
     const struct tl_clues *clues;
     struct tl_return_fits *fits;
+    struct tl_returnables found;
     struct tl_tokens words;
     int64_t minor; /* what the line takes back, with any fee that it does not state */
     size_t checks_read;
@@ -161,27 +162,49 @@ static enum tl_sign sign_of(struct search *s, const struct tl_inflow *r)
     return sign > TL_SIGN_ODD && has_its_check(s, r) ? TL_SIGN_ID : sign;
 }
 
-/* ---- one receipt ---- */
+/* ---- gathering ---- */
 
-static void keep(struct tl_return_fits *fits, const struct tl_inflow *r, enum tl_sign sign)
+void tl_returnables_add(struct tl_returnables *list, const struct tl_items *all,
+                        const struct tl_item *back, const struct tl_inflow *receipt,
+                        enum tl_sign sign)
 {
-    size_t at;
+    struct tl_returnable known = {sign, receipt->on, .awaited = tl_inflow_is_awaited(all, receipt)};
+    const enum tl_inflow_state state = tl_inflow_state(all, receipt, back, &known.back_on);
+    size_t at = 0;
 
-    if (sign < fits->sign)
+    if (state != TL_INFLOW_REPORTED)
+        known.back_on = TL_DATE_NONE;
+    if (state == TL_INFLOW_GONE ||
+        (state != TL_INFLOW_REPORTED && sign <= list->sign && list->count >= EQUALS_MOST))
         return;
-    if (sign > fits->sign)
-        fits->count = 0;
-    fits->sign = sign;
-    for (size_t i = 0; i < fits->count; i++)
-        if (tl_inflow_same(&fits->best[i], r))
-            return;
-    at = fits->count < TL_CANDIDATES ? fits->count++ : TL_CANDIDATES;
-    for (; at > 0 && fits->best[at - 1u].on < r->on; at--)
-        if (at < TL_CANDIDATES)
-            fits->best[at] = fits->best[at - 1u];
-    if (at < TL_CANDIDATES)
-        fits->best[at] = *r;
+    while (at < list->count && !tl_inflow_same(&list->receipt[at], receipt))
+        at++;
+    if (at < list->count && list->known[at].sign >= sign)
+        return;
+    list->known = tl_mem_grow(list->known, &list->cap[0], at + 1u, sizeof known);
+    list->receipt = tl_mem_grow(list->receipt, &list->cap[1], at + 1u, sizeof *receipt);
+    list->known[at] = known;
+    list->receipt[at] = *receipt;
+    list->count += at == list->count;
+    list->sign = sign > list->sign ? sign : list->sign;
 }
+
+void tl_returnables_weigh(struct tl_returnables *list, const struct tl_return_report *report,
+                          struct tl_return_fits *out)
+{
+    struct tl_return_verdict verdict;
+
+    tl_same_return(&verdict, report, list->known, list->count);
+    for (size_t i = 0; i < verdict.count; i++)
+        out->best[i] = list->receipt[verdict.best[i]];
+    out->count = verdict.count;
+    out->sign = verdict.sign;
+    tl_mem_free(list->known);
+    tl_mem_free(list->receipt);
+    *list = (struct tl_returnables){.count = 0};
+}
+
+/* ---- one receipt ---- */
 
 /* Without a name, only a recent receipt counts, unless the bank says that one came back. */
 static bool is_enough(const struct search *s, const struct tl_inflow *r, enum tl_sign sign)
@@ -208,7 +231,7 @@ static void consider(void *host, const struct tl_inflow *r)
         return;
     sign = sign_of(s, r);
     if (is_enough(s, r, sign))
-        keep(s->fits, r, sign);
+        tl_returnables_add(&s->found, s->all, s->item, r, sign);
 }
 
 static void look(struct search *s, int64_t least, int64_t most, int32_t days)
@@ -266,11 +289,11 @@ static void try_set(struct search *s, const struct debits *d, uint64_t set, int6
 
     if (minor != s->minor && minor != s->item->line.original_minor)
         return;
-    for (size_t i = 0; i < d->count && s->fits->count < TL_CANDIDATES; i++)
+    for (size_t i = 0; i < d->count && s->found.count < TL_CANDIDATES; i++)
         if ((set >> i & 1u) != 0)
             tl_inflow_join(s->all, &all, d->debit[i]);
     if (all.paid.count > 1)
-        keep(s->fits, &all, d->sign);
+        tl_returnables_add(&s->found, s->all, s->item, &all, d->sign);
 }
 
 static void try_few(struct search *s, const struct debits *d)
@@ -317,41 +340,6 @@ static void look_for_debits(struct search *s)
 
 /* ---- the best reading ---- */
 
-static void keep_only(struct tl_return_fits *fits, size_t place)
-{
-    fits->best[0] = fits->best[place];
-    fits->count = 1;
-}
-
-/* Another route has just reversed one of the customer's equal payments. */
-static void prefer_reported(const struct search *s)
-{
-    const int32_t on = s->item->line.booked_on;
-
-    for (size_t i = 0; i < s->fits->count && s->fits->sign > TL_SIGN_AMOUNT; i++) {
-        int32_t reversed_on = TL_DATE_NONE;
-
-        if (tl_inflow_state(s->all, &s->fits->best[i], s->item, &reversed_on) ==
-                TL_INFLOW_REPORTED &&
-            reversed_on >= on - AGREED_DAYS && reversed_on <= on + AGREED_DAYS)
-            keep_only(s->fits, i);
-    }
-}
-
-/* A customer who pays one amount every month has several; only a disputed debit comes back late. */
-static void prefer_recent(const struct search *s)
-{
-    const struct tl_bank_line *line = &s->item->line;
-    const int32_t from = line->booked_on - TL_SOON_DAYS;
-    struct tl_return_fits *fits = s->fits;
-
-    if (fits->count > 1 && fits->sign > TL_SIGN_AMOUNT && fits->best[0].on >= from &&
-        fits->best[1].on < from && line->original_minor == 0 &&
-        tl_bank_return_reason(line) == TL_REVERSAL_BOUNCED &&
-        tl_inflow_state(s->all, &fits->best[1], s->item, NULL) != TL_INFLOW_REPORTED)
-        keep_only(fits, 0);
-}
-
 /* A later way of looking wins only by a stronger sign. */
 void tl_return_search(struct tl_items *all, const struct tl_item *item,
                       const struct tl_clues *clues, struct tl_return_fits *out)
@@ -359,6 +347,10 @@ void tl_return_search(struct tl_items *all, const struct tl_item *item,
     static void (*const ways[])(struct search *) = {look_for_amount, look_for_debits,
                                                     look_for_less};
     const uint64_t check = tl_clues_check_number(&item->line);
+    /* Only a disputed debit comes back late. */
+    const bool prompt =
+        item->line.original_minor == 0 && tl_bank_return_reason(&item->line) == TL_REVERSAL_BOUNCED;
+    const struct tl_return_report report = {item->line.booked_on, prompt ? TL_SOON_DAYS : 0};
     struct search s = {
         .all = all, .item = item, .clues = clues, .minor = -tl_bank_line_gross(&item->line)};
 
@@ -371,12 +363,10 @@ void tl_return_search(struct tl_items *all, const struct tl_item *item,
         s.fits = &fits;
         s.checks_read = s.compared = s.read = 0;
         ways[i](&s);
+        tl_returnables_weigh(&s.found, &report, &fits);
         if (fits.sign > out->sign)
             *out = fits;
     }
-    s.fits = out;
-    prefer_reported(&s);
-    prefer_recent(&s);
 }
 
 /* ---- a second try ---- */

@@ -10,6 +10,8 @@
 
 const char tl_item_no_payment[] = "named, but has no such payment";
 static const char is_old[] = "it returns a payment from before your first list";
+static const char may_wait[] =
+    "a receipt or deposit that waits may have its payment; leave it until that is assigned";
 static const char is_spending[] = "no receipt has its amount any more";
 
 struct judging {
@@ -66,13 +68,10 @@ static const char *rival_of(const struct judging *j, const struct tl_inflow *r)
     return NULL;
 }
 
-static bool may_be_waiting(const struct judging *j, const struct tl_inflow *r)
+/* A customer's name or invoice is also that of the next equal payment. */
+static bool may_be_waiting(const struct judging *j)
 {
-    const enum tl_sign sign = j->fits.sign;
-
-    return j->holder != NULL && j->holder != r->credit && sign != TL_SIGN_ID &&
-           (sign == TL_SIGN_AMOUNT || j->fits.with_fee ||
-            (sign == TL_SIGN_NAME && age_of(j, r) > TL_SOON_DAYS));
+    return j->holder != NULL && j->fits.sign != TL_SIGN_ID;
 }
 
 /* Why the one receipt that fits is not certain; or NULL. */
@@ -80,8 +79,6 @@ static const char *doubt_of(const struct judging *j, const struct tl_inflow *r)
 {
     const enum tl_sign sign = j->fits.sign;
 
-    if (may_be_waiting(j, r))
-        return "a newer receipt waits, and may have its payment";
     if (j->fits.with_fee && (sign < TL_SIGN_NUMBER || age_of(j, r) > TL_SOON_DAYS))
         return "it is more than the payment, perhaps by the bank's fee";
     if (r->extent == TL_EXTENT_SHARE)
@@ -143,9 +140,10 @@ static const char *objection_to(const struct judging *j)
         return NULL;
     if (line->kind != TL_LINE_RETURN || j->item->candidates > 0)
         return plain_objection(j);
+    if (may_be_waiting(j))
+        return may_wait;
     if (j->fits.count == 0)
-        return j->holder != NULL ? "no payment fits this return; a deposit that waits may have it"
-                                 : "no payment fits this return";
+        return "no payment fits this return";
     objection = rival_of(j, r);
     if (objection == NULL)
         objection = doubt_of(j, r);
@@ -294,7 +292,7 @@ void tl_money_out_match(struct tl_items *all, struct tl_item *item, const struct
         tl_refund_suggest_any(all, item);
     if (spend(&j, ruled))
         return;
-    j.holder = tl_inflows_holder(all, &item->line, TL_SOON_DAYS);
+    j.holder = tl_inflows_holder(all, &item->line, j.fits.best, j.fits.count);
     objection = objection_to(&j);
     if (objection == NULL && !item->manual)
         tl_inflow_take(all, item, j.fits.best, "returned");

@@ -37,19 +37,9 @@ static bool is_among(const struct tl_choice *choice, const struct tl_seen_paymen
 
 static bool is_called(const struct tl_items *all, const struct tl_seen_payment *p, const char *name)
 {
-    const char *colon = strchr(name, ':');
-
-    if (strcmp(p->share[0].payment, name) == 0)
-        return true;
-    for (size_t i = 0; colon != NULL && i < p->shares; i++) {
-        const struct tl_bank_debt *debt = &all->debts.debt[p->share[i].debt];
-        const struct tl_bytes number = tl_bytes(name, (size_t)(colon - name));
-
-        if (strcmp(p->share[i].payment, colon + 1) == 0 &&
-            (tl_bytes_eq(number, tl_bytes_str(debt->number)) ||
-             tl_bytes_eq(number, tl_bytes_str(debt->customer))))
+    for (size_t i = 0; i < p->shares; i++)
+        if (tl_share_is_called(all, &p->share[i], name))
             return true;
-    }
     return false;
 }
 

@@ -6,6 +6,7 @@
 
 #include "debtor/left.h"
 #include "work/due.h"
+#include "workspace/recorded_first.h"
 
 #include "tl/debtor.h"
 #include "tl/listing.h"
@@ -39,6 +40,25 @@ static int64_t reowed_of(struct tl_action_session *a, const struct tl_course *c,
     return applied < 0 ? -applied : 0;
 }
 
+/* The portal's key cannot reverse what another has recorded, so a person must say which counts. */
+static const char *held_for_twin(struct tl_action_session *a, const struct tl_checkout *checkout,
+                                 size_t share)
+{
+    const struct tl_course *c = &checkout->course;
+
+    for (size_t i = 0; i < c->entries; i++)
+        if (c->entry[i].share == share)
+            return NULL;
+    if (c->state != TL_COURSE_PAID ||
+        !tl_recorded_first(a->ws, &(struct tl_own_payment){
+                                      TL_ROUTE_CARD, c->by_bank ? TL_PAY_TRANSFER : TL_PAY_CARD,
+                                      c->share[share].case_id, c->share[share].amount_minor,
+                                      tl_card_day(c->at_s[TL_CAUSE_PAYMENT]), checkout->made_s}))
+        return NULL;
+    return "an equal payment was recorded meanwhile; if that is this one, reverse it as an error, "
+           "and this one posts";
+}
+
 void tl_checkout_look(struct tl_action_session *a, struct tl_checkout *checkout)
 {
     struct tl_course *c = &checkout->course;
@@ -51,6 +71,8 @@ void tl_checkout_look(struct tl_action_session *a, struct tl_checkout *checkout)
             continue;
         share->left = a->debt[at].hidden;
         share->for_dispute = share->held != NULL && a->debt[at].c.stage != TL_STAGE_SOLD;
+        if (share->held == NULL && !share->left)
+            share->held = held_for_twin(a, checkout, (size_t)(share - c->share));
         share->credit_minor = a->debt[at].c.unapplied_minor;
         /* The member would not see its own REFUND_PAID on a debt that has left it. */
         share->spare_minor =

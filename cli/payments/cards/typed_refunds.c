@@ -3,8 +3,9 @@
 
 #include "records/labels.h"
 #include "records/sightings.h"
+#include "workspace/same_return.h"
 
-#define NEAR_DAYS 30
+#define REFUNDS_MOST 16u /* of one amount, on one debt */
 
 /* What the processor has refunded, and no entry has taken. */
 static int64_t unposted_of(const struct tl_course *c)
@@ -22,8 +23,12 @@ static int64_t unposted_of(const struct tl_course *c)
 struct finding {
     struct tl_card_session *k;
     const struct tl_id *case_id;
-    char ref[TL_ACT_REF];
-    int64_t leaf;
+    struct tl_returnable known[REFUNDS_MOST];
+    struct typed_refund {
+        char ref[TL_ACT_REF];
+        int64_t leaf;
+    } refund[REFUNDS_MOST];
+    size_t count;
 };
 
 static void see(void *host, const struct tl_sighting *sighting)
@@ -35,19 +40,23 @@ static void see(void *host, const struct tl_sighting *sighting)
 static bool take_refund(void *host, const struct tl_db_row *row)
 {
     struct finding *f = host;
+    struct typed_refund *refund = &f->refund[f->count];
+    const int32_t on = (int32_t)row->cell[2].number;
     char hex[TL_ACT_HEX];
     bool seen;
 
-    tl_cell_copy(f->ref, sizeof f->ref, &row->cell[1]);
-    seen = tl_route_of_name(f->ref) != TL_ROUTES;
+    tl_cell_copy(refund->ref, sizeof refund->ref, &row->cell[1]);
+    refund->leaf = row->cell[0].number;
+    seen = tl_route_of_name(refund->ref) != TL_ROUTES;
     tl_sightings_where(f->k->db, "case_id = ? AND payment = ? AND kind = 'refund'",
-                       TL_CELLS(tl_cell_case(hex, f->case_id), tl_cell_text(f->ref)),
+                       TL_CELLS(tl_cell_case(hex, f->case_id), tl_cell_text(refund->ref)),
                        &(struct tl_sighting_visitor){see, &seen});
-    f->leaf = seen ? 0 : row->cell[0].number;
-    return seen;
+    f->known[f->count++] = (struct tl_returnable){TL_SIGN_NUMBER, on, on, .seen = seen};
+    return f->count < REFUNDS_MOST;
 }
 
-static void adopt(struct finding *f, struct tl_checkout *checkout, size_t share, int64_t minor)
+static void adopt(const struct finding *f, const struct typed_refund *refund,
+                  struct tl_checkout *checkout, size_t share, int64_t minor)
 {
     struct tl_course *c = &checkout->course;
     const int64_t at_s = c->at_s[TL_CAUSE_REFUND];
@@ -57,13 +66,13 @@ static void adopt(struct finding *f, struct tl_checkout *checkout, size_t share,
               TL_CELLS(tl_cell_text(checkout->id), tl_cell_int((int64_t)c->entries),
                        tl_cell_int((int64_t)share), tl_cell_int(TL_ENTRY_REFUND_PAID),
                        tl_cell_int(minor), tl_cell_int(at_s), tl_cell_int(TL_CAUSE_REFUND),
-                       tl_cell_int(TL_OUTCOME_RECORDED), tl_cell_int(f->leaf)));
+                       tl_cell_int(TL_OUTCOME_RECORDED), tl_cell_int(refund->leaf)));
     if (tl_sightings_exist(f->k->db))
         tl_sighting_put(f->k->db, &(struct tl_sighting){.route = TL_ROUTE_CARD,
                                                         .id = checkout->id,
                                                         .kind = TL_SIGHTED_REFUND,
                                                         .case_id = *f->case_id,
-                                                        .payment = f->ref,
+                                                        .payment = refund->ref,
                                                         .day = tl_card_day(at_s),
                                                         .currency = c->currency,
                                                         .gross_minor = minor,
@@ -75,7 +84,7 @@ static void adopt(struct finding *f, struct tl_checkout *checkout, size_t share,
                                                  .at_s = at_s,
                                                  .cause = TL_CAUSE_REFUND,
                                                  .outcome = TL_OUTCOME_RECORDED,
-                                                 .leaf = (uint64_t)f->leaf});
+                                                 .leaf = (uint64_t)refund->leaf});
 }
 
 static bool has_ordered(struct tl_card_session *k, const struct tl_checkout *checkout,
@@ -101,18 +110,19 @@ void tl_checkout_adopt_refund(struct tl_card_session *k, struct tl_action_sessio
         return;
     for (size_t i = 0; i < c->shares && a->status == TL_OK; i++) {
         struct finding f = {.k = k, .case_id = &c->share[i].case_id};
+        struct tl_return_verdict verdict;
         char hex[TL_ACT_HEX];
 
         tl_db_few(a->book->db,
-                  "SELECT l.leaf, l.ref FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
-                  " p.case_id = ? AND p.kind = 'refund' AND p.amount_minor = ? AND p.day BETWEEN ?"
-                  " AND ? AND l.author = ? AND l.leaf > ? ORDER BY l.leaf",
+                  "SELECT l.leaf, l.ref, p.day FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
+                  " p.case_id = ? AND p.kind = 'refund' AND p.amount_minor = ? AND l.author = ? AND"
+                  " l.leaf > ? ORDER BY l.leaf DESC",
                   TL_CELLS(tl_cell_case(hex, f.case_id), tl_cell_int(minor),
-                           tl_cell_int(on - NEAR_DAYS), tl_cell_int(on + NEAR_DAYS),
                            tl_cell_text(a->ws->key.member), tl_cell_int((int64_t)c->entry[0].leaf)),
                   &(struct tl_db_visitor){take_refund, &f});
-        if (f.leaf != 0 && tl_course_posted(c, i) >= minor) {
-            adopt(&f, checkout, i, minor);
+        tl_same_return(&verdict, &(struct tl_return_report){.on = on}, f.known, f.count);
+        if (verdict.kind == TL_RETURN_KNOWN && tl_course_posted(c, i) >= minor) {
+            adopt(&f, &f.refund[verdict.best[0]], checkout, i, minor);
             if (credit >= minor)
                 tl_checkout_alarm(k, checkout->id,
                                   "its refund is taken for the one that staff recorded; if there "

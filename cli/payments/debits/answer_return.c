@@ -6,15 +6,16 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "base/tell.h"
+#include "workspace/same_return.h"
 
 #include "tl/return_codes.h"
 
 #include <string.h>
 
 #define RETURN_WORDS "RETURN|RETD|RTN|CHARGEBACK|REVERSAL|RUCKLAST|RUECKLAST|STORNO|IMPAYE|REJET"
-#define RETURN_DAYS  400 /* SEPA: 13 months for a debit without a mandate */
-#define PROMPT_DAYS  9   /* five banking days, within which all but refunds come */
-#define CHARGE_DAYS  7   /* between a return file and the statement */
+#define RETURN_DAYS  400            /* SEPA: 13 months for a debit without a mandate */
+#define PROMPT_DAYS  9              /* five banking days, within which all but refunds come */
+#define CHARGE_DAYS  TL_AGREED_DAYS /* between a return file and the statement */
 /* These say that the bank got something twice.  The first one stands. */
 #define DUPLICATES "|R24|AM05|DU01|DU02|DU03|DU04|DU05|DUPL|"
 /* These say that the file was at fault, and not the debtor's account. */
@@ -197,48 +198,42 @@ static struct tl_debit_answer take(struct tl_answering *a, const struct tl_debit
 
 /* ---- without an id ---- */
 
-/* The best reading has the lowest rank: the other file's return, a fresh debit, an old one. */
-static int rank_of(const struct tl_debit *debit, const struct tl_bank_line *line, const char *entry)
+/* The account's holder need not be the customer, whose other payments the register weighs. */
+static struct tl_returnable returnable_of(struct tl_answering *a, const struct tl_bank_line *line,
+                                          const char *entry, const struct tl_debit *debit)
 {
-    const bool near = line->booked_on - debit->returned_on <= CHARGE_DAYS &&
-                      debit->returned_on - line->booked_on <= CHARGE_DAYS;
+    const bool returned = debit->state == TL_DEBIT_RETURNED;
+    const enum tl_answer_tie tie = tl_answer_tie(a, debit);
+    const bool payers = (returned && tie == TL_TIE_ITS) ||
+                        (tie != TL_TIE_OTHER_INVOICE && tl_answer_names(a, line, debit));
+
+    return (struct tl_returnable){.sign = payers ? TL_SIGN_NAME : TL_SIGN_NONE,
+                                  .paid_on = (int32_t)debit->settle_on,
+                                  .back_on = returned ? (int32_t)debit->returned_on : TL_DATE_NONE,
+                                  .seen = (entry != NULL) != (debit->charged[0] == '\0'),
+                                  .awaited = true};
+}
+
+static struct tl_return_report report_of(const struct tl_bank_line *line)
+{
     char code[8];
 
     code_of(code, line);
-    if (debit->state == TL_DEBIT_RETURNED)
-        return near && (entry != NULL) == (debit->charged[0] == '\0') ? 0 : -1;
-    if (tl_return_reason(tl_return_class(tl_bytes_str(code))) != TL_REVERSAL_BOUNCED)
-        return 2;
-    return line->booked_on - debit->settle_on <= PROMPT_DAYS ? 1 : 2;
-}
-
-static bool is_payers(struct tl_answering *a, const struct tl_bank_line *line,
-                      const struct tl_debit *debit)
-{
-    return tl_answer_tie(a, debit) != TL_TIE_OTHER_INVOICE && tl_answer_names(a, line, debit);
-}
-
-/* A person or a report has reversed a later debit of the payer, and no entry has charged it. */
-static bool has_uncharged(struct tl_answering *a, const struct tl_bank_line *line,
-                          const struct tl_debits *list, const struct tl_debit *found)
-{
-    for (const struct tl_debit *debit = found + 1; debit < list->item + list->count; debit++)
-        if (debit->state == TL_DEBIT_RETURNED && debit->charged[0] == '\0' &&
-            is_payers(a, line, debit))
-            return true;
-    return false;
+    return (struct tl_return_report){
+        line->booked_on,
+        tl_return_reason(tl_return_class(tl_bytes_str(code))) == TL_REVERSAL_BOUNCED ? PROMPT_DAYS
+                                                                                     : 0};
 }
 
 /* An old debit is certain only if the bank says that it returns a debit. */
-static bool is_certain(struct tl_answering *a, const struct tl_bank_line *line, const char *entry,
-                       const struct tl_debits *list, const struct tl_debit *found)
+static bool is_certain(const struct tl_answering *a, const struct tl_bank_line *line,
+                       const struct tl_debit *debit)
 {
-    if (found->state == TL_DEBIT_RETURNED)
-        return true;
-    if (line->doubt[0] != '\0' || tl_answer_tie(a, found) == TL_TIE_OTHER_CUSTOMER ||
-        (entry != NULL && has_uncharged(a, line, list, found)))
-        return false;
-    return rank_of(found, line, entry) < 2 || line->method == TL_PAY_DIRECT_DEBIT;
+    const int32_t days = report_of(line).prompt_days;
+
+    return line->doubt[0] == '\0' && tl_answer_tie(a, debit) != TL_TIE_OTHER_CUSTOMER &&
+           (line->method == TL_PAY_DIRECT_DEBIT ||
+            (days > 0 && line->booked_on - debit->settle_on <= days));
 }
 
 static struct tl_debit_answer by_name(struct tl_answering *a, const struct tl_bank_line *line,
@@ -251,45 +246,28 @@ static struct tl_debit_answer by_name(struct tl_answering *a, const struct tl_ba
     struct tl_debits list = tl_debits_where(
         &a->d, "amount_minor = ? AND settle_on BETWEEN ? AND ? AND scheme = ? AND state <> 2",
         cells, 4);
+    struct tl_returnable *known = tl_mem_new(list.count + 1u, sizeof *known);
+    const struct tl_return_report report = report_of(line);
     struct tl_debit_answer answer = TL_NO_ANSWER;
-    const struct tl_debit *found = NULL;
-    size_t count = 0;
+    struct tl_return_verdict verdict;
 
-    for (int rank = 0; rank <= 2 && count == 0 && list.count > 0; rank++)
-        for (const struct tl_debit *debit = list.item; debit < list.item + list.count; debit++)
-            if (rank_of(debit, line, entry) == rank && is_payers(a, line, debit)) {
-                found = debit;
-                count++;
-                note_doubt(a, debit);
-            }
-    if (count > 1 && entry != NULL && found->state == TL_DEBIT_RETURNED)
-        count = 1; /* each is reversed already, so any will do */
-    if (count == 1 && is_certain(a, line, entry, &list, found))
-        answer = take(a, found, line, entry);
-    else if (count > 0 && line->doubt[0] != '\0')
-        answer = TL_DOUBT(line->doubt);
-    else if (count > 0)
-        answer = TL_DOUBT("it may return one of this payer's debits; reverse that payment");
+    for (size_t i = 0; i < list.count; i++)
+        known[i] = returnable_of(a, line, entry, &list.item[i]);
+    tl_same_return(&verdict, &report, known, list.count);
+    for (size_t i = 0; i < list.count; i++)
+        if (verdict.kind == TL_RETURN_ASK ? known[i].sign != TL_SIGN_NONE
+                                          : verdict.count == 1 && verdict.best[0] == i)
+            note_doubt(a, &list.item[i]);
+    if (verdict.kind == TL_RETURN_KNOWN ||
+        (verdict.kind == TL_RETURN_TAKES && is_certain(a, line, &list.item[verdict.best[0]])))
+        answer = take(a, &list.item[verdict.best[0]], line, entry);
+    else if (verdict.kind != TL_RETURN_NONE)
+        answer = TL_DOUBT(line->doubt[0] != '\0'
+                              ? line->doubt
+                              : "it may return one of this payer's debits; reverse that payment");
+    tl_mem_free(known);
     tl_mem_free(list.item);
     return answer;
-}
-
-/* One of the returned debits, for a line that does not have its id or its holder's name. */
-static const struct tl_debit *one_of(const struct tl_answering *a, const struct tl_debits *list,
-                                     const struct tl_bank_line *line)
-{
-    char code[8];
-
-    code_of(code, line);
-    for (size_t i = 0; i < list->count; i++) {
-        const struct tl_debit *debit = &list->item[i];
-
-        if (debit->amount_minor == -line->amount_minor &&
-            (code[0] == '\0' || strcmp(code, debit->code) == 0) &&
-            (a->nameless || tl_answer_tie(a, debit) == TL_TIE_ITS))
-            return debit;
-    }
-    return NULL;
 }
 
 static int64_t sum_of(const struct tl_debits *list, int64_t day)
@@ -302,8 +280,7 @@ static int64_t sum_of(const struct tl_debits *list, int64_t day)
     return sum;
 }
 
-/* One return, those of one day, or all that no entry has charged yet.  It reverses nothing itself.
- */
+/* The returns of one day, or all that no entry has charged yet.  It reverses nothing itself. */
 static struct tl_debit_answer by_lump(struct tl_answering *a, const struct tl_bank_line *line,
                                       const char *entry, enum tl_scheme scheme)
 {
@@ -315,18 +292,22 @@ static struct tl_debit_answer by_lump(struct tl_answering *a, const struct tl_ba
                         "settle_on >= ? AND scheme = ? AND state = 1 AND charged"
                         " = '' AND returned_on BETWEEN ? AND ?",
                         cells, 4);
-    const struct tl_debit *one = one_of(a, &list, line);
+    struct tl_returnable sums[2u * CHARGE_DAYS + 1u];
+    struct tl_return_verdict verdict;
     int64_t day = TL_DATE_NONE;
-    bool fits = a->nameless && sum_of(&list, day) == -line->amount_minor;
+    bool fits = sum_of(&list, day) == -line->amount_minor;
 
-    if (one != NULL) {
-        note_charged(a, one, line, entry);
-        tl_mem_free(list.item);
-        return TL_TAKEN(is_known_return);
+    for (size_t i = 0; i < sizeof sums / sizeof sums[0]; i++) {
+        const int32_t on = line->booked_on - CHARGE_DAYS + (int32_t)i;
+        const bool equal = sum_of(&list, on) == -line->amount_minor;
+
+        sums[i] = (struct tl_returnable){equal ? TL_SIGN_AMOUNT : TL_SIGN_NONE, on, .back_on = on};
     }
-    for (int32_t on = -CHARGE_DAYS; on <= CHARGE_DAYS && a->nameless && !fits; on++) {
-        day = line->booked_on + on;
-        fits = sum_of(&list, day) == -line->amount_minor;
+    tl_same_return(&verdict, &(struct tl_return_report){.on = line->booked_on}, sums,
+                   sizeof sums / sizeof sums[0]);
+    if (!fits && verdict.kind == TL_RETURN_KNOWN) {
+        day = sums[verdict.best[0]].back_on;
+        fits = true;
     }
     for (size_t i = 0; i < list.count && fits; i++)
         if (day == TL_DATE_NONE || list.item[i].returned_on == day)
@@ -350,8 +331,9 @@ struct tl_debit_answer tl_answer_return(struct tl_answering *a, const struct tl_
         (line->kind != TL_LINE_RETURN && !tl_answer_begins_word(line, RETURN_WORDS)))
         return TL_NO_ANSWER;
     answer = by_name(a, line, entry, scheme);
-    return answer.kind == TL_ANSWER_NONE && entry != NULL ? by_lump(a, line, entry, scheme)
-                                                          : answer;
+    return answer.kind == TL_ANSWER_NONE && entry != NULL && a->nameless
+               ? by_lump(a, line, entry, scheme)
+               : answer;
 }
 
 /* ---- rejections ---- */

@@ -12,6 +12,7 @@
 #include "post/checked.h"
 #include "records/labels.h"
 #include "workspace/customer_holds.h"
+#include "workspace/recorded_first.h"
 
 #include "tl/contract.h"
 #include "tl/return_codes.h"
@@ -80,6 +81,27 @@ static void note_posted(struct settling *s)
                 s->debit->id);
 }
 
+/* Staff and programs know a debit that is due (known_payments.h), so this finds only what was
+ * entered before its day, or imported.  That may well be the debtor's own payment, and the debit
+ * must post in any case, for its return's sake. */
+static void warn_of_twin(struct settling *s)
+{
+    const struct tl_debit *debit = s->debit;
+    const struct tl_cell file = tl_cell_text(debit->file);
+    const int64_t made_on = tl_db_number(s->d->db, "SELECT made_on FROM debit_file WHERE name = ?",
+                                         &file, 1, debit->settle_on);
+
+    if (s->c != NULL && debit->state == TL_DEBIT_SENT &&
+        tl_recorded_first(s->d->ws,
+                          &(struct tl_own_payment){TL_ROUTE_DEBIT, TL_PAY_DIRECT_DEBIT,
+                                                   debit->case_id, debit->amount_minor,
+                                                   (int32_t)debit->settle_on, made_on * 86400}))
+        tl_warn(tl_workspace_listener(s->d->ws), NULL,
+                "an equal payment was recorded while debit %s was under way; if that is the debit, "
+                "reverse it as an error",
+                debit->id);
+}
+
 static void send_entries(struct settling *s)
 {
     const struct tl_debit *debit = s->debit;
@@ -96,8 +118,10 @@ static void send_entries(struct settling *s)
         .reason =
             (uint8_t)(returned ? tl_return_reason(tl_return_class(code)) : TL_REVERSAL_ERROR)};
 
-    if (debit->posted && send(s, TL_ENTRY_PAYMENT, debit->settle_on, &payment))
+    if (debit->posted && send(s, TL_ENTRY_PAYMENT, debit->settle_on, &payment)) {
+        warn_of_twin(s);
         note_posted(s);
+    }
     if (debit->posted && debit->state != TL_DEBIT_SENT)
         s->reversed += send(s, TL_ENTRY_PAYMENT_REVERSAL, back_on, &reversal);
     if (returned && code.len > 0 && !tl_debit_code_is_past(debit, debit->code))

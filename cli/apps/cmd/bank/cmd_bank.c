@@ -27,7 +27,7 @@ static const struct tl_hint hints[] = {
     {"rate", "for a debt in another currency, add --rate, or give its amount: INV-1001=542.10USD"},
     {"records", "run it on the node's machine, or see docs/operate/databases.md"},
     {"rest_aside", "name another invoice, or add --rest-aside"},
-    {"return", "name the entry of its payment, from: tally bank list"},
+    {"return", "name its payments with --same-as REF,REF, or their entry from: tally bank list"},
     {"rule", "see: tally bank ignore"},
     {"rules", "see docs/operate/upgrade.md for how a ledger adopts newer rules"},
     {"same_as", "name the recorded payments in it with --same-as REF,REF and no invoice for them; "
@@ -135,7 +135,7 @@ static const struct tl_opt assign_options[] = {
     {"rest-aside", NULL, "set aside what the invoices do not take"},
     {"fee", "AMOUNT", "a bank kept this much, so the debts fall by it too"},
     {"rate", "RATE", "what one unit of the entry is worth in the debts' currency"},
-    {"same-as", "REF,...", "recorded payments that it holds; the targets take the rest"},
+    {"same-as", "REF,...", "recorded payments that it returns, or holds besides the targets"},
     {"again", NULL, "the targets get new money, although a recorded payment fits"},
     {"in-list", NULL, "a list of open items has already shown it"},
     {"not-in-list", NULL, "no list has shown it"},

@@ -146,6 +146,7 @@ static const struct tl_form_field reversal_fields[] = {
      TL_CHOICES("bounced", "It bounced", "chargeback", "It was charged back", "unauthorized",
                 "The customer did not authorize it", "error", "It was entered in error")},
     RARE_DATE("Reversed on"),
+    {"again", "A second payment came back", .asked_by = " again "},
     END};
 
 static const struct tl_form_field credit_fields[] = {

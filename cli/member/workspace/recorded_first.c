@@ -1,0 +1,74 @@
+/* Gathers the equal payments that were recorded since a payment began, for tl_same_payment. */
+#include "recorded_first.h"
+
+#include "payment_sums.h"
+
+#include "base/mem.h"
+#include "base/moment.h"
+#include "records/labels.h"
+
+#include <string.h>
+
+static bool take_text(void *host, const struct tl_db_row *row)
+{
+    if (row->cell[0].bytes.len > 0)
+        *(char **)host = tl_mem_copy((const char *)row->cell[0].bytes.ptr, row->cell[0].bytes.len);
+    return false;
+}
+
+/* The book has the minute. */
+static bool is_since(struct tl_workspace *ws, const struct tl_paid_part *part, int64_t started_s)
+{
+    char moment[TL_MOMENT_TEXT];
+
+    tl_moment_text(moment, started_s, 0);
+    return tl_db_number(
+               ws->book.db, "SELECT 1 FROM leaf WHERE leaf = ? AND recorded >= ?",
+               (const struct tl_cell[]){tl_cell_int(part->known.order), tl_cell_text(moment)}, 2,
+               0) != 0;
+}
+
+bool tl_recorded_first(struct tl_workspace *ws, const struct tl_own_payment *payment)
+{
+    const struct tl_payment_report report = {.route = payment->route,
+                                             .method = payment->method,
+                                             .minor = payment->minor,
+                                             .on = payment->on,
+                                             .has_id = true,
+                                             .owed = true};
+    struct tl_paid_parts parts = {.count = 0};
+    struct tl_payment_verdict verdict;
+    struct tl_known_payment *known;
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell id = tl_cell_case(hex, &payment->case_id);
+    char *customer = NULL;
+    size_t count = 0;
+
+    tl_db_few(ws->book.db, "SELECT customer FROM name WHERE case_id = ?", &id, 1,
+              &(struct tl_db_visitor){take_text, (void *)&customer});
+    /* A day earlier, for the member's time zone. */
+    tl_paid_parts_load(&parts, ws,
+                       &(struct tl_paid_query){.route = payment->route,
+                                               .from_on = (int32_t)(payment->started_s / 86400) - 1,
+                                               .case_id = &payment->case_id,
+                                               .customer = customer});
+    known = tl_mem_new(parts.count + 1u, sizeof *known);
+    for (size_t i = 0; i < parts.count && count < TL_KNOWN_MAX; i++) {
+        const struct tl_paid_part *part = &parts.part[i];
+        const bool here = memcmp(part->case_id.b, payment->case_id.b, TL_ID_BYTES) == 0;
+
+        if (part->known.kind != TL_KNOWN_RECORDED || part->known.minor != payment->minor ||
+            part->known.returned_on != 0 || (!here && part->known.named) ||
+            (part->known.routes >> TL_ROUTE_BANK & 1u) != 0 ||
+            tl_route_of_name(part->name) != TL_ROUTES || !is_since(ws, part, payment->started_s) ||
+            !tl_payment_methods_agree(payment->method, part->known.method))
+            continue;
+        known[count] = part->known;
+        known[count++].tie = here ? TL_TIED_BY_INVOICE : TL_TIED_NOT;
+    }
+    tl_same_payment(&verdict, &report, known, count);
+    tl_mem_free(known);
+    tl_mem_free(customer);
+    tl_paid_parts_free(&parts);
+    return verdict.kind != TL_PAYMENT_NEW;
+}
