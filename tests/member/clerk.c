@@ -196,6 +196,34 @@ void enter_payment(struct telling *t, int payment, int part, enum teller teller,
     }
 }
 
+static bool bank_has_reversed(const struct telling *t, int payment)
+{
+    EACH (entry, where(entries(true), "date", date_of_day(t->s.payment[payment].returned_on)))
+        if (line_of(t, entry)->kind == LINE_RETURN && line_of(t, entry)->payment[0] == payment)
+            return tl_json_has_str(entry, "state", "posted");
+    return false;
+}
+
+void enter_reversal(struct telling *t, int payment, const char *members)
+{
+    const int customer = t->s.payment[payment].customer;
+    struct tl_why why;
+
+    if (attempt(t, customer, &tl_op_pay_reverse, BY_STAFF, members, &why) != NULL)
+        return;
+    if (is_field(&why, "again")) {
+        mark(t, customer, MARK_ASKED);
+        mark(t, customer, MARK_ANSWERED);
+        t->note("entering a reversal: again");
+        if (bank_has_reversed(t, payment) ||
+            attempt(t, customer, &tl_op_pay_reverse, BY_STAFF, format("%s, 'again': true", members),
+                    &why) != NULL)
+            return;
+    }
+    if (strstr(why.text, "reversed") == NULL)
+        refused(t, customer, "a reversal", why.text);
+}
+
 /* ---- the inbox ---- */
 
 static void mark_line(struct telling *t, const struct line *l, enum mark what)
@@ -361,6 +389,25 @@ static bool answer_credit(struct telling *t, const struct line *l, const struct 
     return false;
 }
 
+/* Asked which of the customer's payments came back, the clerk gives its names and invoices. */
+static bool name_returned(struct telling *t, const struct line *l, const char *entry,
+                          struct tl_why *why)
+{
+    const struct payment *p = &t->s.payment[l->payment[0]];
+    const char *names = recorded_as(t, l->payment[0], WHOLE, BY_BANK);
+    struct division d = {.request = {.entry = entry, .targets = d.target}};
+
+    if (names[0] == '\0') {
+        names = recorded_as(t, l->payment[0], WHOLE, BY_STAFF);
+        for (int i = 0; i < p->parts; i++)
+            add_target(&d, t->known_as[p->part[i].invoice], 0);
+    } else {
+        add_target(&d, t->s.customer[p->customer].number, 0);
+    }
+    d.request.same_as = p->parts == 1 ? format("%.*s", (int)strcspn(names, ","), names) : names;
+    return names[0] != '\0' && assign(t, l, &d.request, why);
+}
+
 static bool answer_money_out(struct telling *t, const struct line *l, const struct tl_json *entry,
                              struct tl_why *why)
 {
@@ -385,7 +432,8 @@ static bool answer_money_out(struct telling *t, const struct line *l, const stru
         request.targets = &customer;
         request.target_count = 1;
     }
-    return assign(t, l, &request, why);
+    return assign(t, l, &request, why) ||
+           (request.candidate == 0 && name_returned(t, l, request.entry, why));
 }
 
 static void answer(struct telling *t, const struct tl_json *entry, bool at_end)

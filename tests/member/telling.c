@@ -213,7 +213,6 @@ static void reverse_payment(struct telling *t, int payment)
     const struct payment *p = &t->s.payment[payment];
     const struct names *names = &t->names[payment];
     const char *done = "";
-    struct tl_why why;
 
     for (int i = 0; i < names->count; i++) {
         const char *name = format("'%s'", names->name[i].text);
@@ -221,12 +220,9 @@ static void reverse_payment(struct telling *t, int payment)
         if (names->name[i].teller == BY_BANK || strstr(done, name) != NULL)
             continue;
         append(done, "%s", name);
-        if (attempt(t, p->customer, &tl_op_pay_reverse, BY_STAFF,
-                    format("'customer': '%s', 'payment': %s, 'reason': 'bounced'",
-                           t->s.customer[p->customer].number, name),
-                    &why) == NULL &&
-            strstr(why.text, "reversed") == NULL)
-            refused(t, p->customer, "a reversal", why.text);
+        enter_reversal(t, payment,
+                       format("'customer': '%s', 'payment': %s, 'reason': 'bounced'",
+                              t->s.customer[p->customer].number, name));
     }
 }
 

@@ -72,6 +72,8 @@ void name_payment(struct telling *t, int payment, enum teller teller, int part, 
 /* Enters a payment or one part of it, and answers what is asked. */
 void enter_payment(struct telling *t, int payment, int part, enum teller teller,
                    const char *members);
+/* The same for a reversal. */
+void enter_reversal(struct telling *t, int payment, const char *members);
 /* The names, between commas, under which another teller has recorded it; or "". */
 const char *recorded_as(struct telling *t, int payment, int part, enum teller teller);
 void read_register(struct telling *t);
