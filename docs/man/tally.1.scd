@@ -952,7 +952,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 *tally outbox reset* MESSAGE
 	Take back an edit, approval or planned skip.
 
-*tally outbox write* INVOICE|CUSTOMER TEXT [--subject TEXT]
+*tally outbox write* INVOICE|CUSTOMER [TEXT] [--subject TEXT]
 	Write an email of your own to a customer.
 
 *tally outbox answer* REPLY TEXT
@@ -960,6 +960,9 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 
 *tally outbox approval* none|demands|all
 	Choose which messages wait for approval.
+
+*tally outbox thanks* on|off
+	Choose whether payments get an email of thanks.
 
 *tally skip* CASE
 	Skip a debt's reminder, demand, offer or call.

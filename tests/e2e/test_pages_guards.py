@@ -21,7 +21,7 @@ STAFF = "clerk collector compliance manager admin"
 MAY_POST = (
     (r"/(sign-in|sign-out|welcome|account)", f"viewer {STAFF}"),
     (r"/settings/(staff|tokens|sending/mail|test|backups)|/compliance/erasures|/cases/.*/(erase|document-withdrawal)$", "admin"),
-    (r"/outbox/(approval|.*/approve)$", "manager admin"),
+    (r"/outbox/(approval|thanks|.*/approve)$", "manager admin"),
     (r"/outbox|/cases/.*/skip$", "clerk collector manager admin"),
     (r"/replies/.*/accept|/customers$", STAFF),
     (r"/settings|/setup|/money/(month-end/reopen|dropped/.*/replace)|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),

@@ -88,6 +88,7 @@ BY_HAND = {
     "skip_message": ("", "/outbox/{id}"),
     "reset_message": ("", "/outbox/{id}"),
     "set_message_approval": ("", "/outbox"),
+    "set_payment_thanks": ("", "/outbox"),
     "get_reply_file": ("", "/replies/{id}/files/{file}"),
     "get_payments_file": ("", "/money/month-end/file.csv"),
     "answer_reply": ("send answer", "/replies/{id}"),

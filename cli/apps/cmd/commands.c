@@ -243,6 +243,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_outbox_write,
          &tl_cmd_outbox_answer,
          &tl_cmd_outbox_approval,
+         &tl_cmd_outbox_thanks,
          &tl_cmd_skip,
      }},
     {"what messages leave for staff",

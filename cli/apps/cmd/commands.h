@@ -121,6 +121,7 @@ extern const struct tl_cmd tl_cmd_outbox_reset;
 extern const struct tl_cmd tl_cmd_outbox_write;
 extern const struct tl_cmd tl_cmd_outbox_answer;
 extern const struct tl_cmd tl_cmd_outbox_approval;
+extern const struct tl_cmd tl_cmd_outbox_thanks;
 extern const struct tl_cmd tl_cmd_skip;
 extern const struct tl_cmd tl_cmd_send_replies;
 extern const struct tl_cmd tl_cmd_send_done;

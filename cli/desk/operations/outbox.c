@@ -146,6 +146,34 @@ const struct tl_operation tl_op_outbox_approval = {
     .summary = "Choose which messages wait for approval",
     .about = "Required notices and the assistant's answers never wait."};
 
+static const char *const switch_words[] = {"off", "on"};
+static const struct tl_names switch_names = {switch_words, 2};
+static const struct tl_param thanks_params[] = {
+    TL_PARAM("thanks", "whether they go out", WORD, .words = &switch_names, .required = true),
+    TL_PARAM_END};
+static const struct tl_column thanks_columns[] = {TL_COLUMN("thanks", "thanks for payments", WORD),
+                                                  TL_COLUMN_END};
+static const struct tl_shape thanks_shape = {
+    "outbox.thanks", "Thanks", {{.columns = thanks_columns}}};
+
+static enum tl_status set_thanks(struct tl_workspace *ws, const struct tl_arguments *in,
+                                 struct tl_sink *sink, struct tl_why *why)
+{
+    const enum tl_status status = tl_outbox_thanks_set(ws, tl_in_word(in, "thanks") != 0, why);
+    struct tl_json *row;
+
+    if (status != TL_OK)
+        return status;
+    row = tl_json_object();
+    tl_json_set_str(row, "thanks", tl_in_text(in, "thanks"));
+    return tl_emit(sink, &thanks_shape, &row, why);
+}
+
+const struct tl_operation tl_op_outbox_thanks = {
+    CHANGE("set_payment_thanks", set_thanks, thanks_params, &thanks_shape),
+    .summary = "Choose whether customers are thanked for payments",
+    .about = "It applies to payments that are recorded from now on."};
+
 /* ---- own emails ---- */
 
 static const struct tl_param file_members[] = {
@@ -156,16 +184,22 @@ static const struct tl_param file_param =
     TL_PARAM("file", "one file", OBJECT, .members = file_members);
 static const struct tl_param document_param =
     TL_PARAM("document", "a case and the number of its document", TEXT);
-#define EMAIL_PARAMS                                                                               \
-    TL_PARAM("text", "with a greeting; your signature is added", LINES, .required = true,          \
+#define EMAIL_PARAMS(NEEDS_TEXT)                                                                   \
+    TL_PARAM("text", "with a greeting; your signature is added", LINES, .required = (NEEDS_TEXT),  \
              .max = TL_OUTBOX_TEXT_MAX),                                                           \
         SUBJECT_PARAM, TL_PARAM("statement", "attach a statement of open items", FLAG),            \
         TL_PARAM("documents", "to attach, such as INV-1001:2", LIST, .element = &document_param,   \
                  .max = TL_OUTBOX_FILES_MAX),                                                      \
         TL_PARAM("files", "to attach", LIST, .element = &file_param, .max = TL_OUTBOX_FILES_MAX),  \
         APPROVE_PARAM, TL_PURPOSE_PARAM(true), TL_PARAM_END
-static const struct tl_param write_params[] = {TL_TARGET_PARAMS, EMAIL_PARAMS};
-static const struct tl_param answer_params[] = {REPLY_PARAM, EMAIL_PARAMS};
+static const char *const standard_words[] = {"statement", "reminder"};
+static const struct tl_names standard_names = {standard_words, 2};
+static const struct tl_param write_params[] = {
+    TL_TARGET_PARAMS,
+    TL_PARAM("standard", "send this in your usual wording, in place of a text", WORD,
+             .words = &standard_names),
+    EMAIL_PARAMS(false)};
+static const struct tl_param answer_params[] = {REPLY_PARAM, EMAIL_PARAMS(true)};
 
 static bool decode(struct tl_message_file *out, const struct tl_json *file)
 {
@@ -184,6 +218,7 @@ static enum tl_status write_email(struct tl_workspace *ws, const struct tl_argum
     struct tl_own_message message = {.reply = tl_in_text(in, "reply"),
                                      .subject = tl_in_text(in, "subject"),
                                      .text = tl_in_text(in, "text"),
+                                     .standard = tl_in_text(in, "standard"),
                                      .files = file,
                                      .documents = tl_in(in, "documents"),
                                      .statement = tl_in_flag(in, "statement"),

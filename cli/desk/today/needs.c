@@ -361,6 +361,8 @@ enum tl_status tl_today_needs(struct tl_workspace *ws, const struct tl_json *sur
         status = add_records(ws, needs, why);
     if (status == TL_OK)
         status = tl_today_unbooked(ws, needs, why);
+    if (status == TL_OK)
+        status = tl_today_bounced(ws, needs, why);
     for (size_t i = 0; i < r.count; i++) {
         tl_json_free(r.need[i].row);
         tl_json_free(r.need[i].customer);

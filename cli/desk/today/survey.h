@@ -56,5 +56,9 @@ uint64_t tl_survey_still_due(const struct tl_survey_reading *reading, const stru
 /* unbooked.c: it adds `unbooked_count`, and the oldest few as `unbooked`, to `needs`. */
 TL_MUST_USE enum tl_status tl_today_unbooked(struct tl_workspace *ws, struct tl_json *needs,
                                              struct tl_why *why);
+/* bounced.c: likewise `bounced_count`, and the newest few as `bounced`: {case, record, contact,
+ * since_s}.  It looks at the last 300 addresses that bounced. */
+TL_MUST_USE enum tl_status tl_today_bounced(struct tl_workspace *ws, struct tl_json *needs,
+                                            struct tl_why *why);
 
 #endif

@@ -161,8 +161,8 @@ extern const struct tl_operation tl_op_schedules, tl_op_schedule_add, tl_op_sche
     tl_op_days_off, tl_op_days_off_set, tl_op_fee_waive;
 extern const struct tl_operation tl_op_outbox, tl_op_outbox_message, tl_op_outbox_edit,
     tl_op_outbox_approve, tl_op_outbox_now, tl_op_outbox_skip, tl_op_outbox_reset,
-    tl_op_outbox_approval, tl_op_outbox_write, tl_op_reply_answer, tl_op_reply_file,
-    tl_op_step_skip;
+    tl_op_outbox_approval, tl_op_outbox_thanks, tl_op_outbox_write, tl_op_reply_answer,
+    tl_op_reply_file, tl_op_step_skip;
 extern const struct tl_operation tl_op_erase, tl_op_erasures, tl_op_erasures_attest;
 extern const struct tl_operation tl_op_plan_show, tl_op_plan_change, tl_op_plan_move,
     tl_op_plan_end, tl_op_debit_authorize, tl_op_autopay_stop;

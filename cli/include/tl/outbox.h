@@ -56,6 +56,7 @@ struct tl_own_message {
     const char *reply;
     const char *subject; /* optional */
     const char *text;
+    const char *standard; /* "statement" or "reminder": the usual wording, in place of `text` */
     const struct tl_message_file *files;
     size_t file_count;
     const struct tl_json *documents; /* of the customer: texts such as INV-1001:2; optional */
@@ -83,9 +84,14 @@ extern const struct tl_names tl_outbox_approval_words;
 TL_MUST_USE enum tl_status tl_outbox_approval_set(struct tl_workspace *ws,
                                                   enum tl_outbox_approval approval,
                                                   struct tl_why *why);
+/* Whether customers get an email of thanks for payments that are recorded from now on.  It is off
+ * at first.  Switching it off deletes the thanks that wait. */
+TL_MUST_USE enum tl_status tl_outbox_thanks_set(struct tl_workspace *ws, bool on,
+                                                struct tl_why *why);
 /* It reads only the records. */
 struct tl_outbox_standing {
     enum tl_outbox_approval approval;
+    bool thanks;
     bool may_wait;   /* a message may be waiting for a person */
     int64_t changes; /* grows with each decision */
 };

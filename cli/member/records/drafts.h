@@ -36,6 +36,8 @@ struct tl_stored_draft {
      *   subject, text, approved
      *   about, total_minor         the message as staff saw it (messages/drafts.h)
      *   debtor, to, thread, references     of an answer
+     *   standard                   thanks, statement or reminder: the usual wording serves
+     *   payer, paid                of thanks (messages/thanks.h)
      *   statement                  a flag: the sender attaches one
      *   files                      the names of those in records/message_files.h */
     struct tl_json *body;

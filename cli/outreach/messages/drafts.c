@@ -2,6 +2,7 @@
 #include "drafts.h"
 
 #include "asks.h"
+#include "thanks.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -61,7 +62,8 @@ static void describe(struct tl_row_draft *out, struct tl_outgoing *o,
                    (long long)row->credit_minor, to);
     (void)snprintf(out->about, sizeof out->about, "%.16s",
                    tl_alias_of(o->records, "about", all).text);
-    out->total_minor = own ? 0 : tl_json_get_int(row->json, "together_minor");
+    out->total_minor =
+        tl_draft_is_written(&out->draft) ? 0 : tl_json_get_int(row->json, "together_minor");
     tl_wipe(all, sizeof all);
 }
 
@@ -153,6 +155,15 @@ const char *tl_verdict_reason(enum tl_draft_verdict verdict)
     return reasons[verdict];
 }
 
+const char *tl_draft_step(const struct tl_stored_draft *draft)
+{
+    if (tl_draft_is_written(draft))
+        return draft->reply[0] != '\0' ? TL_STEP_OWN_ANSWER : TL_STEP_OWN;
+    if (tl_draft_is_thanks(draft))
+        return TL_STEP_THANKS;
+    return tl_json_has_str(draft->body, "standard", "statement") ? "own_statement" : NULL;
+}
+
 void tl_drafts_dress(const struct tl_stored_draft *draft, struct tl_json *facts)
 {
     static const char *const keys[][2] = {{"text", "own_text"},
@@ -163,9 +174,10 @@ void tl_drafts_dress(const struct tl_stored_draft *draft, struct tl_json *facts)
 
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
         tl_json_set(facts, keys[i][1], tl_json_keep(tl_json_get(draft->body, keys[i][0])));
-    if (draft->kind != TL_DRAFT_OWN)
+    if (tl_draft_step(draft) == NULL)
         return;
-    tl_json_set_str(facts, "step", draft->reply[0] != '\0' ? TL_STEP_OWN_ANSWER : TL_STEP_OWN);
+    tl_json_set_str(facts, "step", tl_draft_step(draft));
+    tl_json_set_int(facts, "level", 0);
     tl_json_set_str(facts, "draft", draft->id);
 }
 

@@ -3,6 +3,7 @@
  *   drafts.c        whether a message may go as it is, and what its draft changes
  *   planned.c       rows for messages that no due step asks for
  *   own_messages.c  sends those
+ *   thanks.h        drafts that thank for payments
  *   skips.c         records skipped steps
  *
  * Failures stay in the databases' handles, where no status is returned. */
@@ -15,6 +16,8 @@
 
 /* In the sender's table: an enum tl_outbox_approval. */
 #define TL_SENDER_APPROVAL "approval"
+/* Likewise: it grows with each change to the drafts. */
+#define TL_SENDER_CHANGES "outbox_changes"
 
 /* ---- drafts.c ---- */
 
@@ -44,6 +47,13 @@ const char *tl_verdict_reason(enum tl_draft_verdict verdict);
 /* The law or an agreement asks for such a message, so staff cannot change it. */
 bool tl_due_is_required(const struct tl_due *due);
 struct tl_step_name tl_step_of(const struct tl_due *due);
+/* An own draft that has only staff's words, and none of the usual wording. */
+static inline bool tl_draft_is_written(const struct tl_stored_draft *draft)
+{
+    return draft->kind == TL_DRAFT_OWN && tl_json_get(draft->body, "standard") == NULL;
+}
+/* The step of an own draft's message; NULL if that is the row's. */
+const char *tl_draft_step(const struct tl_stored_draft *draft);
 /* Adds staff's words and the names of their files to the facts. */
 void tl_drafts_dress(const struct tl_stored_draft *draft, struct tl_json *facts);
 /* Adds those names to the words that prove the message. */

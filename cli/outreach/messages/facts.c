@@ -13,6 +13,8 @@
 #include <string.h>
 
 #define LEVELS 3
+/* After that, a payment that came back is old news. */
+#define RETURNED_DAYS 60
 
 static void set_text(struct tl_json *facts, const char *key, const char *text)
 {
@@ -295,6 +297,44 @@ static void set_plan(struct tl_json *facts, const struct tl_due *due)
         tl_json_set_int(facts, "automatic_minor", due->automatic_minor);
 }
 
+struct returned {
+    int64_t leaf;
+    int32_t paid_on;
+    bool check;
+};
+
+/* leaf, paid_day, method */
+static bool take_returned(void *host, const struct tl_db_row *row)
+{
+    struct returned *newest = host;
+
+    if (row->cell[0].number > newest->leaf)
+        *newest = (struct returned){row->cell[0].number, (int32_t)row->cell[1].number,
+                                    tl_bytes_eq(row->cell[2].bytes, tl_bytes_str("check"))};
+    return true;
+}
+
+/* The customer may believe that the debt is paid, until a later payment shows otherwise. */
+static void set_returned(struct tl_json *facts, struct tl_outgoing *o,
+                         const struct tl_outgoing_row *row)
+{
+    struct returned newest = {.paid_on = TL_DATE_NONE};
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    for (size_t i = 0; i < row->tolds && !tl_outgoing_is_alone(&row->told[0].due); i++)
+        tl_db_few(o->book->db,
+                  "SELECT r.leaf, r.paid_day, coalesce(r.method, '') FROM payment r JOIN posting b"
+                  " ON b.leaf = r.leaf AND b.kind = 'returned_payment' WHERE r.case_id = ? AND"
+                  " r.amount_minor < 0 AND b.day >= ? AND NOT EXISTS (SELECT 1 FROM payment l WHERE"
+                  " l.case_id = r.case_id AND l.leaf > r.leaf AND l.amount_minor > 0)",
+                  (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id),
+                                           tl_cell_int(o->day - RETURNED_DAYS)},
+                  2, &(struct tl_db_visitor){take_returned, &newest});
+    set_day(facts, "returned", newest.paid_on);
+    if (newest.check)
+        tl_json_set(facts, "returned_check", tl_json_bool(true));
+}
+
 /* A message about several jobs is to the customer, and not to the first of them. */
 static void set_name(struct tl_json *facts, const struct tl_outgoing *o,
                      const struct tl_outgoing_row *row)
@@ -352,5 +392,7 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
         set_letter(facts, row, person);
     set_mandate(facts, o, due);
     set_plan(facts, due);
+    set_returned(facts, o, row);
+    set_text(facts, "paid_on", tl_json_get_chars(row->json, "paid_on"));
     return facts;
 }

@@ -462,7 +462,7 @@ static enum tl_status count_sent(struct handing *h, struct tl_why *why)
     tl_json_set_str(row, "name", h->person->name);
     tl_json_set_str(row, "to", h->to[0] != '\0' ? h->to : h->person->street);
     tl_json_set_int(row, "currency", h->due->currency);
-    if (h->judged.draft.kind != TL_DRAFT_OWN)
+    if (!tl_draft_is_written(&h->judged.draft))
         tl_json_set(row, "total_minor", tl_json_keep(tl_json_get(facts, "total_minor")));
     return tl_emit_row(p->sink, 0, row, why);
 }

@@ -1,12 +1,15 @@
-/* Sends the drafts that no due step asks for: staff's own messages, and early reminders. */
+/* Sends the drafts that no due step asks for: staff's own, thanks and early reminders. */
 #include "drafts.h"
+
+#include "thanks.h"
 
 #include "base/today.h"
 
 #include <string.h>
 
 /* Each try reads the vault, so a lasting cause is not looked at in every pass. */
-#define LATER_S 900
+#define LATER_S        900
+#define THANKS_LATER_S 3600
 
 static void note_wait(struct tl_pass *p, const struct tl_stored_draft *draft, const char *reason,
                       int64_t retry_s)
@@ -18,15 +21,34 @@ static void note_wait(struct tl_pass *p, const struct tl_stored_draft *draft, co
               4);
 }
 
+/* Nobody needs to mend thanks that no hour of today allows. */
+static enum tl_status drop_thanks(struct tl_pass *p, const struct tl_stored_draft *draft,
+                                  struct tl_why *why)
+{
+    struct tl_own_row own;
+    enum tl_status status = tl_own_row_make(&own, p, draft, 0, why);
+
+    if (status == TL_OK && own.reason[0] != '\0') {
+        tl_db_begin(p->records->db);
+        (void)tl_drafts_drop(p->records, draft);
+        status = tl_records_commit(p->records->db, why);
+    }
+    tl_own_row_free(&own);
+    return status;
+}
+
 static enum tl_status send_one(struct tl_pass *p, const struct tl_stored_draft *draft,
                                struct tl_why *why)
 {
-    const int64_t later_s = tl_now_s() + LATER_S;
+    const bool thanks = tl_draft_is_thanks(draft);
+    const int64_t later_s = tl_now_s() + (thanks ? THANKS_LATER_S : LATER_S);
     struct tl_own_row own;
     enum tl_status status = tl_own_row_make(&own, p, draft, tl_now_s(), why);
 
     if (status == TL_OK && own.reason[0] != '\0') {
         note_wait(p, draft, own.reason, later_s);
+        if (thanks)
+            status = drop_thanks(p, draft, why);
     } else if (status == TL_OK) {
         const struct tl_outgoing_step *step = &own.o.step[own.row->place[0].step];
 
@@ -39,7 +61,8 @@ static enum tl_status send_one(struct tl_pass *p, const struct tl_stored_draft *
         p->own_export = NULL;
         p->statement = NULL;
         if (step->out)
-            note_wait(p, draft, step->reason, step->retry_s != 0 ? step->retry_s : later_s);
+            note_wait(p, draft, step->reason,
+                      step->retry_s > (thanks ? TL_NEXT_PASS : 0) ? step->retry_s : later_s);
     }
     tl_own_row_free(&own);
     return status == TL_OK ? tl_db_status(p->records->db, why) : status;
@@ -49,10 +72,11 @@ enum tl_status tl_own_messages_send(struct tl_pass *p, struct tl_why *why)
 {
     const struct tl_cell now = tl_cell_int(tl_now_s());
     struct tl_stored_drafts all;
-    enum tl_status status = TL_OK;
+    enum tl_status status;
 
     if (p->request->mode != TL_SEND_LIVE)
         return TL_OK;
+    status = tl_thanks_collect(p, why);
     all = tl_drafts_read(p->records,
                          TL_DRAFT_SELECT "d.kind IN (1, 2) AND d.retry_s <= ? AND" TL_DRAFT_PENDING
                                          " ORDER BY d.changed_s, d.id",

@@ -1,7 +1,10 @@
 /* Takes steps that are not due, and messages of staff's own, through the stages of an export. */
 #include "drafts.h"
 
+#include "thanks.h"
+
 #include "base/mem.h"
+#include "work/contacts.h"
 
 #include <string.h>
 
@@ -117,6 +120,11 @@ static const struct tl_outgoing_row *row_like(const struct tl_outgoing *o,
     return NULL;
 }
 
+static bool counts_contacts(const struct tl_due *due)
+{
+    return (due->collector && due->consumer) || due->cap.contacts > 0;
+}
+
 /* The message itself obeys the stop list, and may go while a reply waits. */
 static enum tl_status make_statement(struct tl_own_row *own, const struct tl_pass *p,
                                      struct tl_why *why)
@@ -139,7 +147,7 @@ static enum tl_status make_statement(struct tl_own_row *own, const struct tl_pas
     if (status == TL_OK)
         status = tl_outgoing_make(&o, why);
     row = status == TL_OK ? row_like(&o, &tl_outgoing_to(&own->o, 0)->person) : NULL;
-    if ((about->collector && about->consumer) || about->cap.contacts > 0)
+    if (counts_contacts(about))
         refuse(own, "the law counts the contacts about each of this person's debts, so it cannot "
                     "have a statement");
     else if (row == NULL)
@@ -182,6 +190,8 @@ static enum tl_status read_addressee(struct tl_own_row *own, const char *writer,
     }
     if (status == TL_OK && writer != NULL)
         address_answer(own, writer);
+    else if (status == TL_OK)
+        status = tl_outgoing_choose_contact(o, due, &to->person, why);
     if (status == TL_OK && (to->person.email[0] == '\0' || to->person.cut))
         refuse(own, "no email address in the vault");
     return status;
@@ -215,11 +225,12 @@ static enum tl_status fill_own(struct tl_own_row *own, struct tl_why *why)
 
 /* As a notice, the row names no other debt, and waits for no reply. */
 static enum tl_status make_own(struct tl_own_row *own, const struct tl_pass *p,
-                               const struct tl_stored_draft *draft, struct tl_why *why)
+                               const struct tl_stored_draft *draft, const struct tl_id *about,
+                               struct tl_why *why)
 {
     struct tl_outgoing *o = &own->o;
-    struct tl_due *due = tl_due_add_debtor(&o->due, o->book, &draft->case_id,
-                                           (uint8_t)tl_json_get_int(draft->body, "debtor"));
+    struct tl_due *due =
+        tl_due_add_debtor(&o->due, o->book, about, (uint8_t)tl_json_get_int(draft->body, "debtor"));
     enum tl_status status;
     bool found = false;
 
@@ -239,6 +250,82 @@ static enum tl_status make_own(struct tl_own_row *own, const struct tl_pass *p,
     return status;
 }
 
+static enum tl_status make_thanks(struct tl_own_row *own, const struct tl_pass *p,
+                                  const struct tl_stored_draft *draft, struct tl_why *why)
+{
+    struct tl_thanked paid = tl_thanks_read(&own->o, draft);
+    enum tl_status status = tl_db_status(own->o.book->db, why);
+    bool may = true;
+
+    if (status == TL_OK && paid.count > 0)
+        status = make_own(own, p, draft, &paid.part[0].case_id, why);
+    if (status == TL_OK && own->row != NULL)
+        status = tl_thanks_fill(&own->o, own->row, &paid, &may, why);
+    if (!may)
+        refuse(own, "the payment is for a debt that this email may not name");
+    tl_mem_free(paid.part);
+    return status;
+}
+
+static void take_first_row(struct tl_own_row *own)
+{
+    struct tl_outgoing *o = &own->o;
+
+    for (size_t i = 0; i < o->rows && own->row == NULL; i++)
+        if (o->row[i].json != NULL)
+            own->row = &o->row[i];
+    for (size_t i = 0; i < o->due.count && own->row == NULL; i++)
+        refuse(own, o->step[i].reason != NULL ? o->step[i].reason : "");
+}
+
+static bool was_reminded_today(struct tl_outgoing *o, const struct tl_due *due)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    return tl_db_number(
+               o->records->db,
+               "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
+               " m.id = c.message AND m.day = ? AND m.step IN ('reminder', 'demand') AND" TL_COUNTS
+               " LIMIT 1",
+               (const struct tl_cell[]){tl_cell_case(hex, &due->case_id), tl_cell_int(o->day)}, 2,
+               0) != 0;
+}
+
+/* A reminder or a statement, as if a step were due for each of the debts that it lists. */
+static enum tl_status make_standard(struct tl_own_row *own, const struct tl_stored_draft *draft,
+                                    struct tl_why *why)
+{
+    const bool statement = tl_json_has_str(draft->body, "standard", "statement");
+    struct tl_outgoing *o = &own->o;
+    struct tl_due_list open = {.outlook = o->due.outlook};
+    enum tl_status status;
+
+    tl_customer_debts(&open, o->book, &draft->case_id);
+    for (size_t i = 0; i < open.count; i++) {
+        const struct tl_due *due = &open.item[i];
+
+        if (counts_contacts(due))
+            refuse(own, "the law counts the contacts about each of this person's debts, so only "
+                        "their schedule can send this");
+        if (!statement && was_reminded_today(o, due))
+            refuse(own, "the customer has had a reminder today");
+        if (statement || due->late)
+            (void)tl_planned_add(o, &(struct tl_step_name){due->case_id, TL_DUE_REMINDER, o->day});
+    }
+    tl_due_free(&open);
+    if (o->due.count == 0)
+        refuse(own, statement ? "a statement would have no open item" : "nothing is past due");
+    tl_outgoing_begin(o);
+    o->request.again = statement; /* it may follow a reminder closely */
+    status = tl_outgoing_make(o, why);
+    o->request.again = false;
+    if (status == TL_OK)
+        take_first_row(own);
+    if (own->row != NULL && !tl_outgoing_may_reach(o, own->row->place[0].step))
+        refuse(own, o->step[own->row->place[0].step].reason);
+    return status;
+}
+
 static enum tl_status make_early(struct tl_own_row *own, const struct tl_stored_draft *draft,
                                  struct tl_why *why)
 {
@@ -252,11 +339,20 @@ static enum tl_status make_early(struct tl_own_row *own, const struct tl_stored_
     tl_mem_free(step);
     tl_outgoing_begin(o);
     status = tl_outgoing_make(o, why);
-    if (status == TL_OK && o->rows > 0 && o->row[0].json != NULL)
-        own->row = &o->row[0];
-    for (size_t i = 0; i < o->due.count && own->row == NULL; i++)
-        refuse(own, o->step[i].reason != NULL ? o->step[i].reason : "");
+    if (status == TL_OK)
+        take_first_row(own);
     return status;
+}
+
+static enum tl_status make(struct tl_own_row *own, const struct tl_pass *p,
+                           const struct tl_stored_draft *draft, struct tl_why *why)
+{
+    if (draft->kind != TL_DRAFT_OWN)
+        return make_early(own, draft, why);
+    if (tl_draft_is_written(draft))
+        return make_own(own, p, draft, &draft->case_id, why);
+    return tl_draft_is_thanks(draft) ? make_thanks(own, p, draft, why)
+                                     : make_standard(own, draft, why);
 }
 
 enum tl_status tl_own_row_make(struct tl_own_row *out, const struct tl_pass *p,
@@ -268,8 +364,7 @@ enum tl_status tl_own_row_make(struct tl_own_row *out, const struct tl_pass *p,
     *out = (struct tl_own_row){.row = NULL};
     status = open_email(&out->o, p, now_s, why);
     if (status == TL_OK)
-        status = draft->kind == TL_DRAFT_OWN ? make_own(out, p, draft, why)
-                                             : make_early(out, draft, why);
+        status = make(out, p, draft, why);
     if (out->row == NULL)
         refuse(out, "nothing is left to write about");
     return status;

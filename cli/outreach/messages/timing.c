@@ -1,6 +1,8 @@
 /* Decides whether a person may get a message at this time. */
 #include "drafts.h"
 
+#include "thanks.h"
+
 #include "base/today.h"
 #include "records/days_off.h"
 
@@ -49,9 +51,10 @@ struct tl_delay tl_timing_clock(const struct tl_pass *p, const struct tl_due *du
 }
 
 /* The law sets the day of a notice, and an automatic payment must be announced. */
-static bool is_timed(const struct tl_due *due)
+static bool is_timed(const struct tl_pass *p, const struct tl_due *due)
 {
-    return due->kind == TL_DUE_NOTICE || due->debit || due->automatic_minor > 0;
+    return (p->own == NULL || !tl_draft_is_thanks(p->own)) &&
+           (due->kind == TL_DUE_NOTICE || due->debit || due->automatic_minor > 0);
 }
 
 struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *due, enum tl_way way,
@@ -59,9 +62,9 @@ struct tl_delay tl_timing_hours(const struct tl_pass *p, const struct tl_due *du
 {
     if (tl_step_is_hurried(p, due))
         return (struct tl_delay){.reason = NULL};
-    if (!is_timed(due) && due->holiday && (p->rules->weekdays & ON_HOLIDAYS) == 0)
+    if (!is_timed(p, due) && due->holiday && (p->rules->weekdays & ON_HOLIDAYS) == 0)
         return (struct tl_delay){.reason = "no messages go out on a holiday"};
-    if (!is_timed(due) && tl_is_day_off(p->records, p->day)) /* staff may take it back today */
+    if (!is_timed(p, due) && tl_is_day_off(p->records, p->day)) /* staff may take it back today */
         return (struct tl_delay){"no messages go out on your days off", TL_NEXT_PASS, false};
     return tl_timing_clock(p, due, way, now_s);
 }
@@ -89,15 +92,24 @@ struct week {
     int64_t count;     /* since then */
     int64_t recent;
     int64_t last_day;
+    int64_t thanks; /* of the last 7 days, which are not in `count` and `recent` */
 };
 
-/* id, day */
+/* id, day, step.  Thanks put off no reminder beyond their own day, or small payments would keep all
+ * reminders away. */
 static bool take_message(void *host, const struct tl_db_row *row)
 {
     struct week *week = host;
     char id[TL_MESSAGE_ID_TEXT];
 
     tl_cell_copy(id, sizeof id, &row->cell[0]);
+    if (tl_bytes_eq(row->cell[2].bytes, tl_bytes_str(TL_STEP_THANKS)) &&
+        row->cell[1].number < week->first_day + WEEK_DAYS - 1) {
+        week->thanks +=
+            tl_json_get(week->ids, id) == NULL && row->cell[1].number >= week->first_day;
+        tl_json_set_int(week->ids, id, 1);
+        return true;
+    }
     week->count += tl_json_get(week->ids, id) == NULL && row->cell[1].number >= week->first_day;
     week->recent += tl_json_get(week->ids, id) == NULL;
     tl_json_set_int(week->ids, id, 1);
@@ -117,15 +129,17 @@ static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row
     const struct tl_db_visitor visitor = {take_message, &week};
     char hex[2u * TL_ID_BYTES + 1u];
 
-    tl_db_few(p->records->db,
-              "SELECT id, day FROM message WHERE customer = ? AND day >= ? AND" TL_COUNTS
-              " UNION ALL SELECT id, day FROM message WHERE person = ? AND day >= ? AND" TL_COUNTS,
-              (const struct tl_cell[]){tl_cell_text(message->customer.text), since,
-                                       tl_cell_text(message->person.text), since},
-              4, &visitor);
+    tl_db_few(
+        p->records->db,
+        "SELECT id, day, step FROM message WHERE customer = ? AND day >= ? AND" TL_COUNTS
+        " UNION ALL SELECT id, day, step FROM message WHERE person = ? AND day >= ? AND" TL_COUNTS,
+        (const struct tl_cell[]){tl_cell_text(message->customer.text), since,
+                                 tl_cell_text(message->person.text), since},
+        4, &visitor);
     for (size_t i = 0; i < row->tolds; i++)
         tl_db_few(p->records->db,
-                  "SELECT m.id, m.day" NAMING " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
+                  "SELECT m.id, m.day, m.step" NAMING
+                  " AND m.day >= ? AND m.debtor = ? AND" TL_COUNTS,
                   (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id), since,
                                            tl_cell_int(message->debtor)},
                   3, &visitor);
@@ -183,7 +197,7 @@ static const char *too_often(const struct tl_outgoing_row *row, const struct wee
 
 static struct tl_delay weekly_wait(const struct tl_pass *p, struct week week)
 {
-    const bool full = p->rules->weekly_cap > 0 && week.count >= p->rules->weekly_cap;
+    const bool full = p->rules->weekly_cap > 0 && week.count + week.thanks >= p->rules->weekly_cap;
 
     return (struct tl_delay){.reason = full ? "the person's weekly cap is reached" : NULL};
 }
@@ -197,9 +211,10 @@ struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing
     struct week week;
     bool rests;
 
-    if (p->own != NULL && p->own->kind == TL_DRAFT_OWN && p->own->reply[0] == '\0')
+    if (p->own != NULL && p->own->kind == TL_DRAFT_OWN && p->own->reply[0] == '\0' &&
+        !tl_draft_is_thanks(p->own))
         return weekly_wait(p, week_of(p, row, message));
-    if (is_timed(due))
+    if (is_timed(p, due))
         return (struct tl_delay){.reason = NULL};
     if (has_reply(p, row))
         return (struct tl_delay){.reason = TL_REPLY_WAITS};

@@ -5,6 +5,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "book/table.h"
+#include "messages/thanks.h"
 #include "result/emit.h"
 #include "settings/changes.h"
 #include "workspace/find_case.h"
@@ -13,9 +14,6 @@
 #include "tl/file.h"
 
 #include <string.h>
-
-/* In the sender's table. */
-#define CHANGES "outbox_changes"
 
 static const char *const approval_words[] = {"none", "demands", "all"};
 const struct tl_names tl_outbox_approval_words = {approval_words, 3};
@@ -89,7 +87,7 @@ enum tl_status tl_outbox_commit(struct tl_workspace *ws, bool kept, struct tl_wh
     struct tl_records *records = &ws->records;
     enum tl_status status;
 
-    tl_sender_set(records, CHANGES, tl_sender_number(records, CHANGES) + 1, "");
+    tl_sender_set(records, TL_SENDER_CHANGES, tl_sender_number(records, TL_SENDER_CHANGES) + 1, "");
     status = tl_records_commit(records->db, why);
     if (status == TL_OK && !kept)
         return tl_why_set(why, TL_ERR_CONFLICT, "the message has just gone out, or was changed");
@@ -164,7 +162,7 @@ static enum tl_status edit(struct deciding *d, struct tl_why *why)
 {
     const char *subject = d->asked->subject;
     const char *text = d->asked->text;
-    const bool own = d->draft->kind == TL_DRAFT_OWN;
+    const bool own = tl_draft_is_written(d->draft);
     struct tl_why cause = {0};
     const bool written = tl_outbox_compose(&d->r, &d->item, &cause) == TL_OK;
     const struct tl_composed *was = &d->r.composed;
@@ -218,7 +216,7 @@ static enum tl_status change(struct deciding *d, struct tl_why *why)
         tl_json_bool(act == TL_OUTBOX_APPROVE || d->asked->approve || d->item.judged.approved));
     if (act == TL_OUTBOX_EDIT)
         status = edit(d, why);
-    if (act == TL_OUTBOX_NOW || d->draft->kind == TL_DRAFT_OWN)
+    if (act == TL_OUTBOX_NOW || (d->draft->kind == TL_DRAFT_OWN && !tl_draft_is_thanks(d->draft)))
         d->draft->now_on = d->today;
     if (status != TL_OK)
         return status;
@@ -400,6 +398,22 @@ enum tl_status tl_outbox_approval_set(struct tl_workspace *ws, enum tl_outbox_ap
     return tl_outbox_commit(ws, true, why);
 }
 
+enum tl_status tl_outbox_thanks_set(struct tl_workspace *ws, bool on, struct tl_why *why)
+{
+    struct tl_records *records;
+    struct tl_casebook *book;
+    struct tl_given given;
+    enum tl_status status = tl_messages_open(ws, &given, &records, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &book, why);
+    if (status != TL_OK)
+        return status;
+    tl_db_begin(records->db);
+    tl_thanks_switch(records, book, on);
+    return tl_outbox_commit(ws, true, why);
+}
+
 enum tl_status tl_outbox_standing(struct tl_workspace *ws, struct tl_outbox_standing *out,
                                   struct tl_why *why)
 {
@@ -410,7 +424,8 @@ enum tl_status tl_outbox_standing(struct tl_workspace *ws, struct tl_outbox_stan
     if (status != TL_OK)
         return status;
     out->approval = (enum tl_outbox_approval)tl_sender_number(records, TL_SENDER_APPROVAL);
-    out->changes = tl_sender_number(records, CHANGES);
+    out->thanks = tl_thanks_are_on(records);
+    out->changes = tl_sender_number(records, TL_SENDER_CHANGES);
     out->may_wait =
         out->approval != TL_APPROVE_NONE ||
         tl_db_number(records->db,

@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "book/policies.h"
+#include "messages/thanks.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
@@ -87,7 +88,7 @@ static void set_message(struct tl_outbox_item *item, const struct tl_due *first,
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
         tl_json_set(item->row, keys[i], tl_json_keep(tl_json_get(item->facts, keys[i])));
     tl_json_set_str(item->row, "to", to[0] != '\0' ? to : tl_json_get_str(item->facts, "street"));
-    if (item->judged.draft.kind != TL_DRAFT_OWN)
+    if (!tl_draft_is_written(&item->judged.draft))
         tl_json_set_int(item->row, "total_minor", tl_json_get_int(item->facts, "total_minor"));
 }
 
@@ -188,9 +189,8 @@ static void set_own(struct tl_outbox_item *item, const struct tl_stored_draft *d
                     const char *reason)
 {
     tl_json_set_str(item->row, "id", draft->id);
-    if (draft->kind == TL_DRAFT_OWN)
-        tl_json_set_str(item->row, "step",
-                        draft->reply[0] != '\0' ? TL_STEP_OWN_ANSWER : TL_STEP_OWN);
+    if (tl_draft_step(draft) != NULL)
+        tl_json_set_str(item->row, "step", tl_draft_step(draft));
     if (draft->reply[0] != '\0')
         tl_json_set_str(item->row, "reply", draft->reply);
     if (reason[0] != '\0')
@@ -267,11 +267,13 @@ static enum tl_status list_own(struct survey *s, struct tl_pass *p, struct tl_wh
         0);
     enum tl_status status = TL_OK;
 
-    for (size_t i = 0; i < all.count && status == TL_OK; i++) {
+    for (size_t i = 0; i < all.count && i < TL_OUTBOX_ROWS && status == TL_OK; i++) {
         struct tl_outbox_item item;
 
         status = see_own(&item, p, &all.item[i], why);
-        tl_json_add(s->rows, tl_json_keep(item.row));
+        /* Thanks that cannot go out need nobody: the sender drops them. */
+        if (!tl_draft_is_thanks(&all.item[i]) || !tl_json_has_str(item.row, "state", "blocked"))
+            tl_json_add(s->rows, tl_json_keep(item.row));
         tl_outbox_item_free(&item);
     }
     tl_drafts_free(&all);

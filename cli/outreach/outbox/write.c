@@ -7,6 +7,7 @@
 #include "messages/reply_intents.h"
 #include "records/message_files.h"
 #include "result/emit.h"
+#include "wording/draft.h"
 #include "workspace/find_case.h"
 
 #include "tl/attachments.h"
@@ -235,7 +236,9 @@ static enum tl_status write_email(struct writing *w, struct tl_sink *sink, struc
     struct tl_outbox_item item = {.row = NULL};
     enum tl_status status = tl_rehearsal_open(&r, w->ws, why);
 
-    tl_json_set(w->draft.body, "statement", tl_json_bool(w->asked->statement));
+    tl_json_set(w->draft.body, "statement",
+                tl_json_bool(w->asked->statement ||
+                             tl_json_has_str(w->draft.body, "standard", "statement")));
     tl_json_set(w->draft.body, "approved", tl_json_bool(w->asked->approve));
     if (status == TL_OK && tl_json_get_str(r.copy, "from")[0] == '\0')
         status = tl_why_set(why, TL_ERR_REFUSED, "email is not set up yet");
@@ -284,6 +287,35 @@ static enum tl_status answer_on_portal(const struct writing *w, struct tl_sink *
     return status == TL_OK ? emit_state(w->draft.reply, "portal", "sent", sink, why) : status;
 }
 
+static enum tl_status set_standard(struct writing *w, struct tl_why *why)
+{
+    const struct tl_own_message *asked = w->asked;
+
+    if (strcmp(asked->standard, "statement") != 0 && strcmp(asked->standard, "reminder") != 0)
+        return tl_why_field(why, TL_ERR_USAGE, "standard", "choose statement or reminder");
+    if (asked->text != NULL || asked->reply != NULL || asked->statement ||
+        asked->file_count + tl_json_count(asked->documents) > 0)
+        return tl_why_field(why, TL_ERR_USAGE, "standard",
+                            "a standard email has its own words and attachments");
+    tl_json_set_str(w->draft.body, "standard", asked->standard);
+    return tl_outbox_set_words(w->draft.body, asked->subject, NULL, why);
+}
+
+/* One form can write to many customers under one reference. */
+static void name_draft(struct writing *w, const struct tl_records *records)
+{
+    const struct tl_own_message *asked = w->asked;
+    struct tl_draft key = {0};
+
+    if (asked->ref != NULL) {
+        tl_draft_add(&key, asked->ref);
+        tl_draft_add(&key, " ");
+        tl_draft_add(&key, asked->target.name != NULL ? asked->target.name : "");
+    }
+    tl_outbox_new_id(&w->draft, records, key.text);
+    tl_mem_free(key.text);
+}
+
 static enum tl_status write_new(struct writing *w, struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_own_message *asked = w->asked;
@@ -293,7 +325,9 @@ static enum tl_status write_new(struct writing *w, struct tl_sink *sink, struct 
 
     if (status == TL_OK && portal)
         return answer_on_portal(w, sink, why);
-    if (status == TL_OK)
+    if (status == TL_OK && asked->standard != NULL)
+        status = set_standard(w, why);
+    else if (status == TL_OK)
         status = tl_outbox_set_words(w->draft.body, asked->subject,
                                      asked->text != NULL ? asked->text : "", why);
     if (status == TL_OK)
@@ -315,7 +349,7 @@ enum tl_status tl_outbox_write(struct tl_workspace *ws, const struct tl_own_mess
 
     if (status != TL_OK)
         return status;
-    tl_outbox_new_id(&w.draft, records, message->ref);
+    name_draft(&w, records);
     w.draft.body = tl_json_object();
     if (!tl_drafts_find(records, w.draft.id, &known))
         status = write_new(&w, sink, why);

@@ -32,6 +32,8 @@ static const struct listed {
     {"plan_notice", "Notice about a plan", WRITTEN, TL_FORM_PLAN, ANY},
     {"text_plan_notice", "Text about a plan", SHORT, TL_FORM_TEXT_PLAN, ANY},
     {"payment_failed", "Notice of a failed payment", WRITTEN, TL_FORM_FAILED, ANY},
+    {"thanks", "Thanks for a payment", WRITTEN, TL_FORM_THANKS, ANY},
+    {"own_statement", "Email with a statement", WRITTEN, TL_FORM_OWN_STATEMENT, ANY},
     {"text_payment_failed", "Text about a failed payment", SHORT, TL_FORM_TEXT_FAILED, ANY},
     {"text_predue_reminder", "Text before the due date", SHORT, TL_FORM_TEXT_PREDUE, ANY},
     {"text_reminder", "Reminder by text", SHORT, TL_FORM_TEXT_REMINDER, ANY},
@@ -70,7 +72,7 @@ static const char *channels_of(const struct listed *item)
     if (item->group == PARTS)
         return "";
     if ((media >> TL_BY_EMAIL & 1u) != 0)
-        return "Email and letter";
+        return (media >> TL_BY_LETTER & 1u) != 0 ? "Email and letter" : "Email";
     return (media >> TL_BY_LETTER & 1u) != 0 ? "Letter"
            : (media >> TL_BY_TEXT & 1u) != 0 ? "Text"
                                              : "Call";

@@ -34,6 +34,9 @@ const struct tl_form_kind tl_forms[] = {
     [TL_FORM_CALL_BUSINESS] = {"call_business", "call", .media = VOICE},
     [TL_FORM_CALL_CONSUMER] = {"call_consumer", "call", .media = VOICE, .discreet = true},
     [TL_FORM_OWN] = {"own_message", "own_message", .media = 1u << TL_BY_EMAIL},
+    [TL_FORM_OWN_STATEMENT] = {"own_statement", "own_statement", "total",
+                               .media = 1u << TL_BY_EMAIL},
+    [TL_FORM_THANKS] = {"thanks", "thanks", "total", .media = 1u << TL_BY_EMAIL},
     [TL_FORM_STATEMENT] = {"statement", .amount = "total"},
     [TL_FORM_COLLECTOR_SUBJECT] = {"collector_subject", .discreet = true},
 };
@@ -109,7 +112,7 @@ enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why *why)
 bool tl_occasion_has_link(const struct tl_occasion *o)
 {
     return o->portal.link[0] != '\0' && o->medium != TL_BY_VOICE && o->medium != TL_BY_ATTACHMENT &&
-           !tl_forms[o->form].discreet && o->form != TL_FORM_OWN;
+           !tl_forms[o->form].discreet && o->form != TL_FORM_OWN && o->form != TL_FORM_THANKS;
 }
 
 const char *tl_occasion_stop_url(const struct tl_occasion *o)

@@ -30,6 +30,8 @@ enum tl_form {
     TL_FORM_CALL_BUSINESS,
     TL_FORM_CALL_CONSUMER,
     TL_FORM_OWN,
+    TL_FORM_OWN_STATEMENT,
+    TL_FORM_THANKS,
     TL_FORM_STATEMENT,
     TL_FORM_COLLECTOR_SUBJECT,
     TL_FORMS
@@ -68,7 +70,7 @@ TL_MUST_USE enum tl_status tl_occasion_read(struct tl_occasion *o, struct tl_why
 TL_MUST_USE enum tl_status tl_occasion_check_sender(const struct tl_occasion *o,
                                                     struct tl_why *why);
 
-/* A call cannot have the link.  An attachment and an email of staff's own do without it. */
+/* A call cannot have the link.  An attachment, thanks and staff's own words do without it. */
 bool tl_occasion_has_link(const struct tl_occasion *o);
 /* Where the recipient of an email opts out, or NULL. */
 const char *tl_occasion_stop_url(const struct tl_occasion *o);

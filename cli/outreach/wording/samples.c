@@ -82,8 +82,8 @@ static void set_debts(struct tl_json *facts, const struct tl_sample *s)
 {
     const bool early = s->form == TL_FORM_PREDUE || s->form == TL_FORM_TEXT_PREDUE ||
                        (is_plan(s) && s->level == 1);
-    const bool several =
-        s->full && !is_plan(s) && (s->medium != TL_BY_LETTER || s->form <= TL_FORM_DEMAND);
+    const bool several = s->full && !is_plan(s) && s->form != TL_FORM_THANKS &&
+                         (s->medium != TL_BY_LETTER || s->form <= TL_FORM_DEMAND);
     struct tl_json *debts = tl_json_array();
 
     tl_json_add(debts, debt("10417", early ? "2026-03-06" : "2026-01-15", early ? 0 : 46, 128450));
@@ -138,6 +138,15 @@ static void set_plan(struct tl_json *facts, const struct tl_sample *s)
         tl_json_set_int(facts, "automatic_minor", 120000);
 }
 
+static void set_thanks(struct tl_json *facts)
+{
+    struct tl_json *paid = tl_json_keep(tl_json_at(tl_json_get(facts, "debts"), 0));
+
+    tl_json_set_int(paid, "owed_minor", 0);
+    tl_json_free(paid);
+    tl_json_set_str(facts, "paid_on", "2026-02-27");
+}
+
 struct tl_json *tl_sample_facts(const struct tl_sample *s)
 {
     struct tl_json *facts = tl_json_object();
@@ -161,6 +170,12 @@ struct tl_json *tl_sample_facts(const struct tl_sample *s)
         tl_json_set_str(facts, "failure", s->full ? "debit_retried" : "bank_refused");
     if (s->full)
         tl_json_set_str(facts, "customer", "C-2291");
+    if (s->full && !s->consumer)
+        tl_json_set_str(facts, "contact", "Dana Whitfield");
+    if (s->full && s->form == TL_FORM_REMINDER_2)
+        tl_json_set_str(facts, "returned", "2026-02-17");
+    if (s->form == TL_FORM_THANKS)
+        set_thanks(facts);
     if (s->full && s->consumer)
         tl_json_set_str(facts, "joint_debtors", "Casey Rivera");
     if (tl_forms[s->form].deadline)

@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "base/money_text.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define CURRENCIES_MAX 32u
@@ -101,14 +102,43 @@ static bool is_coming(const struct summing *s, const struct tl_json *debt)
     return !s->asks_coming && tl_json_get_bool(debt, "coming");
 }
 
+struct dated {
+    const char *due_on;
+    size_t place;
+};
+
+static int by_due_date(const void *a, const void *b)
+{
+    const struct dated *x = a;
+    const struct dated *y = b;
+    const int order = strcmp(x->due_on, y->due_on);
+
+    return order != 0 ? order : (x->place > y->place) - (x->place < y->place);
+}
+
+/* The facts begin with the debt that the message is about.  A reader expects the oldest first. */
+static struct dated *sorted(const struct tl_json *debts)
+{
+    struct dated *all = tl_mem_new(tl_json_count(debts), sizeof *all);
+
+    for (size_t i = 0; i < tl_json_count(debts); i++) {
+        const char *due_on = tl_fact_text(tl_json_at(debts, i), "due_on");
+
+        all[i] = (struct dated){due_on != NULL ? due_on : "9999", i};
+    }
+    qsort(all, tl_json_count(debts), sizeof *all, by_due_date);
+    return all;
+}
+
 static size_t set_list(struct summing *s, bool coming)
 {
     const size_t most = s->o->medium == TL_BY_EMAIL ? TL_EMAIL_DEBTS_MAX : SIZE_MAX;
     struct tl_json *list = tl_json_array();
+    struct dated *order = sorted(s->debts);
     size_t count = 0;
 
     for (size_t i = 0; i < tl_json_count(s->debts); i++) {
-        const struct tl_json *debt = tl_json_at(s->debts, i);
+        const struct tl_json *debt = tl_json_at(s->debts, order[i].place);
         struct tl_json *item;
 
         if (is_coming(s, debt) != coming || ++count > most)
@@ -120,6 +150,7 @@ static size_t set_list(struct summing *s, bool coming)
         tl_json_set(item, "description", tl_typed_line(tl_fact_text(debt, "description")));
         tl_json_add(list, item);
     }
+    tl_mem_free(order);
     tl_json_set_int(s->view, coming ? "more_coming" : "more_debts",
                     (int64_t)(count - tl_json_count(list)));
     tl_json_set(s->view, coming ? "coming" : "debts", list);

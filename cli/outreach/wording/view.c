@@ -184,6 +184,9 @@ static void set_texts(struct tl_json *view, const struct tl_occasion *o)
         tl_json_set(view, keys[i], tl_typed_line(tl_fact_text(o->facts, keys[i])));
     if (tl_json_get(view, "name") == NULL)
         tl_json_set_str(view, "name", "");
+    tl_json_set(view, "greeted", tl_json_keep(tl_json_get(view, "name")));
+    tl_json_set(view, "greeted", tl_typed_line(tl_fact_text(o->facts, "contact")));
+    tl_json_set(view, "returned_check", tl_json_bool(tl_json_get_bool(o->facts, "returned_check")));
     if (reference == NULL)
         reference = tl_json_keep(tl_json_get(view, "number"));
     if (o->sender->pay_url != NULL)
@@ -199,7 +202,8 @@ static void set_texts(struct tl_json *view, const struct tl_occasion *o)
 static enum tl_status set_dates(struct tl_json *view, const struct tl_occasion *o,
                                 struct tl_why *why)
 {
-    static const char *const keys[] = {"date", "pay_by", "dispute_by", "itemized_on"};
+    static const char *const keys[] = {"date",        "pay_by",  "dispute_by",
+                                       "itemized_on", "paid_on", "returned"};
 
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         const char *date = tl_fact_text(o->facts, keys[i]);

@@ -72,7 +72,7 @@ const struct tl_cmd tl_cmd_outbox_reset = {.name = "outbox reset",
 
 const struct tl_cmd tl_cmd_outbox_write = {
     .name = "outbox write",
-    .usage = "INVOICE|CUSTOMER TEXT [--subject TEXT]",
+    .usage = "INVOICE|CUSTOMER [TEXT] [--subject TEXT]",
     .summary = "write an email of your own to a customer",
     .example = "tally outbox write C-17 \"Dear Pat, here is your statement.\" --statement",
     .operation = &tl_op_outbox_write,
@@ -97,6 +97,15 @@ const struct tl_cmd tl_cmd_outbox_approval = {.name = "outbox approval",
                                               .operation = &tl_op_outbox_approval,
                                               .words = "approval",
                                               .options = no_options};
+
+const struct tl_cmd tl_cmd_outbox_thanks = {.name = "outbox thanks",
+                                            .usage = "on|off",
+                                            .summary =
+                                                "choose whether payments get an email of thanks",
+                                            .example = "tally outbox thanks on",
+                                            .operation = &tl_op_outbox_thanks,
+                                            .words = "thanks",
+                                            .options = no_options};
 
 const struct tl_cmd tl_cmd_skip = {
     .name = "skip",

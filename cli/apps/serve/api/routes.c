@@ -147,6 +147,7 @@ static const struct tl_route routes[] = {
     ROUTE(POST, "/v1/outbox/{message}/skip", outbox, tl_op_outbox_skip, 0),
     ROUTE(POST, "/v1/outbox/{message}/reset", outbox, tl_op_outbox_reset, 0),
     ROUTE(POST, "/v1/message-approval", outbox, tl_op_outbox_approval, 0),
+    ROUTE(POST, "/v1/payment-thanks", outbox, tl_op_outbox_thanks, 0),
     ROUTE(POST, "/v1/step-skips", outbox, tl_op_step_skip, 0),
 
     ROUTE(GET, "/v1/sending", sending, tl_op_send_status, 0),

@@ -26,6 +26,8 @@ static const char *title_of(const struct tl_page *page, const char *word)
         {"notice", "Notice", "Aviso"},
         {"debit_notice", "Notice of a debit", "Aviso de débito"},
         {"payment_failed", "A payment did not go through", "Un pago no se realizó"},
+        {"thanks", "Thanks for your payment", "Agradecimiento por su pago"},
+        {"own_statement", "Statement", "Estado de cuenta"},
         {"plan_notice", "About your payment agreement", "Sobre su acuerdo de pago"},
         {"invoice", "Invoice", "Factura"},
         {"contract", "Contract", "Contrato"},

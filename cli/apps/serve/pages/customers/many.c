@@ -26,6 +26,7 @@ static const struct tl_form_field staff_fields[] = {
     {"new_staff", "Person in charge", .param = "staff", .look = TL_INPUT_OFFERED}, {.name = NULL}};
 static const struct tl_form_field schedule_fields[] = {
     {"new_schedule", "Schedule", .param = "schedule", .look = TL_INPUT_OFFERED}, {.name = NULL}};
+static const struct tl_form_field no_fields[] = {{.name = NULL}};
 
 static const struct action {
     const char *key;
@@ -36,17 +37,24 @@ static const struct action {
     const struct tl_form_field *fields; /* it gets no others */
     const char *cleared;                /* a parameter that an empty field removes */
     unsigned can;
-} actions[] = {{"hold", "Put on hold", "Collection stops until somebody releases the hold.",
-                "On hold", &tl_op_hold, hold_fields, NULL, TL_CAN_PROTECT},
-               {"release", "Release a hold",
-                "Collection resumes, unless a dispute or another hold stops it.", "Released",
-                &tl_op_hold_release, release_fields, NULL, TL_CAN_DECIDE},
-               {"group", "Set the group", "A customer is in one group at a time.", "Saved",
-                &tl_op_customers_assign, group_fields, "group", TL_CAN_COLLECT},
-               {"schedule", "Set the schedule", "Their open and later invoices follow it.", "Saved",
-                &tl_op_schedule_assign, schedule_fields, NULL, TL_CAN_MANAGE},
-               {"staff", "Set the person in charge", "It replaces the person who is in charge now.",
-                "Saved", &tl_op_customers_assign, staff_fields, "staff", TL_CAN_COLLECT}};
+    const char *standard; /* the email that it writes */
+} actions[] = {
+    {"hold", "Put on hold", "Collection stops until somebody releases the hold.", "On hold",
+     &tl_op_hold, hold_fields, NULL, TL_CAN_PROTECT, NULL},
+    {"release", "Release a hold", "Collection resumes, unless a dispute or another hold stops it.",
+     "Released", &tl_op_hold_release, release_fields, NULL, TL_CAN_DECIDE, NULL},
+    {"group", "Set the group", "A customer is in one group at a time.", "Saved",
+     &tl_op_customers_assign, group_fields, "group", TL_CAN_COLLECT, NULL},
+    {"schedule", "Set the schedule", "Their open and later invoices follow it.", "Saved",
+     &tl_op_schedule_assign, schedule_fields, NULL, TL_CAN_MANAGE, NULL},
+    {"staff", "Set the person in charge", "It replaces the person who is in charge now.", "Saved",
+     &tl_op_customers_assign, staff_fields, "staff", TL_CAN_COLLECT, NULL},
+    {"statement", "Send a statement",
+     "Each gets an email with their open invoices. Opt-outs and your weekly cap apply.",
+     "In the outbox", &tl_op_outbox_write, no_fields, NULL, TL_CAN_COLLECT, "statement"},
+    {"remind", "Send a reminder",
+     "Each who is overdue gets your usual reminder by email. Opt-outs and your weekly cap apply.",
+     "In the outbox", &tl_op_outbox_write, no_fields, NULL, TL_CAN_COLLECT, "reminder"}};
 #define ACTIONS (sizeof actions / sizeof actions[0])
 
 static bool is_allowed(const struct tl_page *page, const struct action *action)
@@ -158,13 +166,19 @@ static void ask(struct many *m, const char *invalid)
 /* ---- doing ---- */
 
 /* The ledger knows a customer by number, and a debt without one is a customer of its own. */
-static struct tl_json *args_of(const struct action *action, const struct tl_json *row)
+static struct tl_json *args_of(const struct many *m, const struct tl_json *row)
 {
+    const struct action *action = m->action;
     const char *number = tl_json_get_chars(row, "customer");
     struct tl_json *args = tl_json_object();
 
     if (action->cleared != NULL)
         tl_json_set_str(args, action->cleared, "");
+    if (action->standard != NULL) {
+        tl_json_set_str(args, "standard", action->standard);
+        tl_json_set_str(args, TL_PURPOSE, "outbox");
+        tl_json_set(args, "approve", tl_json_bool((m->page->can & TL_CAN_MANAGE) != 0));
+    }
     if (tl_param_named(action->operation->params, "customers") != NULL) {
         struct tl_json *ids = tl_json_array();
 
@@ -210,6 +224,10 @@ static bool describe(struct tl_json *item, const struct action *action,
     if (denied > 0)
         set_outcome(item, "In part", "warn",
                     tl_say_count(denied, "case was refused.", "cases were refused."));
+    else if (tl_json_has_str(result, "state", "approval"))
+        set_outcome(item, "Needs approval", "warn", NULL);
+    else if (action->standard != NULL && tl_json_get(result, "waits") != NULL)
+        set_outcome(item, "Waits", "warn", tl_say_sentence(tl_json_get_str(result, "waits")));
     else if (recorded == 0 && entries_that_are(result, "unchanged") > 0)
         set_outcome(item, "No change", "plain", tl_json_str("This was already so."));
     else
@@ -235,7 +253,7 @@ static bool is_outage(enum tl_status status)
 static enum tl_status act_on(struct many *m, const struct tl_json *row, struct tl_json *item,
                              struct tl_why *why)
 {
-    struct tl_json *args = args_of(m->action, row);
+    struct tl_json *args = args_of(m, row);
     struct tl_sink *sink = tl_sink_tree();
     enum tl_status status =
         tl_form_run(m->page, m->fields.at, m->action->operation, args, sink, why);

@@ -27,6 +27,8 @@ static const struct tl_desk_kind kinds[] = {
     {"settlement_offer", "Settlement offer", "Settlement offers", "", "Send the offer."},
     {"own_message", "Your email", "Your emails", "", ""},
     {"own_answer", "Your answer", "Your answers", "", ""},
+    {"own_statement", "Statement", "Statements", "", ""},
+    {"thanks", "Thanks", "Thanks", "", ""},
     {"reminder", "Reminder", "Reminders", "", "Send a reminder."},
     {"predue_reminder", "Early reminder", "Early reminders", "",
      "Remind the customer before the due date."},

@@ -151,6 +151,7 @@ void tl_desk_outbox(struct tl_page *page)
     tl_json_set(page->data, "cut", tl_json_bool(tl_json_count(all) >= TL_OUTBOX_ROWS));
     tl_json_set(page->data, "waiting",
                 tl_desk_count(count_waiting(all, false), "message waits", "messages wait"));
+    tl_json_set(page->data, "thanks", tl_json_bool(now.thanks));
     tl_json_set(page->data, "approves_none", tl_json_bool(now.approval == TL_APPROVE_NONE));
     tl_json_set(page->data, "approves_demands", tl_json_bool(now.approval == TL_APPROVE_DEMANDS));
     tl_json_set(page->data, "approves_all", tl_json_bool(now.approval == TL_APPROVE_ALL));
@@ -182,6 +183,25 @@ void tl_desk_outbox_approval(struct tl_page *page)
     tl_page_go(page, "/outbox");
 }
 
+void tl_desk_outbox_thanks(struct tl_page *page)
+{
+    const bool on = strcmp(tl_page_exact(page, "thanks"), "on") == 0;
+    struct tl_why why = {0};
+    const enum tl_status status =
+        on || strcmp(tl_page_exact(page, "thanks"), "off") == 0
+            ? tl_outbox_thanks_set(page->ws, on, &why)
+            : tl_why_field(&why, TL_ERR_USAGE, "thanks", "choose on or off");
+
+    if (status != TL_OK) {
+        tl_page_error_of(page, status, &why);
+        tl_desk_outbox(page);
+        return;
+    }
+    tl_page_notice(page, on ? "customers now get thanks for their payments"
+                            : "customers get no thanks for payments");
+    tl_page_go(page, "/outbox");
+}
+
 /* ---- one message ---- */
 
 static void fill_message(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
@@ -203,7 +223,9 @@ static void fill_message(struct tl_page *page, struct tl_json *to, const struct 
         fixed = fixed && !tl_json_get_bool(can, decisions[i][0]);
     }
     tl_json_set(to, "fixed", tl_json_bool(fixed));
-    tl_json_set(to, "own", tl_json_bool(strncmp(tl_json_get_str(row, "step"), "own_", 4) == 0));
+    /* The id of a step's message has its kind after a hyphen. */
+    tl_json_set(to, "own", tl_json_bool(strchr(tl_json_get_str(row, "id"), '-') == NULL));
+    tl_json_set(to, "written", tl_json_bool(tl_json_get(row, "total_minor") == NULL));
     tl_json_set(to, "demand", tl_json_bool(tl_json_has_str(row, "step", "demand")));
     tl_json_set(to, "changed", tl_json_bool(tl_json_has_str(row, "state", "changed")));
     tl_json_set(to, "skipped", tl_json_bool(tl_json_has_str(row, "state", "skipped")));

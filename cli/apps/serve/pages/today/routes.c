@@ -35,6 +35,7 @@ const struct tl_page_route tl_today_routes[] = {
     {"POST", "/approvals", tl_desk_offers_accept, TL_CAN_MANAGE, 0},
     {"GET", "/outbox", tl_desk_outbox, TL_CAN_VIEW, 0},
     {"POST", "/outbox/approval", tl_desk_outbox_approval, TL_CAN_MANAGE, 0},
+    {"POST", "/outbox/thanks", tl_desk_outbox_thanks, TL_CAN_MANAGE, 0},
     {"GET", "/outbox/write/{case}", tl_desk_write, COLLECTS, 0},
     {"POST", "/outbox/write/{case}", tl_desk_write_send, COLLECTS, TL_PAGE_UPLOAD},
     {"GET", "/outbox/{id}", tl_desk_outbox_message, TL_CAN_PERSONAL, 0},

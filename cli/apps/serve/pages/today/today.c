@@ -182,6 +182,28 @@ static void add_unbooked(struct tl_page *page, const struct tl_json *needs)
                 tl_desk_count(count - (int64_t)tl_json_count(rows), "more", "more"));
 }
 
+static void fill_bounce(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    const unsigned needed = TL_CAN_PERSONAL | TL_CAN_COLLECT;
+
+    tl_json_set(to, "at", tl_say_time(tl_json_get_int(row, "since_s")));
+    if ((page->can & needed) == needed)
+        tl_json_set(to, "mend",
+                    tl_say("/customers/%s/contact?contact=%d", tl_json_get_str(row, "record"),
+                           (int)tl_json_get_int(row, "contact")));
+}
+
+static void add_bounces(struct tl_page *page, const struct tl_json *needs)
+{
+    const struct tl_json *rows = tl_json_get(needs, "bounced");
+
+    tl_json_set(page->data, "bounced", tl_desk_rows(page, rows, fill_bounce));
+    tl_json_set(
+        page->data, "more_bounced",
+        tl_desk_count(tl_json_get_int(needs, "bounced_count") - (int64_t)tl_json_count(rows),
+                      "more address has", "more addresses have"));
+}
+
 static bool add_needs(struct tl_page *page, const struct tl_json *survey)
 {
     struct tl_why why = {0};
@@ -192,7 +214,9 @@ static bool add_needs(struct tl_page *page, const struct tl_json *survey)
         return false;
     total = tl_json_get_int(needs, "total");
     tl_json_set(page->data, "needs", tl_desk_rows(page, tl_json_get(needs, "rows"), fill_need));
-    tl_json_set(page->data, "waiting", tl_desk_count(total, "item needs", "items need"));
+    tl_json_set(
+        page->data, "waiting",
+        tl_desk_count(total + tl_json_get_int(needs, "bounced_count"), "item needs", "items need"));
     tl_json_set(page->data, "more",
                 tl_desk_count(total - tl_json_get_int(needs, "shown"), "more", "more"));
     tl_json_set(page->data, "replies",
@@ -203,6 +227,7 @@ static bool add_needs(struct tl_page *page, const struct tl_json *survey)
     tl_desk_date(page->data, needs, "receipts_since");
     add_troubles(page, survey, needs);
     add_unbooked(page, needs);
+    add_bounces(page, needs);
     tl_json_free(needs);
     return true;
 }

@@ -122,6 +122,7 @@ void tl_desk_offers_accept(struct tl_page *page);
 void tl_desk_reply_file(struct tl_page *page);
 void tl_desk_outbox(struct tl_page *page);
 void tl_desk_outbox_approval(struct tl_page *page);
+void tl_desk_outbox_thanks(struct tl_page *page);
 void tl_desk_outbox_message(struct tl_page *page);
 void tl_desk_outbox_look(struct tl_page *page);
 void tl_desk_outbox_edit(struct tl_page *page);

@@ -1,0 +1,121 @@
+/* Finds the contacts whose email address has bounced, and is still on file. */
+#include "survey.h"
+
+#include "base/today.h"
+#include "customer/details.h"
+#include "records/address_token.h"
+#include "records/customers.h"
+#include "records/messages.h"
+#include "workspace/inside.h"
+
+#include "tl/file.h"
+
+#include <string.h>
+
+#define SHOWN_MAX 8u
+/* After that, only a customer who owes something needs a new address. */
+#define NEWS_S (30 * 86400)
+
+struct search {
+    struct tl_records *records;
+    struct tl_casebook *book;
+    struct tl_json *rows;
+    struct tl_json *seen;
+    int64_t count;
+};
+
+/* case_id, address, since_s */
+static bool take_stop(void *stops, const struct tl_db_row *row)
+{
+    struct tl_json *stop = tl_json_object();
+
+    tl_json_set(stop, "case", tl_json_text(row->cell[0].bytes));
+    tl_json_set(stop, "address", tl_json_text(row->cell[1].bytes));
+    tl_json_set_int(stop, "since_s", row->cell[2].number);
+    tl_json_add(stops, stop);
+    return true;
+}
+
+static bool owes(const struct search *s, const char *case_id)
+{
+    const struct tl_cell cells[] = {tl_cell_text(case_id), tl_cell_text(case_id)};
+
+    return tl_db_number(s->book->db,
+                        "SELECT 1 FROM case_now c CROSS JOIN progress p WHERE c.case_id IN (SELECT"
+                        " CAST(? AS TEXT) UNION SELECT o.case_id FROM name n JOIN name o ON"
+                        " o.customer = n.customer WHERE n.case_id = ?) AND c.party <> 0 AND c.ended"
+                        " = 0 AND c.holder = p.member AND c.owed_minor > 0 LIMIT 1",
+                        cells, 2, 0) != 0;
+}
+
+/* The number of the contact with that address, from 1; 0: it was mended. */
+static size_t contact_with(const struct search *s, const struct tl_customer_record *record,
+                           const char *address)
+{
+    struct tl_contact_list list;
+    size_t found = 0;
+
+    tl_details_contacts(record->details, &list);
+    for (size_t i = 0; i < list.count && found == 0; i++)
+        if (strcmp(tl_address_alias(s->records, list.at[i].email).text, address) == 0)
+            found = i + 1u;
+    tl_wipe(&list, sizeof list);
+    return found;
+}
+
+static void see_stop(struct search *s, const struct tl_json *stop)
+{
+    const char *case_id = tl_json_get_str(stop, "case");
+    struct tl_customer_record record;
+    char key[sizeof record.id.text + 24u];
+    struct tl_json *row;
+    size_t contact;
+    struct tl_id id;
+
+    if (!tl_unhex(id.b, TL_ID_BYTES, case_id) ||
+        (tl_json_get_int(stop, "since_s") < tl_now_s() - NEWS_S && !owes(s, case_id)))
+        return;
+    tl_customer_record_of_case(s->records, &id, &record);
+    contact = contact_with(s, &record, tl_json_get_str(stop, "address"));
+    (void)snprintf(key, sizeof key, "%s %zu", record.id.text, contact);
+    if (contact != 0 && tl_json_get(s->seen, key) == NULL && s->count++ < SHOWN_MAX) {
+        row = tl_json_object();
+        tl_json_set_str(row, "case", case_id);
+        tl_json_set_str(row, "record", record.id.text);
+        tl_json_set_int(row, "contact", (int64_t)contact);
+        tl_json_set_int(row, "since_s", tl_json_get_int(stop, "since_s"));
+        tl_json_add(s->rows, row);
+    }
+    tl_json_set(s->seen, key, tl_json_bool(true));
+    tl_customer_record_free(&record);
+}
+
+enum tl_status tl_today_bounced(struct tl_workspace *ws, struct tl_json *needs, struct tl_why *why)
+{
+    const struct tl_cell cells[] = {tl_cell_int(TL_STORED_EMAIL), tl_cell_int(TL_STOP_DEAD)};
+    struct search s = {.count = 0};
+    struct tl_json *stops;
+    enum tl_status status = tl_workspace_records(ws, &s.records, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &s.book, why);
+    if (status != TL_OK || !tl_message_tables_exist(s.records))
+        return status;
+    stops = tl_json_array();
+    s.rows = tl_json_array();
+    s.seen = tl_json_object();
+    tl_db_each(s.records->db,
+               "SELECT max(m.case_id) AS about, s.address, s.since_s FROM (SELECT address, since_s"
+               " FROM stopped WHERE way = ? AND cause = ? ORDER BY since_s DESC LIMIT 300) s CROSS"
+               " JOIN message m WHERE m.address = s.address GROUP BY s.address, s.since_s,"
+               " m.customer ORDER BY s.since_s DESC, 1",
+               cells, 2, &(struct tl_db_visitor){take_stop, stops});
+    for (size_t i = 0; i < tl_json_count(stops); i++)
+        see_stop(&s, tl_json_at(stops, i));
+    tl_json_set(needs, "bounced", s.rows);
+    tl_json_set_int(needs, "bounced_count", s.count);
+    tl_json_free(s.seen);
+    tl_json_free(stops);
+    status = tl_db_status(s.book->db, why);
+    return status == TL_OK ? tl_db_status(s.records->db, why) : status;
+}
