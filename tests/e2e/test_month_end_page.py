@@ -6,7 +6,7 @@ import json
 
 import paging
 from consortium import expect
-from receivables import same
+from receivables import TODAY, reconcile, same
 from serving import Creditor, Server
 
 
@@ -47,3 +47,7 @@ def month_end_page(build, _):
         client.post("/v1/months/reopen", 422, month="March")
         client.post("/v1/months/reopen", month=month)
         same(node.ask("month"), {"may_close": str(last)}, "after reopening")
+
+        for day, amount in ((first, "80.00"), (last, "30.00")):
+            reconcile(node, f"Invoice,L-1,Birch,{first},{last},{amount}\n", (TODAY - day).days, "--yes", "--source", "books")
+        page.visitor.get("/money/month-end").has("Only in your lists", "$50.00", "waits in the inbox").lacks("Unexplained")

@@ -1,5 +1,5 @@
 /* Keeps a payment or credit note from counting twice, where a list has shown it first (ADR 44). */
-#include "act.h"
+#include "booked.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -157,6 +157,7 @@ static bool look_elsewhere(struct tl_action_session *a, const struct tl_act_step
     bool found;
 
     tl_act_load(&others, "n.customer = ?", a->customer);
+    tl_act_load_related(&others, a->customer, &a->debt[0].c.id);
     for (size_t i = 0; i < others.debts; i++) {
         const struct tl_act_debt one = others.debt[i];
 

@@ -1,7 +1,7 @@
 /* Reverses a payment as a mistake, and posts it on the named invoices, both on its own day. */
 #include "move_payment.h"
 
-#include "act.h"
+#include "booked.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -43,6 +43,8 @@ static bool load(struct moving *m, const struct tl_id *case_id)
 
     tl_hex(hex, tl_bytes(case_id->b, TL_ID_BYTES));
     tl_act_load(a, "n.customer = (SELECT customer FROM name WHERE case_id = ?)", hex);
+    if (a->status == TL_OK && a->customer != NULL)
+        tl_act_load_related(a, a->customer, case_id);
     if (a->status != TL_OK || place_of(a, case_id) == a->debts || m->name[0] == '\0')
         return false;
     m->had = tl_mem_new(a->debts, sizeof *m->had);

@@ -1,6 +1,7 @@
 /* Records a payment, and reverses one. */
 #include "sighted.h"
 
+#include "booked.h"
 #include "move_payment.h"
 #include "retyped.h"
 
@@ -88,7 +89,9 @@ enum tl_status tl_pay(struct tl_workspace *ws, const struct tl_pay_request *requ
     struct tl_act_sighted sighted = {.count = 0};
     struct tl_action_session a;
 
-    tl_act_begin_money(&a, ws, &request->target, why);
+    tl_act_open(&a, ws, &request->target, why);
+    a.former = true;
+    tl_act_find_payer(&a);
     step.amount_minor = tl_act_amount(&a, &request->amount, true);
     tl_act_name(&a, "pay", step.amount_minor);
     if (a.status == TL_OK)
@@ -239,6 +242,7 @@ static void warn_of_rest(const struct tl_action_session *a, const struct tl_act_
 
     all.owners = UINT32_C(1) << a->debt[0].c.owner;
     tl_act_load(&all, "n.customer = ?", a->customer);
+    tl_act_load_related(&all, a->customer, &a->debt[0].c.id);
     entries = tl_act_entries(&all, TL_ENTRY_PAYMENT);
     for (size_t i = 0; i < entries.count; i++) {
         const struct tl_act_entry *one = &entries.item[i];
@@ -266,7 +270,7 @@ enum tl_status tl_pay_reverse(struct tl_workspace *ws, const struct tl_pay_rever
     /* An agency without custody sees what its reversal did since the rules with return codes. */
     a.former =
         a.status == TL_OK && tl_rules_have_type(tl_names(ws->client)->rules, TL_ENTRY_RETURN_CODE);
-    tl_act_find(&a, TL_TARGET_EITHER);
+    tl_act_find_payer(&a);
     check_one_currency(&a, request);
     amount = tl_act_amount(&a, &request->amount, false);
     entries = tl_act_entries(&a, TL_ENTRY_PAYMENT);

@@ -1,5 +1,5 @@
 /* Reports what an operation recorded, and the balances after it. */
-#include "act.h"
+#include "booked.h"
 
 #include "base/tell.h"
 #include "result/emit.h"
@@ -147,9 +147,24 @@ static void emit(struct tl_action_session *a, const struct tl_action_session *no
         a->status = count[TL_STEP_DENIED] == a->steps ? TL_ERR_REFUSED : TL_ERR_PARTIAL;
 }
 
+/* A payment may have gone to another customer of the same payer. */
+static bool lacks_a_step(const struct tl_action_session *a, const struct tl_action_session *now)
+{
+    for (size_t i = 0; i < a->steps; i++) {
+        const struct tl_id *id = &a->debt[a->step[i].debt].c.id;
+        size_t at = 0;
+
+        while (at < now->debts && memcmp(now->debt[at].c.id.b, id->b, TL_ID_BYTES) != 0)
+            at++;
+        if (at == now->debts)
+            return true;
+    }
+    return false;
+}
+
 void tl_act_report(struct tl_action_session *a, struct tl_sink *sink)
 {
-    struct tl_action_session now = {.book = a->book, .why = a->why, .self = a->self};
+    struct tl_action_session now = {.ws = a->ws, .book = a->book, .why = a->why, .self = a->self};
     char hex[TL_ACT_HEX];
 
     if (a->status != TL_OK)
@@ -157,6 +172,8 @@ void tl_act_report(struct tl_action_session *a, struct tl_sink *sink)
     if (a->customer != NULL) {
         now.owners = UINT32_C(1) << a->debt[0].c.owner;
         tl_act_load(&now, "n.customer = ?", a->customer);
+        if (lacks_a_step(a, &now))
+            tl_act_load_related(&now, a->customer, &a->debt[0].c.id);
     } else {
         tl_act_load(&now, "c.case_id = ?", tl_act_hex(hex, &a->debt[0]));
     }

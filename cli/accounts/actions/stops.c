@@ -1,5 +1,5 @@
 /* Stops collection and lets it go on: disputes and holds. */
-#include "act.h"
+#include "booked.h"
 
 #include "base/tell.h"
 #include "book/rows.h"
@@ -118,11 +118,11 @@ static bool compare_end(void *host, const struct tl_db_row *row)
     const struct ending *e = host;
     struct tl_json *body = tl_book_body(e->a->book, &row->cell[0], row->cell[1].number);
     const char *outcome = tl_json_chars(tl_json_get(body, "outcome"));
-    int64_t corrected = 0;
+    const int64_t corrected = tl_json_get_int(body, "corrected_minor");
+    const bool in_books = corrected == 0 && tl_json_has_str(body, "outcome", "upheld_part");
 
-    (void)tl_json_number(tl_json_get(body, "corrected_minor"), &corrected);
     if (outcome == NULL || strncmp(outcome, e->outcome, strlen(e->outcome)) != 0 ||
-        (e->amount != 0 && e->amount != corrected))
+        (e->amount != 0 && e->amount != corrected && !in_books))
         tl_act_fail(e->a, TL_ERR_CONFLICT, "ref",
                     "reference '%s' is already recorded, with another outcome or amount",
                     e->a->ref);
@@ -189,6 +189,11 @@ enum tl_status tl_dispute_end(struct tl_workspace *ws, const struct tl_dispute_e
         check_end_date(&a, &dispute);
         if (upheld)
             step.amount_minor = uphold(&body, &dispute, amount);
+        if (upheld &&
+            tl_act_is_upheld_in_books(&a, step.debt, step.amount_minor, dispute.opened_on)) {
+            body.outcome = TL_OUTCOME_UPHELD_PART;
+            body.corrected_minor = step.amount_minor = 0;
+        }
         tl_act_add(&a, step, &body);
     }
     tl_act_check_once(&a, step.type);

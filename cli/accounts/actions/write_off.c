@@ -1,5 +1,5 @@
 /* Writes an invoice off, whole or in part, and undoes that (ADR 100). */
-#include "act.h"
+#include "booked.h"
 
 #include "base/tell.h"
 #include "book/table.h"
@@ -117,6 +117,23 @@ static bool is_in_list(struct tl_action_session *a, enum tl_pay_listed listed, i
     return false;
 }
 
+/* The books may write an invoice off by a credit memo, which is a row of its own. */
+static void check_no_memo(struct tl_action_session *a, enum tl_pay_listed listed, int64_t amount)
+{
+    const struct tl_case *c = &a->debt[0].c;
+    char text[TL_ACT_DOUBTS];
+
+    if (listed == TL_PAY_LISTED_NO ||
+        !tl_act_has_memo(a, c, amount != 0 ? amount : tl_listing_sums(c).listed_minor, text))
+        return;
+    if (listed == TL_PAY_LISTED_UNKNOWN)
+        tl_act_fail(a, TL_ERR_CONFLICT, "listed", "%s; was that this write-off?", text);
+    else if (last_fall(c).amount_minor == 0)
+        tl_act_fail(a, TL_ERR_REFUSED, NULL,
+                    "nothing is left to write off: %s; apply it to the invoice in your books",
+                    text);
+}
+
 /* Settles the step's amount and the operation's day. */
 static void plan(struct tl_action_session *a, struct tl_act_step *step, enum tl_pay_listed listed)
 {
@@ -204,6 +221,7 @@ enum tl_status tl_write_off(struct tl_workspace *ws, const struct tl_write_off_r
     if (!tl_act_is_new(&a, step, request->again && request->target.ref == NULL))
         return tl_act_end(&a, sink);
     owed = owed_on(&a);
+    check_no_memo(&a, request->listed, step.amount_minor);
     plan(&a, &step, request->listed);
     body = tl_write_off_body(step.amount_minor);
     tl_act_add(&a, step, &body);

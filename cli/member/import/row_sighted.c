@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "records/labels.h"
 #include "records/paid_before.h"
+#include "records/payers.h"
 
 #include "tl/replay.h"
 
@@ -85,6 +86,16 @@ static bool take_customer(void *host, const struct tl_db_row *row)
     return false;
 }
 
+static void take_payer(const struct tl_row_sighted *s, struct row *r, const struct tl_id *case_id)
+{
+    struct tl_json *payers = tl_payers_load(&s->ws->records, case_id);
+    const char *payer = tl_payer_of(payers, r->customer);
+
+    if (payer != r->customer)
+        (void)snprintf(r->customer, sizeof r->customer, "%s", payer);
+    tl_json_free(payers);
+}
+
 static size_t first_of(const struct tl_row_sighted *s, const struct row *r)
 {
     size_t from = 0;
@@ -141,6 +152,7 @@ static bool read_row(const struct tl_row_sighted *s, const struct tl_map_made *m
     tl_db_few(s->ws->book.db,
               "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", &cell, 1,
               &(struct tl_db_visitor){take_customer, r->customer});
+    take_payer(s, r, &made->case_id);
     return true;
 }
 

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "records/labels.h"
+#include "records/payers.h"
 
 #include "tl/stored_values.h"
 
@@ -29,6 +30,7 @@ struct loading {
     struct tl_paid_parts *out;
     struct tl_workspace *ws;
     const struct tl_paid_query *query;
+    struct tl_json *payers;
     /* Of the payments under way that are being read: */
     struct tl_id case_id;
     enum tl_pay_method method;
@@ -53,6 +55,7 @@ static bool take_payment(void *host, const struct tl_db_row *row)
                                           .named = cell[10].number == 0}};
     uint8_t method = TL_PAY_OTHER;
     enum tl_route route;
+    const char *payer;
 
     if (cell[3].number <= 0)
         part.known.returned_on = (int32_t)tl_db_number(
@@ -66,7 +69,8 @@ static bool take_payment(void *host, const struct tl_db_row *row)
     if (!tl_name_find(&tl_pay_method_names, cell[5].bytes, &method))
         method = TL_PAY_OTHER;
     part.name = copy_of(&cell[1]);
-    part.customer = copy_of(&cell[9]);
+    payer = tl_payer_of(l->payers, (const char *)cell[9].bytes.ptr);
+    part.customer = tl_mem_copy(payer, strlen(payer));
     part.known.method = (enum tl_pay_method)method;
     part.known.check = tl_check_number_of(part.name, part.known.method);
     route = mine ? tl_route_of_name(part.name) : TL_ROUTES;
@@ -219,30 +223,54 @@ static void load_sightings(struct loading *l, const struct tl_paid_query *query)
     }
 }
 
+/* `alone`: the query's debt counts, whatever its customer. */
+static void load_customer(struct loading *l, const char *customer, bool alone)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell id = tl_cell_case(hex, l->query->case_id);
+    struct tl_cell cells[] = {tl_cell_int(l->query->from_on), alone ? id : tl_cell_text(""),
+                              tl_cell_text(customer), id};
+
+    tl_db_each(l->ws->book.db, PAYMENTS(" AND p.case_id IN " CUSTOMERS_CASES), cells, 4,
+               &(struct tl_db_visitor){take_payment, l});
+    cells[0] = tl_cell_int(l->query->currency);
+    if (l->query->currency != 0)
+        tl_db_each(
+            l->ws->book.db,
+            "SELECT case_id FROM case_now WHERE currency = ? AND case_id IN " CUSTOMERS_CASES,
+            cells, 4, &(struct tl_db_visitor){load_started, l});
+}
+
+static void load_payer(struct loading *l)
+{
+    const char *customer = l->query->customer != NULL ? l->query->customer : "";
+    struct tl_json *others = tl_payer_others(l->payers, customer);
+
+    load_customer(l, customer, tl_json_count(others) == 0);
+    for (size_t i = 0; i < tl_json_count(others); i++)
+        load_customer(l, tl_json_chars(tl_json_at(others, i)), false);
+    tl_json_free(others);
+}
+
 void tl_paid_parts_load(struct tl_paid_parts *out, struct tl_workspace *ws,
                         const struct tl_paid_query *query)
 {
-    struct loading l = {.out = out, .ws = ws, .query = query};
+    struct loading l = {.out = out,
+                        .ws = ws,
+                        .query = query,
+                        .payers = tl_payers_load(&ws->records, query->case_id)};
     const struct tl_db_visitor visitor = {take_payment, &l};
-    char hex[2u * TL_ID_BYTES + 1u];
-    struct tl_cell cells[4] = {tl_cell_int(query->from_on)};
+    const struct tl_cell from = tl_cell_int(query->from_on);
 
     if (query->case_id == NULL) {
-        tl_db_each(ws->book.db, PAYMENTS(""), cells, 1, &visitor);
+        tl_db_each(ws->book.db, PAYMENTS(""), &from, 1, &visitor);
     } else {
-        cells[1] = cells[3] = tl_cell_case(hex, query->case_id);
-        cells[2] = tl_cell_text(query->customer != NULL ? query->customer : "");
-        tl_db_each(ws->book.db, PAYMENTS(" AND p.case_id IN " CUSTOMERS_CASES), cells, 4, &visitor);
-        cells[0] = tl_cell_int(query->currency);
-        if (query->currency != 0)
-            tl_db_each(ws->book.db,
-                       "SELECT case_id FROM case_now WHERE currency = ? AND case_id IN"
-                       " " CUSTOMERS_CASES,
-                       cells, 4, &(struct tl_db_visitor){load_started, &l});
+        load_payer(&l);
     }
     if (out->count > 1)
         qsort(out->part, out->count, sizeof *out->part, by_case);
     load_sightings(&l, query);
+    tl_json_free(l.payers);
 }
 
 void tl_paid_parts_free(struct tl_paid_parts *parts)

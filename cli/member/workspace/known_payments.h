@@ -12,7 +12,7 @@ struct tl_paid_part {
     struct tl_id case_id;
     uint32_t currency;
     char *name;
-    char *customer;    /* its number; or else the case's id */
+    char *customer;    /* its payer's number (records/payers.h); or else the case's id */
     char *own_id;      /* by which the asking route has seen it; or NULL */
     int64_t own_minor; /* as that route has it */
     bool linked;       /* and that route wrote nothing */
@@ -29,7 +29,7 @@ struct tl_paid_parts {
 struct tl_paid_query {
     enum tl_route route; /* that asks */
     int32_t from_on;
-    const struct tl_id *case_id; /* only this debt and the customer's others; NULL: all debts */
+    const struct tl_id *case_id; /* only this debt and its payer's others; NULL: all debts */
     const char *customer;        /* optional */
     /* With a debt and a currency, the debits that are due count too; and so do the debits or card
      * payments that are under way, if the method is theirs. */

@@ -6,7 +6,7 @@
 #include "terms.h"
 #include "tokens.h"
 
-#include "actions/act.h"
+#include "actions/booked.h"
 #include "base/mem.h"
 #include "base/tell.h"
 
@@ -44,7 +44,10 @@ static void target_find(struct assigning *a, const struct tl_bank_target *typed,
     out->entry.id[0] = '\0';
     tl_act_open(&act, a->d.b.ws, &target, a->d.why);
     act.former = true;
-    tl_act_find(&act, TL_TARGET_EITHER);
+    if (a->request->target_count == 1)
+        tl_act_find_payer(&act);
+    else /* a parent's jobs may be named beside it */
+        tl_act_find(&act, TL_TARGET_EITHER);
     out->minor =
         tl_act_amount(&act, &(struct tl_amount){typed->amount, typed->amount_minor}, false);
     out->currency = act.currency;
@@ -374,6 +377,40 @@ static void warn_of_lists(const struct assigning *a, const struct tl_choice *cho
     }
 }
 
+/* No set of the payer's decreases has just the amount, but together they could hold it. */
+static void warn_of_other_falls(const struct assigning *a, const struct tl_choice *choice)
+{
+    const struct tl_bank_debts *d = &a->d.b.all.debts;
+    const int32_t on = a->d.item->line.booked_on;
+    const struct tl_bank_debt *first = choice->count > 0 ? &d->debt[choice->share[0].debt] : NULL;
+    int64_t unshown = 0;
+    int64_t fallen = 0;
+    char money[TL_MONEY_TEXT];
+
+    if (first == NULL || choice->listed_on != 0 || a->request->listed != TL_PAY_LISTED_UNKNOWN)
+        return;
+    for (size_t i = 0; i < d->party[first->party].live; i++) {
+        const struct tl_bank_debt *debt = tl_bank_party_debt(d, first->party, i);
+
+        fallen += debt->currency == first->currency ? tl_bank_debt_fall(debt, on) : 0;
+    }
+    for (size_t i = 0; i < choice->count; i++) {
+        const struct tl_bank_debt *debt = &d->debt[choice->share[i].debt];
+        const int64_t fall = tl_bank_debt_fall(debt, on);
+        const int64_t shown = fall < choice->share[i].minor ? fall : choice->share[i].minor;
+
+        if (debt->party != first->party)
+            continue;
+        unshown += choice->share[i].minor - shown;
+        fallen -= fall;
+    }
+    if (unshown > 0 && 5 * fallen > 4 * unshown)
+        tl_warn(tl_workspace_listener(a->d.b.ws), NULL,
+                "a list has lowered other invoices of this payer by %s without explanation; if "
+                "that was this money, it now counts twice, so undo this and assign it to them",
+                tl_money_text(money, fallen, first->currency, TL_MONEY_FULL));
+}
+
 /* ---- assigning a credit ---- */
 
 static bool names_invoices(const struct assigning *a)
@@ -449,6 +486,7 @@ static void assign_credit(struct assigning *a)
     if (a->d.status != TL_OK)
         return;
     warn_of_lists(a, &choice);
+    warn_of_other_falls(a, &choice);
     if (known.count > 0) {
         struct tl_bank_assign_request request = *a->request;
 

@@ -43,8 +43,9 @@ static void payers_add(struct tl_clues *clues, const struct tl_bank_debts *d, st
     for (size_t i = span.from; i < span.to && !clues->crowded; i++) {
         const struct tl_index_key *key = &d->index.key[i];
         const bool own = key->text[0] == TL_KEY_NAME[0];
+        const struct tl_bank_debt *first = tl_bank_party_debt(d, key->party, 0);
         const bool whole =
-            !own || is_number_of(key->text + 1, tl_bank_party_debt(d, key->party, 0)->customer);
+            !own || (first->parent == NULL && is_number_of(key->text + 1, first->customer));
 
         clues->named = clues->named || own;
         payer_add(clues, (struct tl_payer){key->party, whole ? "" : key->text + 1});
@@ -142,8 +143,14 @@ static bool is_turned(const char *a, const char *b)
 
 bool tl_payer_has(const struct tl_payer *payer, const struct tl_bank_debt *debt)
 {
-    return payer->party == debt->party && (payer->called[0] == '\0' || debt->called[0] == '\0' ||
-                                           is_turned(payer->called, debt->called));
+    return payer->party == debt->party &&
+           (payer->called[0] == '\0' || debt->called[0] == '\0' || debt->parent != NULL ||
+            is_turned(payer->called, debt->called));
+}
+
+bool tl_payer_is(const struct tl_payer *payer, const struct tl_bank_debt *debt)
+{
+    return is_turned(payer->called, debt->called) || is_number_of(payer->called, debt->customer);
 }
 
 bool tl_clues_name(const struct tl_clues *clues, const struct tl_bank_debt *debt)
@@ -369,7 +376,7 @@ static bool is_something_else(const struct tl_tokens *t, size_t at)
 {
     static const char words[] = " CHECK CHK CK CHEQUE CHQ SCHECK SERIAL TRACE ID CARD SAV SAVINGS"
                                 " CHECKING ENDING PO ORDER BOX BATCH DEPOSIT DEP SLIP DATE DATED"
-                                " EED TRN TRANSACTION CONF CONFIRMATION SUITE STE APT ";
+                                " EED TRN TRANSACTION CONF CONFIRMATION SUITE STE APT SER ";
     const struct tl_token *token = &t->token[at];
     const struct tl_token *after = at + 1u < t->count ? token + 1 : NULL;
 
@@ -396,7 +403,19 @@ static uint64_t number_of(struct tl_bytes text)
     return number;
 }
 
-/* CHK is left out, because it also stands before the end of an account's number. */
+/* CHK alone also stands before the end of an account's number, and a deposit slip has a serial
+ * number too. */
+static bool is_check_number(const struct tl_tokens *t, size_t at, bool returned)
+{
+    const size_t word = word_before(t, at);
+
+    if (tl_token_is_among(t, word, " SER SERIAL "))
+        return returned || (word > 0 && tl_token_is_among(t, word - 1u, " CHECK CHK CK "));
+    if (tl_token_is_among(t, word, " CHK "))
+        return returned && (word + 1u < at || t->token[at].mark == '#');
+    return tl_token_is_among(t, word, " CHECK CK CHEQUE CHQ SCHECK ");
+}
+
 uint64_t tl_clues_check_number(const struct tl_bank_line *line)
 {
     struct tl_tokens t;
@@ -409,8 +428,7 @@ uint64_t tl_clues_check_number(const struct tl_bank_line *line)
         const bool goes_on = at + 1u < t.count && token[1].digits && token[1].gap == 1 &&
                              token[1].mark != ' '; /* as an amount or a date */
 
-        if (token->digits && !goes_on &&
-            tl_token_is_among(&t, word_before(&t, at), " CHECK CK CHEQUE CHQ SCHECK "))
+        if (token->digits && !goes_on && is_check_number(&t, at, line->kind == TL_LINE_RETURN))
             return number_of(tl_bytes(t.folded + token->at, token->len));
     }
     return 0;

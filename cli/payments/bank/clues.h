@@ -51,6 +51,8 @@ uint64_t tl_clues_check_number(const struct tl_bank_line *line);
 bool tl_clues_mention(const struct tl_clues *clues, uint32_t debt);
 /* A customer number can cover several people, as for one-time buyers. */
 bool tl_payer_has(const struct tl_payer *payer, const struct tl_bank_debt *debt);
+/* Of a parent and its jobs: the name that matched is that of the debt's own customer. */
+bool tl_payer_is(const struct tl_payer *payer, const struct tl_bank_debt *debt);
 /* The line has the debt's number, which another creditor's debt or one that has left the agency has
  * too, and no name or payment reference tells them apart. */
 bool tl_clues_shared(const struct tl_clues *clues, const struct tl_bank_debts *d, uint32_t debt);

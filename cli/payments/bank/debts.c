@@ -198,10 +198,15 @@ static bool is_anonymous(const struct tl_bank_debt *debt)
     return debt->customer[0] == '\0' && debt->called[0] == '\0';
 }
 
+static const char *payer_of(const struct tl_bank_debt *debt)
+{
+    return debt->parent != NULL ? debt->parent : debt->customer;
+}
+
 static int by_payer(const struct tl_bank_debt *a, const struct tl_bank_debt *b)
 {
     int order =
-        a->owner != b->owner ? TL_ORDER(a->owner, b->owner) : strcmp(a->customer, b->customer);
+        a->owner != b->owner ? TL_ORDER(a->owner, b->owner) : strcmp(payer_of(a), payer_of(b));
 
     if (order != 0 || a->customer[0] != '\0')
         return order;
@@ -344,6 +349,17 @@ static void keys_finish(struct tl_bank_debts *d)
     tl_index_sort(&d->index);
 }
 
+/* A parent may have no invoice of its own.  Accounting systems write a job as "Acme:Warehouse". */
+static void parent_keys(struct tl_bank_debts *d, struct tl_tokens *t, uint32_t debt)
+{
+    const char *name = d->debt[debt].name;
+    const size_t len = strcspn(name, ":");
+
+    (void)name_keys(d, t, TL_KEY_NAME, d->debt[debt].parent, debt);
+    if (name[len] == ':')
+        (void)name_keys(d, t, TL_KEY_NAME, tl_pool_text(&d->pool, tl_bytes(name, len)), debt);
+}
+
 void tl_bank_debts_index(struct tl_bank_debts *d)
 {
     struct tl_tokens t;
@@ -353,6 +369,8 @@ void tl_bank_debts_index(struct tl_bank_debts *d)
 
         number_keys(d, &t, i);
         (void)name_keys(d, &t, TL_KEY_NAME, debt->customer, i);
+        if (debt->parent != NULL)
+            parent_keys(d, &t, i);
         debt->called = name_keys(d, &t, TL_KEY_NAME, debt->name, i);
         note_credit(d, i);
     }

@@ -21,6 +21,7 @@ struct tl_bank_debt {
     struct tl_id id;
     const char *number;   /* or "" */
     const char *customer; /* or "" */
+    const char *parent;   /* of a job, or of a parent itself: the parent's number; or NULL */
     const char *name;     /* as the vault has it; or "" */
     const char *place;    /* tells namesakes apart who have no customer number */
     const char *called;   /* the name's key; or "" */
@@ -62,8 +63,8 @@ struct tl_bank_debt {
     bool former; /* it has left this agency: only its id, number and currency are known */
 };
 
-/* One customer of one creditor: its debts are a span of `by_party`, the live ones first, and those
- * oldest first. */
+/* One customer of one creditor, with its jobs: its debts are a span of `by_party`, the live ones
+ * first, and those oldest first. */
 struct tl_bank_party {
     uint32_t first;
     uint32_t live;

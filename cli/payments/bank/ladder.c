@@ -74,6 +74,19 @@ static struct tl_fit pool_beside(struct climb *c, const struct tl_bank_debt *deb
     return pool_of(c, &(struct tl_payer){debt->party, debt->called}, reason);
 }
 
+/* Only the debts of the parent or job that is named; none if the payer is no such family. */
+static struct tl_fit own_pool_of(struct climb *c, const struct tl_payer *payer, const char *reason)
+{
+    struct tl_fit fit = pool_of(c, payer, reason);
+    size_t kept = 0;
+
+    for (size_t i = 0; i < fit.count; i++)
+        if (fit.debt[i]->parent != NULL && tl_payer_is(payer, fit.debt[i]))
+            fit.debt[kept++] = fit.debt[i];
+    fit.count = kept;
+    return fit;
+}
+
 static struct tl_choice all_to(struct climb *c, const struct tl_bank_debt *debt, const char *reason)
 {
     struct tl_choice choice = tl_choice_new(c->all, 1, reason, true);
@@ -451,9 +464,32 @@ static bool by_numbers(struct climb *c)
 
 /* ---- names ---- */
 
+/* Jobs may be billed equal amounts, so the one that is named comes first. */
+static size_t sets_of(struct climb *c, const struct tl_payer *payer, const char *reason,
+                      struct tl_choice found[TL_CANDIDATES])
+{
+    struct tl_fit fit = own_pool_of(c, payer, reason);
+    const size_t count = tl_fit_sets(&fit, found);
+
+    if (count > 0)
+        return count;
+    fit = pool_of(c, payer, reason);
+    return tl_fit_sets(&fit, found);
+}
+
+/* Any amount from a job is for its own invoices, and from a parent for all. */
+static struct tl_fit pool_for_any(struct climb *c, const struct tl_payer *payer, const char *reason)
+{
+    const struct tl_fit own = own_pool_of(c, payer, reason);
+
+    return own.count > 0 && strcmp(own.debt[0]->parent, own.debt[0]->customer) != 0
+               ? own
+               : pool_of(c, payer, reason);
+}
+
 static void suggest_payer(struct climb *c, const struct tl_payer *payer)
 {
-    const struct tl_fit fit = pool_of(c, payer, "name; oldest invoices first");
+    const struct tl_fit fit = pool_for_any(c, payer, "name; oldest invoices first");
     const struct tl_choice choice = tl_fit_spread(&fit, NULL);
     const struct tl_bank_debt *any = tl_bank_party_debt(c->d, payer->party, 0);
 
@@ -528,10 +564,10 @@ static void by_name(struct climb *c)
     size_t fits = 0;
 
     for (size_t i = 0; i < clues->payers; i++) {
-        const struct tl_fit fit = pool_of(
-            c, &clues->payer[i], clues->named ? "name and amount" : "confirmed payer and amount");
         struct tl_choice found[TL_CANDIDATES];
-        const size_t count = tl_fit_sets(&fit, found);
+        const size_t count =
+            sets_of(c, &clues->payer[i],
+                    clues->named ? "name and amount" : "confirmed payer and amount", found);
 
         if (count == 1 && clues->payer[i].called[0] != '\0' &&
             tl_clues_other_initial(&c->item->line, &c->d->debt[found[0].share[0].debt])) {

@@ -6,6 +6,7 @@
 #include "import/runs.h"
 #include "records/labels.h"
 #include "records/paid_before.h"
+#include "records/payers.h"
 
 #include "tl/listing.h"
 
@@ -176,6 +177,20 @@ static bool take_source(void *host, const struct tl_db_row *row)
     return true;
 }
 
+static void take_parents(struct tl_bank_session *b)
+{
+    struct tl_bank_debts *d = &b->all.debts;
+    struct tl_json *payers = tl_payers_load(b->records, NULL);
+
+    for (size_t i = 0; i < d->count; i++) {
+        const char *parent = tl_json_get_chars(payers, d->debt[i].customer);
+
+        if (parent != NULL && d->debt[i].owner == b->self)
+            d->debt[i].parent = tl_pool_text(&d->pool, tl_bytes_str(parent));
+    }
+    tl_json_free(payers);
+}
+
 void tl_bank_session_load_debts(struct tl_bank_session *b)
 {
     struct tl_bank_debts *d = &b->all.debts;
@@ -186,6 +201,7 @@ void tl_bank_session_load_debts(struct tl_bank_session *b)
                " ON n.case_id = c.case_id",
                NULL, 0, &(struct tl_db_visitor){take_case, b});
     tl_bank_debts_sort(d);
+    take_parents(b);
     tl_db_each(b->book->db,
                "SELECT case_id, type, date, leaf FROM leaf WHERE void = 0 AND (type IN"
                " ('VAULT_PUT', 'TAKEN_OVER') OR (type = 'AGREEMENT' AND ref LIKE 'list/%'))"

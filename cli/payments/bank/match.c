@@ -129,9 +129,10 @@ void tl_items_match(struct tl_items *all)
 static void pause_party(const struct tl_bank_debts *d, uint32_t debt, bool *paused)
 {
     const uint32_t party = d->debt[debt].party;
-
     /* The work list finds the other debts of a customer number by itself. */
-    for (size_t i = 0; d->debt[debt].customer[0] == '\0' && i < d->party[party].live; i++)
+    const bool found = d->debt[debt].customer[0] != '\0' && d->debt[debt].parent == NULL;
+
+    for (size_t i = 0; !found && i < d->party[party].live; i++)
         paused[tl_bank_party_debt(d, party, i) - d->debt] = true;
     paused[debt] = true;
 }

@@ -82,6 +82,41 @@ static void add_payments(struct tl_items *all, struct tl_paid_parts *parts)
     tl_mem_free((void *)part);
 }
 
+static int64_t fall_on(const struct tl_bank_debt *debt, int32_t on)
+{
+    for (size_t i = 0; i < TL_FALLS; i++)
+        if (debt->fall[i].on == on)
+            return debt->fall[i].minor;
+    return 0;
+}
+
+/* A customer pays its invoices less its credit memo, so the list that closes them uses that up.
+ * Lists do not say on which invoice: it counts against the largest decrease. */
+static int64_t applied_to(const struct tl_bank_debts *d, const struct tl_bank_debt *debt,
+                          size_t fall)
+{
+    const int32_t on = debt->fall[fall].on;
+    const int64_t minor = debt->fall[fall].minor;
+    int64_t used = 0;
+
+    for (size_t i = 0; i < d->party[debt->party].count && i < SCAN_MOST; i++) {
+        const struct tl_bank_debt *other = tl_bank_party_debt(d, debt->party, i);
+        const int64_t its = fall_on(other, on);
+
+        if (other->currency != debt->currency)
+            continue;
+        if (its > minor || (its == minor && other < debt))
+            return 0;
+        if (other->is_credit && other->used.on == on && strncmp(other->number, "payment-", 8) != 0)
+            used += other->used.minor;
+    }
+    /* A decrease of just that amount has had it. */
+    for (size_t i = 0; used > 0 && i < d->party[debt->party].count && i < SCAN_MOST; i++)
+        if (fall_on(tl_bank_party_debt(d, debt->party, i), on) == used)
+            return 0;
+    return used < minor ? used : 0;
+}
+
 /* The list that closed it brought the customer another invoice of its date or amount. */
 static bool may_be_reissued(const struct tl_bank_debts *d, const struct tl_bank_debt *debt,
                             size_t fall)
@@ -107,13 +142,15 @@ static void add_decrease(struct tl_items *all, uint32_t place, size_t fall)
     const struct tl_bank_debt *debt = &d->debt[place];
     const int32_t on = debt->fall[fall].on;
     struct tl_share *share;
+    int64_t applied;
 
     if (debt->fall[fall].minor == 0 || debt->rose || debt->disputed ||
         (on == debt->known_on && on <= d->first_list_on) ||
         tl_bank_fall_source(d, debt, fall) != NULL)
         return;
     share = tl_pool_new(&d->pool, 1, sizeof *share);
-    *share = (struct tl_share){debt->id, place, debt->fall[fall].minor, ""};
+    applied = applied_to(d, debt, fall);
+    *share = (struct tl_share){debt->id, place, debt->fall[fall].minor - applied, ""};
     all->seen->payment[all->seen->count++] =
         (struct tl_seen_payment){.known = {.kind = TL_KNOWN_DECREASE,
                                            .minor = share->minor,
@@ -124,7 +161,8 @@ static void add_decrease(struct tl_items *all, uint32_t place, size_t fall)
                                  .currency = debt->currency,
                                  .share = share,
                                  .shares = 1,
-                                 .fall = fall};
+                                 .fall = fall,
+                                 .applied_minor = applied};
 }
 
 void tl_seen_fill(struct tl_items *all, struct tl_paid_parts *parts, size_t payouts)
@@ -286,7 +324,8 @@ static void add_known(struct tl_items *all, const struct tl_bank_line *line,
         return;
     seen->known[seen->knowns] = p->known;
     if (p->known.kind == TL_KNOWN_DECREASE) /* a credit of this run may have explained it */
-        seen->known[seen->knowns].minor = all->debts.debt[p->share[0].debt].fall[p->fall].minor;
+        seen->known[seen->knowns].minor =
+            all->debts.debt[p->share[0].debt].fall[p->fall].minor - p->applied_minor;
     seen->knowns += seen->known[seen->knowns].minor > 0;
 }
 

@@ -4,6 +4,7 @@
 #include "base/words.h"
 #include "book/table.h"
 #include "records/labels.h"
+#include "records/payers.h"
 #include "workspace/same_payment.h"
 
 #include "tl/loss.h"
@@ -17,12 +18,13 @@ bool tl_list_debt_differs(const struct tl_list_debt *debt)
 
 static struct tl_body_listed row_of(const struct tl_reconcile *r, const struct tl_list_debt *debt)
 {
-    return (struct tl_body_listed){
-        .open_minor = debt->item != NULL ? debt->item->open_minor : debt->kept_minor,
-        .due_on =
-            debt->item != NULL && debt->item->open_minor > 0 ? debt->item->due_on : TL_DATE_NONE,
-        .complete_on = r->as_of - (int32_t)r->terms.lag_days,
-        .with_credits = r->terms.with_credits};
+    const int64_t open = (debt->item != NULL ? debt->item->open_minor : 0) + debt->kept_minor;
+
+    return (struct tl_body_listed){.open_minor = open,
+                                   .due_on = debt->item != NULL && open > 0 ? debt->item->due_on
+                                                                            : TL_DATE_NONE,
+                                   .complete_on = r->as_of - (int32_t)r->terms.lag_days,
+                                   .with_credits = r->terms.with_credits};
 }
 
 /* A loss stands until the lists show it, so the lag does not end for it. */
@@ -374,6 +376,8 @@ enum tl_status tl_list_compare(struct tl_reconcile *r, struct tl_why *why)
     enum tl_status status;
 
     tl_list_currencies_find(r);
+    tl_json_free(r->payers);
+    r->payers = r->single ? NULL : tl_payers_load(r->records, NULL);
     status = tl_list_overpaid_match(r, why);
     r->marks = 0;
     for (size_t i = 0; i < r->debts; i++) {

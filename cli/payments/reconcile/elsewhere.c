@@ -1,10 +1,11 @@
-/* Finds money that the ledger has on one debt and the list on another of the same customer.
+/* Finds money that the ledger has on one debt and the list on another of the same payer.
  *
  * Both would count.  So the movement is taken as shown on its own debt, which goes back to the
  * list's amount.  The payment itself stays, and counts as collected once. */
 #include "plan.h"
 
 #include "base/mem.h"
+#include "records/payers.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -18,6 +19,7 @@ static struct tl_list_mark with_customer(const struct tl_reconcile *r, struct tl
 
     mark.customer = item != NULL ? tl_list_customer_key(&r->list.customers[item->customer])
                                  : mark.debt->customer;
+    mark.customer = tl_payer_of(r->payers, mark.customer);
     mark.currency = item != NULL ? item->currency : mark.debt->currency;
     return mark;
 }

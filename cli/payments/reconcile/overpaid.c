@@ -1,11 +1,13 @@
-/* Finds the new credit rows that are overpayments which the ledger has already.
+/* Finds the new credit rows that the ledger has already: overpayments, and what staff took off.
  *
  * Such a row gets no case.  Its amount counts as the row of the debts that were overpaid, so the
- * money stays where it can be refunded, and a refund that the list lacks stands for the lag. */
+ * money stays where it can be refunded, and a refund that the list lacks stands for the lag.  A
+ * credit memo for a reduction likewise counts as part of its invoice's row (ADR 100). */
 #include "plan.h"
 
 #include "base/mem.h"
 #include "records/labels.h"
+#include "records/payers.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -20,6 +22,7 @@ static bool is_new_credit(const struct tl_list_debt *debt)
 
 static void keep(struct tl_reconcile *r, struct tl_list_credit credit)
 {
+    credit.customer = tl_payer_of(r->payers, credit.customer);
     r->credit = tl_mem_grow(r->credit, &r->credit_cap, r->credits + 1u, sizeof *r->credit);
     r->credit[r->credits++] = credit;
 }
@@ -57,6 +60,66 @@ static void take_ended(struct tl_reconcile *r, struct tl_list_credit credit,
         keep(r, credit);
 }
 
+struct reducing {
+    struct tl_reconcile *r;
+    struct tl_list_credit credit;
+};
+
+static bool take_reduction(void *host, const struct tl_db_row *row)
+{
+    struct reducing *reducing = host;
+
+    reducing->credit.minor[0] = row->cell[0].number;
+    keep(reducing->r, reducing->credit);
+    return true;
+}
+
+/* elsewhere.c gives a credit note back to its invoice, and the memo gets a case.  That cannot be
+ * done for a dispute, which is no movement, nor beside the ledger's own charges, which the contract
+ * would take the rise to show. */
+static void take_reductions(struct tl_reconcile *r, struct tl_list_credit credit,
+                            const struct tl_case *c)
+{
+    const struct tl_listing_sums sums = tl_listing_sums(c);
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    credit.amounts = 1;
+    credit.reduction = true;
+    if ((c->disputes_upheld > 0 || sums.own_minor > 0) &&
+        (credit.debt->item != NULL || sums.listed_minor != 0))
+        tl_db_few(r->book->db,
+                  "SELECT p.amount_minor FROM posting p JOIN leaf l ON l.leaf = p.leaf WHERE"
+                  " p.case_id = ? AND p.amount_minor < 0 AND l.void = 0 AND l.type IN"
+                  " ('ADJUSTMENT', 'DISPUTE_RESOLVED') ORDER BY p.leaf",
+                  (const struct tl_cell[]){tl_cell_case(hex, &c->id)}, 1,
+                  &(struct tl_db_visitor){take_reduction, &(struct reducing){r, credit}});
+}
+
+/* The debt was voided, settled or disputed in full, and the books still have its row. */
+static void take_ended_row(struct tl_reconcile *r, struct tl_list_credit credit,
+                           const struct tl_case *c)
+{
+    const int64_t open = credit.debt->item->open_minor;
+
+    credit.reduction = true;
+    credit.minor[credit.amounts++] = -open;
+    if (tl_case_net(c) < 0)
+        credit.minor[credit.amounts++] = tl_case_net(c) - open;
+    keep(r, credit);
+}
+
+static void take_listed(struct tl_reconcile *r, struct tl_list_credit credit,
+                        const struct tl_case *c)
+{
+    const struct tl_list_debt *debt = credit.debt;
+
+    if (debt->item->open_minor <= 0 || debt->item->currency != c->currency || debt->ambiguous ||
+        c->undone || c->owner != r->self || !tl_list_debt_in_scope(r, debt) ||
+        tl_list_debt_is_newer(r, debt, c))
+        return;
+    (tl_listing_follows(c) ? take_reductions : take_ended_row)(r, credit, c);
+}
+
 /* The list may have the debt's credit as it is now, or as it was before its last movements. */
 static void take_debt(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
@@ -67,6 +130,8 @@ static void take_debt(struct tl_reconcile *r, struct tl_list_debt *debt, const s
 
     if (debt->customer[0] == '\0')
         return;
+    if (debt->item != NULL)
+        take_listed(r, credit, c);
     if (!tl_listing_follows(c) && debt->item == NULL && tl_list_debt_in_scope(r, debt))
         take_ended(r, credit, c);
     if (!tl_list_debt_is_gone(r, debt, c))
@@ -80,6 +145,8 @@ static void take_debt(struct tl_reconcile *r, struct tl_list_debt *debt, const s
     }
     if (credit.amounts > 0)
         keep(r, credit);
+    else
+        take_reductions(r, credit, c);
 }
 
 static int by_customer(const struct tl_list_credit *x, const struct tl_list_credit *y)
@@ -99,7 +166,9 @@ static int in_order(const void *a, const void *b)
         return by_customer(x, y);
     if ((x->amounts == 0) != (y->amounts == 0))
         return x->amounts == 0 ? 1 : -1;
-    return (x->debt > y->debt) - (x->debt < y->debt);
+    if (x->debt != y->debt)
+        return x->debt < y->debt ? -1 : 1;
+    return (x->minor[0] > y->minor[0]) - (x->minor[0] < y->minor[0]);
 }
 
 struct group {
@@ -107,24 +176,36 @@ struct group {
     size_t debts;
 };
 
+static bool may_be(const struct tl_list_credit *one, const struct tl_open_item *row)
+{
+    return !one->taken && (!one->reduction || row->kind == TL_OPEN_CREDIT_MEMO);
+}
+
+static void take_part(struct tl_list_credit *one, int64_t minor)
+{
+    one->debt->kept_minor += minor;
+    one->taken = one->taken || minor != 0;
+}
+
 static void match_one(const struct group *g, struct tl_list_debt *row, bool by_number)
 {
     for (struct tl_list_credit *one = g->debt; one < g->debt + g->debts && !row->kept; one++) {
-        if (one->debt->kept_minor != 0 ||
+        if (!may_be(one, row->item) ||
             (by_number && strcmp(one->debt->number, row->item->number) != 0))
             continue;
         for (uint32_t i = 0; i < one->amounts; i++)
             row->kept = row->kept || one->minor[i] == row->item->open_minor;
-        one->debt->kept_minor = row->kept ? row->item->open_minor : 0;
+        take_part(one, row->kept ? row->item->open_minor : 0);
     }
 }
 
 /* What the combination `tried` takes of the next debt.  The first takes all credit as it is now. */
-static int64_t part_of(const struct tl_list_credit *one, uint32_t *tried)
+static int64_t part_of(const struct tl_list_credit *one, const struct tl_open_item *row,
+                       uint32_t *tried)
 {
     const uint32_t choice = *tried % (one->amounts + 1u);
 
-    if (one->debt->kept_minor != 0)
+    if (!may_be(one, row))
         return 0;
     *tried /= one->amounts + 1u;
     return choice < one->amounts ? one->minor[choice] : 0;
@@ -138,11 +219,11 @@ static void match_sum(const struct group *g, struct tl_list_debt *row)
         uint32_t rest = tried;
 
         for (size_t i = 0; i < g->debts && left <= 0; i++)
-            left -= part_of(&g->debt[i], &rest);
+            left -= part_of(&g->debt[i], row->item, &rest);
         row->kept = left == 0;
         rest = tried;
         for (size_t i = 0; i < g->debts && row->kept; i++)
-            g->debt[i].debt->kept_minor += part_of(&g->debt[i], &rest);
+            take_part(&g->debt[i], part_of(&g->debt[i], row->item, &rest));
     }
 }
 

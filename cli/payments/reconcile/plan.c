@@ -384,6 +384,7 @@ void tl_reconcile_free(struct tl_reconcile *plan)
     tl_mem_free(plan->map);
     tl_mem_free(plan->customer);
     tl_texts_free(plan->texts);
+    tl_json_free(plan->payers);
     tl_mem_free(plan->mark);
     tl_mem_free(plan->credit);
     tl_mem_free(plan->recalled);

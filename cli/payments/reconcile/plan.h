@@ -111,7 +111,7 @@ struct tl_list_debt {
     const struct tl_open_closed *closed; /* or the row that shows it as closed */
     bool ambiguous;                      /* another case has its number */
     bool reassigned;                     /* its row has another customer */
-    bool kept;          /* its row is credit that stays on the debts that were overpaid */
+    bool kept; /* its row is credit that stays on the debts that were overpaid or reduced */
     int64_t kept_minor; /* of such a debt: its part of that row, below zero */
     struct tl_difference difference;
     bool released;
@@ -132,7 +132,7 @@ struct tl_list_mark {
     int32_t on;
     int32_t after_on;           /* the day of the debt's mark before this one; or none */
     struct tl_difference shown; /* what becomes of the debt if the movements count as shown */
-    const char *customer;
+    const char *customer;       /* or its parent */
     uint32_t currency;
     bool loss; /* the movements have one, which only a credit row can stand for */
     bool matched;
@@ -141,10 +141,12 @@ struct tl_list_mark {
 /* A new credit row, or a debt that a list may show as one (overpaid.c). */
 struct tl_list_credit {
     struct tl_list_debt *debt;
-    const char *customer;
+    const char *customer; /* or its parent */
     uint32_t currency;
     uint32_t amounts; /* that such a row could have; 0: this is a row */
     int64_t minor[TL_MOVEMENTS_MAX + 1u];
+    bool reduction; /* staff took it off, so only a credit memo shows it */
+    bool taken;
 };
 
 /* A customer of the list. */
@@ -219,6 +221,7 @@ struct tl_reconcile {
     bool has_records;                  /* the key may use the customers' records */
     size_t twins;                      /* new rows that another source has */
     const char *twin_source;
+    struct tl_json *payers; /* records/payers.h */
     struct tl_list_mark *mark;
     size_t marks;
     size_t mark_cap;

@@ -248,7 +248,8 @@ static void set_note(struct tl_json *row, const struct tl_list_debt *debt)
     else if (d->note != NULL)
         (void)snprintf(text, sizeof text, "%s", d->note);
     else if (debt->kept_minor != 0)
-        (void)snprintf(text, sizeof text, "overpaid; listed as credit");
+        (void)snprintf(text, sizeof text, "%s",
+                       debt->item != NULL ? "less its credit memo" : "overpaid; listed as credit");
     if (d->due_moves)
         (void)snprintf(text + strlen(text), sizeof text - strlen(text), "%sdue %s",
                        text[0] != '\0' ? ", " : "", day);
@@ -274,7 +275,7 @@ static struct tl_json *change_of(const struct tl_reconcile *r, const struct tl_l
         tl_json_set_int(row, "list_minor", debt->kept_minor);
     if (item != NULL) {
         tl_json_set_str(row, "kind", tl_open_kind_word(item->kind));
-        tl_json_set_int(row, "list_minor", item->open_minor);
+        tl_json_set_int(row, "list_minor", item->open_minor + debt->kept_minor);
         set_date(row, "due_on", item->due_on);
         tl_json_set_int(row, "line", (int64_t)item->line);
     }
@@ -343,7 +344,8 @@ static void bridge_add(struct bridge *b, const struct tl_list_debt *debt)
     if (d->kind == TL_CHANGE_NEWER)
         step_add(b, NEWER, -d->net_minor, false);
     else if (d->kind == TL_CHANGE_UNRECORDED)
-        step_add(b, d->kind, listed - d->net_minor + d->ahead_minor + d->own_minor, true);
+        step_add(b, d->kind,
+                 listed + debt->kept_minor - d->net_minor + d->ahead_minor + d->own_minor, true);
     else if (tl_list_debt_is_blocked(debt))
         step_add(b, BLOCKED, d->change_minor, true);
     else if (d->kind != TL_CHANGE_NONE && d->kind != TL_CHANGE_REASSIGNED)

@@ -178,6 +178,7 @@ static void month_add(struct tl_page *page, const struct tl_json *row)
 
     tl_json_set(month, "from", tl_say_date(tl_json_get(row, "since")));
     tl_json_set(month, "through", tl_say_date(tl_json_get(row, "until")));
+    set_unless_zero(month, "unexplained", row, "unexplained_minor");
     for (const struct tl_column *c = section->columns; c->key != NULL; c++) {
         const bool balance =
             strcmp(c->key, "opening_minor") == 0 || strcmp(c->key, "closing_minor") == 0;
@@ -186,7 +187,9 @@ static void month_add(struct tl_page *page, const struct tl_json *row)
         if (c->kind != TL_COLUMN_MONEY || (!balance && tl_json_get_int(row, c->key) == 0))
             continue;
         line = tl_money_add(month, "lines");
-        tl_json_set(line, "label", tl_say_label(c->title));
+        tl_json_set(line, "label",
+                    strcmp(c->key, "unexplained_minor") == 0 ? tl_json_str("Only in your lists")
+                                                             : tl_say_label(c->title));
         tl_json_set(line, "amount", tl_money_amount(row, c->key));
         tl_json_set(line, "balance", tl_json_bool(balance));
     }

@@ -1,0 +1,149 @@
+/* Looks at a payer's other customers, and at the credit memos that a reduction may repeat. */
+#include "booked.h"
+
+#include "base/mem.h"
+#include "records/payers.h"
+
+#include "tl/listing.h"
+
+#include <string.h>
+
+/* ---- a parent and its jobs ---- */
+
+static void load_others(struct tl_action_session *a, const struct tl_json *payers,
+                        const char *customer)
+{
+    struct tl_json *others = tl_payer_others(payers, customer);
+
+    for (size_t i = 0; i < tl_json_count(others); i++)
+        tl_act_load(a, "n.customer = ?", tl_json_chars(tl_json_at(others, i)));
+    tl_json_free(others);
+    if (a->status == TL_OK)
+        a->status = tl_db_status(a->ws->records.db, a->why);
+}
+
+void tl_act_load_related(struct tl_action_session *a, const char *customer,
+                         const struct tl_id *known)
+{
+    struct tl_json *payers = tl_payers_load(&a->ws->records, known);
+
+    load_others(a, payers, customer);
+    tl_json_free(payers);
+}
+
+static void load_jobs(struct tl_action_session *a, const struct tl_json *payers)
+{
+    a->owners = UINT32_C(1) << a->self;
+    load_others(a, payers, a->customer);
+    a->owners = 0;
+}
+
+/* The failure stands unless the name is that of a parent which has no invoice of its own. */
+static void find_bare_parent(struct tl_action_session *a)
+{
+    const char *name = a->target->name;
+    struct tl_json *payers = tl_payers_load(a->records, NULL);
+
+    if (tl_json_has_str(payers, name, name)) {
+        a->status = TL_OK;
+        a->customer = tl_mem_copy(name, strlen(name));
+        load_jobs(a, payers);
+        a->whole = a->debts > 0;
+        if (a->status == TL_OK && !a->whole)
+            a->status = TL_ERR_NOT_FOUND;
+    }
+    tl_json_free(payers);
+}
+
+void tl_act_find_payer(struct tl_action_session *a)
+{
+    struct tl_json *payers;
+
+    if (a->status != TL_OK)
+        return;
+    tl_act_find(a, TL_TARGET_EITHER);
+    if (a->status == TL_ERR_NOT_FOUND && a->customer == NULL &&
+        a->target->kind != TL_TARGET_INVOICE) {
+        find_bare_parent(a);
+    } else if (a->status == TL_OK && a->whole && a->debt[0].c.owner == a->self) {
+        payers = tl_payers_load(a->records, &a->debt[0].c.id);
+        if (tl_json_has_str(payers, a->customer, a->customer))
+            load_jobs(a, payers);
+        tl_json_free(payers);
+    }
+}
+
+/* ---- reductions ---- */
+
+static bool is_memo(const struct tl_act_debt *debt)
+{
+    return debt->c.principal_charged_minor == 0 && debt->c.paid_minor == 0 &&
+           debt->c.unapplied_minor == 0 && strncmp(debt->number, "payment-", 8) != 0;
+}
+
+bool tl_act_has_memo(struct tl_action_session *a, const struct tl_case *c, int64_t amount,
+                     char text[TL_ACT_DOUBTS])
+{
+    struct tl_action_session all = {.ws = a->ws, .book = a->book, .why = a->why, .self = a->self};
+    char money[TL_MONEY_TEXT];
+    bool found = false;
+
+    if (a->status != TL_OK || a->customer == NULL || amount <= 0)
+        return false;
+    all.owners = UINT32_C(1) << c->owner;
+    tl_act_load(&all, "n.customer = ?", a->customer);
+    tl_act_load_related(&all, a->customer, &c->id);
+    for (size_t i = 0; i < all.debts && !found; i++) {
+        const struct tl_act_debt *memo = &all.debt[i];
+
+        found = is_memo(memo) && memo->c.currency == c->currency &&
+                tl_case_net(&memo->c) == -amount && memo->c.opened_on >= c->opened_on;
+        if (found)
+            (void)snprintf(text, TL_ACT_DOUBTS, "the customer has '%.60s', a credit memo of %s",
+                           memo->number, tl_money_text(money, amount, c->currency, TL_MONEY_FULL));
+    }
+    a->status = tl_act_free(&all);
+    return found;
+}
+
+/* The day of the list that took just this off without explanation; or none. */
+static int32_t fallen_on(const struct tl_case *c, int64_t amount, int32_t since_on)
+{
+    struct tl_list rows = c->list_rows;
+    struct tl_list_row row;
+
+    while (c->unexplained_minor <= -amount && tl_list_next(&rows, &tl_list_row_record, &row))
+        if (row.on >= since_on && row.unexplained_minor == -amount)
+            return row.on;
+    return TL_DATE_NONE;
+}
+
+bool tl_act_is_upheld_in_books(struct tl_action_session *a, size_t debt, int64_t amount,
+                               int32_t since_on)
+{
+    const struct tl_case *c = &a->debt[debt].c;
+    const int64_t listed = tl_listing_sums(c).listed_minor;
+    const int32_t on = amount > 0 ? fallen_on(c, amount, since_on) : TL_DATE_NONE;
+    char text[TL_ACT_DOUBTS];
+    char money[TL_MONEY_TEXT];
+    char day[11];
+
+    if (on != TL_DATE_NONE) {
+        tl_date_text(day, on);
+        (void)snprintf(text, sizeof text, "the list of %s has already lowered '%.60s' by %s", day,
+                       a->debt[debt].number,
+                       tl_money_text(money, amount, c->currency, TL_MONEY_FULL));
+    } else if (!tl_act_has_memo(a, c, amount > 0 ? amount : listed, text)) {
+        return false;
+    }
+    /* Where just the disputed part is left, the customer has most likely paid the other. */
+    if (on != TL_DATE_NONE && listed == amount) {
+        tl_act_doubt(a, "%s, and this takes off the rest", text);
+        return false;
+    }
+    tl_act_doubt(a,
+                 "%s, so the dispute takes nothing more off; if that was for something else, also "
+                 "give a credit",
+                 text);
+    return true;
+}

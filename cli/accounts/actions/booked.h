@@ -1,0 +1,23 @@
+/* booked.h -- what the books have for the same payer, beyond the debt that an operation names. */
+#ifndef TL_ACTIONS_BOOKED_H
+#define TL_ACTIONS_BOOKED_H
+
+#include "act.h"
+
+/* tl_act_load for the other customers of `customer`'s payer (records/payers.h).  `known` is one of
+ * its debts. */
+void tl_act_load_related(struct tl_action_session *a, const char *customer,
+                         const struct tl_id *known);
+/* tl_act_find for an invoice or a customer, where a parent stands for its jobs too. */
+void tl_act_find_payer(struct tl_action_session *a);
+
+/* True: the debt's payer has an unused credit memo of just this amount, no older than the debt.
+ * `text` then says so. */
+bool tl_act_has_memo(struct tl_action_session *a, const struct tl_case *c, int64_t amount,
+                     char text[TL_ACT_DOUBTS]);
+/* True: the books have had what an upheld dispute would take off, so it must take off nothing.  It
+ * notes a doubt then, and also where it cannot tell. */
+bool tl_act_is_upheld_in_books(struct tl_action_session *a, size_t debt, int64_t amount,
+                               int32_t since_on);
+
+#endif

@@ -1,0 +1,114 @@
+/* Reads which customers are jobs, and of whom. */
+#include "payers.h"
+
+#include "customers.h"
+#include "links.h"
+
+#include "base/mem.h"
+
+#include <string.h>
+
+/* The caller frees it.  NULL: the customer has no number, or is another creditor's. */
+static char *number_of(struct tl_records *records, const struct tl_customer_record *record)
+{
+    const char *number = tl_json_get_str(record->about, "number");
+    char *linked;
+
+    if (number[0] == '\0' || tl_json_get(record->about, "creditor") != NULL)
+        return NULL;
+    linked = tl_link_of(records, tl_bytes_str(number), NULL);
+    return linked != NULL ? linked : tl_mem_copy(number, strlen(number));
+}
+
+struct family {
+    struct tl_records *records;
+    struct tl_json *payers;
+    char *parent;
+};
+
+static bool take_job(void *host, const struct tl_customer_record *record)
+{
+    const struct family *f = host;
+    char *number = number_of(f->records, record);
+
+    if (number != NULL) {
+        tl_json_set_str(f->payers, number, f->parent);
+        tl_json_set_str(f->payers, f->parent, f->parent);
+    }
+    tl_mem_free(number);
+    return true;
+}
+
+static void add_family(struct tl_records *records, struct tl_json *payers,
+                       const struct tl_customer_id *parent)
+{
+    struct family f = {records, payers, NULL};
+    struct tl_customer_record record;
+
+    tl_customer_record_get(records, parent, &record);
+    f.parent = number_of(records, &record);
+    if (f.parent != NULL)
+        tl_customer_records_each(records, &(struct tl_customer_filter){.parent = parent},
+                                 &(struct tl_customer_visitor){take_job, &f});
+    tl_mem_free(f.parent);
+    tl_customer_record_free(&record);
+}
+
+static bool take_parent(void *host, const struct tl_db_row *row)
+{
+    const struct family *f = host;
+    struct tl_customer_id id;
+
+    tl_cell_copy(id.text, sizeof id.text, &row->cell[0]);
+    add_family(f->records, f->payers, &id);
+    return true;
+}
+
+struct tl_json *tl_payers_load(struct tl_records *records, const struct tl_id *case_id)
+{
+    struct family f = {records, tl_json_object(), NULL};
+
+    if (!tl_customer_tables_exist(records) ||
+        tl_db_number(records->db, "SELECT 1 FROM customer_record WHERE parent <> '' LIMIT 1", NULL,
+                     0, 0) == 0)
+        return f.payers;
+    if (case_id != NULL) {
+        const struct tl_customer_id id = tl_customer_id_of_case(records, case_id);
+        const struct tl_customer_id parent = tl_customer_care(records, &id).parent;
+
+        add_family(records, f.payers, parent.text[0] != '\0' ? &parent : &id);
+    } else {
+        tl_db_few(records->db, "SELECT DISTINCT parent FROM customer_record WHERE parent <> ''",
+                  NULL, 0, &(struct tl_db_visitor){take_parent, &f});
+    }
+    return f.payers;
+}
+
+const char *tl_payer_of(const struct tl_json *payers, const char *customer)
+{
+    const char *parent = tl_json_get_chars(payers, customer);
+
+    return parent != NULL ? parent : customer;
+}
+
+struct others {
+    const char *customer;
+    const char *payer;
+    struct tl_json *numbers;
+};
+
+static void take_other(void *host, const char *number, const struct tl_json *parent)
+{
+    const struct others *o = host;
+
+    if (strcmp(number, o->customer) != 0 && strcmp(tl_json_chars(parent), o->payer) == 0)
+        tl_json_add(o->numbers, tl_json_str(number));
+}
+
+struct tl_json *tl_payer_others(const struct tl_json *payers, const char *customer)
+{
+    struct others o = {customer, tl_payer_of(payers, customer), tl_json_array()};
+
+    tl_json_each(payers, take_other, &o);
+    return o.numbers;
+}

@@ -1,0 +1,21 @@
+/* payers.h -- a parent and its jobs are one payer (ADR 102).
+ *
+ * Jobs keep their own balances, but one payment may cover any of them.  Customers go by the numbers
+ * that reporting databases have.  The tables need not exist.  Failures stay in records->db. */
+#ifndef TL_RECORDS_PAYERS_H
+#define TL_RECORDS_PAYERS_H
+
+#include "records.h"
+
+#include "tl/entry.h"
+#include "tl/json.h"
+
+/* The caller gets an object with the parent's number under each job's, and under its own.  With a
+ * case, it has only that debt's payer, and is empty if its customer is neither parent nor job. */
+struct tl_json *tl_payers_load(struct tl_records *records, const struct tl_id *case_id);
+/* The parent's number, or else `customer` itself.  Accepts NULL for `payers`. */
+const char *tl_payer_of(const struct tl_json *payers, const char *customer);
+/* The caller gets an array of the numbers of the payer's other customers. */
+struct tl_json *tl_payer_others(const struct tl_json *payers, const char *customer);
+
+#endif
