@@ -246,7 +246,7 @@ static void add_part(struct tl_thanked *all, struct tl_json *places, const struc
     const size_t place = (size_t)tl_json_get_int_or(places, hex, (int64_t)all->count);
 
     all->paid_on = all->count == 0 || all->paid_on == day ? day : TL_DATE_NONE;
-    if (place == all->count) {
+    if (place >= all->count) {
         all->part = tl_mem_grow(all->part, &all->cap, all->count + 1u, sizeof *all->part);
         all->part[all->count++] = (struct tl_thanked_part){.case_id = case_of(part)};
         tl_json_set_int(places, hex, (int64_t)place);
