@@ -71,3 +71,9 @@ find_path(CSV_INCLUDE_DIR csv.h REQUIRED)
 add_library(tl_csv INTERFACE)
 target_link_libraries(tl_csv INTERFACE ${CSV_LIBRARY})
 target_include_directories(tl_csv INTERFACE ${CSV_INCLUDE_DIR})
+
+# They read a member's logo.
+find_library(PNG_LIBRARY png REQUIRED)
+find_library(JPEG_LIBRARY jpeg REQUIRED)
+add_library(tl_pictures INTERFACE)
+target_link_libraries(tl_pictures INTERFACE ${PNG_LIBRARY} ${JPEG_LIBRARY} m)

@@ -73,10 +73,11 @@ class Chromium:
     def faults(self, tab):
         """What axe finds, the amounts that break, and whether the page scrolls sideways."""
         copy = self.checker(tab)
-        style = tab.request.get(tab.locator("link[rel=stylesheet]").get_attribute("href")).text()
+        style = "".join(tab.request.get(link.get_attribute("href")).text() for link in tab.locator("link[rel=stylesheet]").all())
         copy.evaluate("""([html, css]) => {
             const page = new DOMParser().parseFromString(html, 'text/html');
             page.querySelector('link[rel=stylesheet]').replaceWith(Object.assign(page.createElement('style'), {textContent: css}));
+            page.querySelectorAll('link[rel=stylesheet]').forEach(link => link.remove());
             page.querySelectorAll('iframe').forEach(frame => frame.removeAttribute('src'));
             page.querySelectorAll('details').forEach(part => part.open = true);
             document.replaceChild(document.adoptNode(page.documentElement), document.documentElement);

@@ -173,6 +173,8 @@ class Offers:
         # They need further policies or a fee: tests/member/test_schedules.c and test_pages_settings.py
         recorded |= {"schedule list", "schedule add", "schedule assign", "days-off", "days-off set", "fee waive"}
         refused |= {"list_schedules", "add_schedule", "assign_schedule", "list_days_off", "set_days_off", "waive_fee"}
+        recorded |= {"brand", "brand set"}  # they record nothing on the ledger: office/written.py
+        refused |= {"get_brand", "set_brand"}
         # They need a sender: member/test_outbox.c and office/outbox.py
         outbox = {command for command in self.commands if command.split()[0] in ("outbox", "skip")}
         recorded |= outbox

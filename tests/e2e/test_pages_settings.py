@@ -142,6 +142,7 @@ def ports(admin, file):
 
 def templates(acme, manager, file):
     page = manager.get("/settings/templates").follow("Edit First reminder in English").has("Standard", "Birch Street Bakery", NAME)
+    page = page.follow("Edit the markup")
     shipped = dict(page.form("Preview").pairs)["text"]
     own = shipped.replace("It may simply", "<script>Kindly</script> note: it may simply").replace("\n", "\r\n")
     page.submit("Preview", text=own).has("Not saved yet", "<script>Kindly</script> note: it may simply have been")

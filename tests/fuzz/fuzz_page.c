@@ -13,7 +13,7 @@ static void lay_out(const struct tl_json *page)
     static struct tl_layout layout;
 
     if (layout.fonts == NULL)
-        tl_layout_init(&layout, &(struct tl_pdf_style){TL_PAPER_LETTER, true});
+        tl_layout_init(&layout, &(struct tl_pdf_style){TL_PAPER_LETTER, true, NULL});
     if (tl_layout_page(&layout, page, NULL) != TL_OK)
         return;
     TL_CHECK(layout.pages % 2 == 0);

@@ -44,8 +44,8 @@ static void print_samples(const struct tl_sender *sender, bool only_letters)
     size_t notices = 0;
 
     assert_int_equal(tl_wording_open(&wording, NULL, sender, NULL), TL_OK);
-    tl_layout_init(&layouts[0], &(struct tl_pdf_style){TL_PAPER_LETTER, false});
-    tl_layout_init(&layouts[1], &(struct tl_pdf_style){TL_PAPER_A4, false});
+    tl_layout_init(&layouts[0], &(struct tl_pdf_style){TL_PAPER_LETTER, false, NULL});
+    tl_layout_init(&layouts[1], &(struct tl_pdf_style){TL_PAPER_A4, false, NULL});
     for (size_t at = 0; tl_sample_at(&at, &sample);) {
         struct tl_json *facts = tl_sample_facts(&sample);
         struct tl_composed composed;

@@ -206,6 +206,8 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_work_next,
          &tl_cmd_work_approvals,
          &tl_cmd_letterhead,
+         &tl_cmd_brand,
+         &tl_cmd_brand_set,
          &tl_cmd_book_names,
      }},
     {"the daily routine",

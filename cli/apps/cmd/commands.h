@@ -161,6 +161,8 @@ extern const struct tl_cmd tl_cmd_schedule_assign;
 extern const struct tl_cmd tl_cmd_fee_waive;
 extern const struct tl_cmd tl_cmd_days_off;
 extern const struct tl_cmd tl_cmd_days_off_set;
+extern const struct tl_cmd tl_cmd_brand;
+extern const struct tl_cmd tl_cmd_brand_set;
 extern const struct tl_cmd tl_cmd_day_close;
 extern const struct tl_cmd tl_cmd_key_grant;
 extern const struct tl_cmd tl_cmd_key_revoke;

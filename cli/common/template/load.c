@@ -199,6 +199,19 @@ static bool read_name(char name[NAME_BYTES + 1u], const struct tl_tag *tag)
     return true;
 }
 
+/* {{"#"}} prints a sign as a value, so that it is never markup.  HTML has its entities. */
+static bool add_sign(struct loading *l, const struct tl_tag *tag)
+{
+    const uint8_t *text = tag->text.ptr;
+
+    if (l->config->kind != TL_TEMPLATE_TEXT || tag->sign != 0 || tag->text.len != 3 ||
+        text[0] != '"' || text[2] != '"' || text[1] <= ' ' || text[1] >= 0x7f)
+        return false;
+    add_op(l, TL_TEMPLATE_SIGN)->len = 1;
+    (void)keep(l->t, text + 1, 1);
+    return true;
+}
+
 /* NOLINTNEXTLINE(misc-no-recursion): at most TL_TEMPLATE_DEPTH_MAX deep */
 static enum tl_status add_tag(struct loading *l, const struct tl_tag *tag, size_t floor)
 {
@@ -207,7 +220,7 @@ static enum tl_status add_tag(struct loading *l, const struct tl_tag *tag, size_
     l->in_words = false;
     if (tag->kind == TL_TAG_UNCLOSED)
         return fail(l, TL_ERR_ENCODING, "{{ has no }}");
-    if (tag->sign == '!')
+    if (tag->sign == '!' || add_sign(l, tag))
         return TL_OK;
     if (tl_is_one_of(tag->sign, "{&="))
         return fail(l, TL_ERR_ENCODING, "{{%c is not supported; write {{name}}", tag->sign);

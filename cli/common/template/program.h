@@ -13,6 +13,7 @@ enum tl_escape {
 
 enum tl_template_op_kind {
     TL_TEMPLATE_WORDS,
+    TL_TEMPLATE_SIGN, /* words that count as a value */
     TL_TEMPLATE_VALUE,
     TL_TEMPLATE_SECTION,
     TL_TEMPLATE_INVERTED

@@ -157,8 +157,8 @@ static enum tl_status run_ops(struct run *r, size_t at, size_t end, size_t depth
     while (at < end && status == TL_OK) {
         const struct tl_template_op *op = &r->t->op[at];
 
-        if (op->kind == TL_TEMPLATE_WORDS)
-            put(r, r->t->pool + op->text, op->len, false);
+        if (op->kind == TL_TEMPLATE_WORDS || op->kind == TL_TEMPLATE_SIGN)
+            put(r, r->t->pool + op->text, op->len, op->kind == TL_TEMPLATE_SIGN);
         else if (op->kind == TL_TEMPLATE_VALUE)
             status = put_value(r, op);
         else

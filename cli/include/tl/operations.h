@@ -159,6 +159,7 @@ extern const struct tl_operation tl_op_months, tl_op_month_close, tl_op_month_re
     tl_op_payments_file;
 extern const struct tl_operation tl_op_schedules, tl_op_schedule_add, tl_op_schedule_assign,
     tl_op_days_off, tl_op_days_off_set, tl_op_fee_waive;
+extern const struct tl_operation tl_op_brand, tl_op_brand_set;
 extern const struct tl_operation tl_op_outbox, tl_op_outbox_message, tl_op_outbox_edit,
     tl_op_outbox_approve, tl_op_outbox_now, tl_op_outbox_skip, tl_op_outbox_reset,
     tl_op_outbox_approval, tl_op_outbox_thanks, tl_op_outbox_write, tl_op_reply_answer,

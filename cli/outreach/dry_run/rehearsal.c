@@ -3,6 +3,7 @@
 
 #include "rules.h"
 
+#include "base/mem.h"
 #include "settings/checks.h"
 #include "settings/sender_copy.h"
 
@@ -17,6 +18,8 @@ enum tl_status tl_rehearsal_open(struct tl_rehearsal *r, struct tl_workspace *ws
         return status;
     r->copy = tl_settings_copy(records, TL_COPY_SENDING);
     r->sender = tl_sender_of_copy(r->copy);
+    r->brand = tl_brand_read(records);
+    r->sender.brand = &r->brand;
     status = tl_db_status(records->db, why);
     if (status != TL_OK)
         return status;
@@ -33,6 +36,7 @@ void tl_rehearsal_close(struct tl_rehearsal *r)
 {
     tl_composed_free(&r->composed);
     tl_wording_close(r->wording);
+    tl_brand_free(&r->brand);
     tl_json_free(r->copy);
 }
 
@@ -42,8 +46,15 @@ enum tl_status tl_rehearsal_compose(struct tl_rehearsal *r, const struct tl_json
     const struct tl_opt_out_ways ways = {
         .address = tl_json_get_chars(
             r->copy, tl_json_get_str(r->copy, "reply_to")[0] != '\0' ? "reply_to" : "from")};
+    enum tl_status status;
+    char *html;
 
     tl_composed_free(&r->composed);
     r->composed = (struct tl_composed){.language = NULL};
-    return tl_compose(r->wording, facts, &ways, &r->composed, why);
+    status = tl_compose(r->wording, facts, &ways, &r->composed, why);
+    html = r->composed.html;
+    if (html != NULL)
+        r->composed.html = tl_brand_embed(&r->brand, html);
+    tl_mem_free(html);
+    return status;
 }

@@ -294,6 +294,22 @@ static enum tl_status draft_put(struct trial *t, const char *text, struct tl_why
     return status;
 }
 
+/* What the editor of plain text needs.  Regulation F has the words of the two prescribed ones. */
+static void editing_set(struct tl_json *row, const struct listed *item)
+{
+    struct tl_json *titles = tl_json_object();
+
+    for (const struct listed *part = listed; part < listed + LISTED; part++)
+        tl_json_set_str(titles, part->name, part->title);
+    tl_json_set(row, "titles", titles);
+    tl_json_set(row, "discreet",
+                tl_json_bool(tl_forms[item->form].discreet ||
+                             strcmp(item->name, "collector_subject") == 0));
+    tl_json_set(
+        row, "prescribed",
+        tl_json_bool(item->form == TL_FORM_VALIDATION || item->form == TL_FORM_CALL_CONSUMER));
+}
+
 enum tl_status tl_template_preview(struct tl_workspace *ws, const struct tl_template_draft *draft,
                                    struct tl_json **out, struct tl_why *why)
 {
@@ -312,6 +328,7 @@ enum tl_status tl_template_preview(struct tl_workspace *ws, const struct tl_temp
     t.texts = own_texts(records, NULL);
     in_use = tl_json_chars(tl_json_get(t.texts, t.file));
     row = row_of(t.item);
+    editing_set(row, t.item);
     tl_json_set_str(row, "file", t.file);
     tl_json_set(row, "own", tl_json_bool(is_own(t.texts, t.file)));
     tl_json_set_str(row, "text",

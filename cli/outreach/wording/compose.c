@@ -272,13 +272,12 @@ static enum tl_status set_own_subject(struct tl_composed *out, const struct part
 static enum tl_status set_html(struct tl_composed *out, const struct part *p,
                                const struct tl_wording *w, struct tl_why *why)
 {
-    struct tl_json *view =
-        tl_html_view(&(struct tl_html_email){out->language, out->subject, sender_name(p),
-                                             tl_occasion_stop_url(&p->o), p->markup.blocks});
-    enum tl_status status = tl_template_render(w->html.template, view, &out->html, why);
+    const struct tl_html_email email = {out->language,    out->subject,
+                                        sender_name(p),   tl_occasion_stop_url(&p->o),
+                                        p->markup.blocks, w->sender->brand};
+    enum tl_status status = tl_html_render(w->html.template, &email, &out->html, why);
     char *words;
 
-    tl_json_free(view);
     if (status != TL_OK)
         return TL_ERR_ENCODING;
     words = tl_html_words(out->html);

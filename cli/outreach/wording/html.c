@@ -3,6 +3,8 @@
 #include "draft.h"
 #include "plain.h"
 
+#include "base/mem.h"
+#include "brand/brand.h"
 #include "tl/check.h"
 
 #include <string.h>
@@ -14,7 +16,8 @@
 struct tl_json *tl_html_shape(void)
 {
     static const char text[] =
-        "{\"language\": \"\", \"subject\": \"\", \"sender\": \"\", \"blocks\": [{"
+        "{\"language\": \"\", \"subject\": \"\", \"sender\": \"\","
+        "\"logo\": {\"width\": 1, \"height\": 1}, \"blocks\": [{"
         "\"heading\": true, \"paragraph\": true, \"small\": true, \"note\": true, \"list\": true,"
         "\"button\": true, \"table\": true, \"url\": \"\", " SPANS ", \"items\": [{" SPANS "}],"
         "\"header\": {" CELLS "}, \"rows\": [{" CELLS "}], \"total\": {" CELLS "}}]}";
@@ -117,7 +120,17 @@ static struct tl_json *block_view(const struct tl_json *block, const char *link)
     return view;
 }
 
-struct tl_json *tl_html_view(const struct tl_html_email *email)
+static struct tl_json *logo_view(const struct tl_logo *logo)
+{
+    const struct tl_logo_size size = tl_logo_fit(logo, (struct tl_logo_size){220, 60});
+    struct tl_json *view = tl_json_object();
+
+    tl_json_set_int(view, "width", size.width < 1 ? 1 : (int64_t)size.width);
+    tl_json_set_int(view, "height", size.height < 1 ? 1 : (int64_t)size.height);
+    return view;
+}
+
+static struct tl_json *view_of(const struct tl_html_email *email)
 {
     struct tl_json *view = tl_json_object();
     struct tl_json *blocks = tl_json_array();
@@ -127,8 +140,73 @@ struct tl_json *tl_html_view(const struct tl_html_email *email)
     tl_json_set_str(view, "language", email->language);
     tl_json_set_str(view, "subject", email->subject);
     tl_json_set_str(view, "sender", email->sender);
+    if (email->brand != NULL && email->brand->logo.png.len > 0)
+        tl_json_set(view, "logo", logo_view(&email->brand->logo));
     tl_json_set(view, "blocks", blocks);
     return view;
+}
+
+struct painting {
+    const struct tl_palette *palette; /* NULL: the standard colors */
+    struct tl_draft html;
+};
+
+/* Gives how many bytes it has replaced. */
+static size_t paint(struct painting *p, struct tl_bytes rest)
+{
+    const struct {
+        const char *before;
+        const char *standard;
+        uint32_t color;
+    } places[] = {{";color:", "#ffffff;font-weight:bold;text-decoration:none", p->palette->on_fill},
+                  {"color:", "#2563c9", p->palette->ink},
+                  {"", "#2563c9", p->palette->fill},
+                  {"", "#8ab4f8", p->palette->dark_ink}};
+    char code[8];
+
+    for (size_t i = 0; i < sizeof places / sizeof places[0]; i++) {
+        const size_t before = strlen(places[i].before);
+        const size_t len = strlen(places[i].standard);
+
+        if (rest.len < before + len || memcmp(rest.ptr, places[i].before, before) != 0 ||
+            memcmp(rest.ptr + before, places[i].standard, len) != 0)
+            continue;
+        (void)snprintf(code, sizeof code, "#%06x", places[i].color & 0xffffffu);
+        tl_draft_add(&p->html, places[i].before);
+        tl_draft_add(&p->html, code);
+        return before + strlen(code);
+    }
+    tl_draft_put(&p->html, rest.ptr, 1);
+    return 1;
+}
+
+/* No value may stand in a style, and a member's copy of the template may be older than its color.
+ */
+static void write_piece(void *host, struct tl_bytes piece, bool is_data)
+{
+    struct painting *p = host;
+
+    if (is_data || p->palette == NULL)
+        tl_draft_put(&p->html, piece.ptr, piece.len);
+    else
+        for (size_t at = 0; at < piece.len;)
+            at += paint(p, tl_bytes(piece.ptr + at, piece.len - at));
+}
+
+enum tl_status tl_html_render(const struct tl_template *template, const struct tl_html_email *email,
+                              char **out, struct tl_why *why)
+{
+    struct painting p = {
+        .palette = email->brand != NULL && email->brand->has_color ? &email->brand->palette : NULL};
+    struct tl_json *view = view_of(email);
+    const enum tl_status status =
+        tl_template_stream(template, view, &(struct tl_template_writer){write_piece, &p}, why);
+
+    tl_json_free(view);
+    if (status == TL_OK)
+        *out = tl_draft_take(&p.html);
+    tl_mem_free(p.html.text);
+    return status;
 }
 
 static const char *past(const char *text, const char *end)

@@ -2,6 +2,8 @@
 #ifndef TL_WORDING_SENDER_H
 #define TL_WORDING_SENDER_H
 
+struct tl_brand;
+
 /* All but `name` and `language` may be NULL. */
 struct tl_sender {
     const char *name;
@@ -14,6 +16,7 @@ struct tl_sender {
     const char *pay_url;  /* https://...; may contain {reference} */
     const char *language; /* en or es, for people whose language is not known */
     const char *portal;   /* the debtors' pages: https://HOST, without a final slash */
+    const struct tl_brand *brand;
 };
 
 #endif

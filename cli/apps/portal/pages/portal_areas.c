@@ -36,7 +36,7 @@ static const struct tl_page_route receipt_routes[] = {{"GET", "/receipts", list_
 
 /* clang-format off */
 static const struct tl_page_route *const areas[] = {
-    tl_door_routes, tl_balance_routes, receipt_routes, tl_receipt_file_routes,
+    tl_door_routes, tl_brand_routes, tl_balance_routes, receipt_routes, tl_receipt_file_routes,
 
     /* plans */
     tl_plan_routes,

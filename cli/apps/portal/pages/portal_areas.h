@@ -37,4 +37,6 @@ extern const struct tl_deed_kind tl_ask_deeds[];
 extern const struct tl_page_route tl_stop_routes[];
 extern const struct tl_page_route tl_document_routes[];
 
+extern const struct tl_page_route tl_brand_routes[];
+
 #endif

@@ -119,7 +119,10 @@ static struct tl_json *firm_of(struct tl_page *page)
 void tl_portal_layout(struct tl_page *page, struct tl_json *layout)
 {
     const struct tl_json *debts = tl_portal_debts(page);
+    const struct tl_guest *guest = page->visit->guest;
 
+    if (guest != NULL && guest->brand_mark != 0)
+        tl_json_set_int(layout, "brand", guest->brand_mark);
     tl_json_set(layout, "firm", firm_of(page));
     tl_json_set(layout, "other_language", link_to_other_language(page));
     tl_json_set(layout, "signed_in", tl_json_bool(page->visit->signed_in));

@@ -3,6 +3,7 @@
 #include "guest.h"
 
 #include "base/mem.h"
+#include "brand/brand.h"
 #include "call/say.h"
 #include "records/wording.h"
 #include "workspace/inside.h"
@@ -87,6 +88,7 @@ static enum tl_status read_letterhead(struct tl_page *page, struct tl_why *why)
     if (status != TL_OK)
         return status;
     guest->letterhead = tl_wording_as_sent(records);
+    guest->brand_mark = tl_brand_mark(records);
     return tl_db_status(records->db, why);
 }
 

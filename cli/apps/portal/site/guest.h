@@ -10,6 +10,7 @@ struct tl_guest {
     struct tl_debtor_visitor who; /* if visit->signed_in */
     struct tl_json *debts;
     struct tl_json *letterhead;
+    int64_t brand_mark;
     char language[3]; /* the debtor's, or that of the link's message */
     bool slow;
 };

@@ -55,12 +55,14 @@ static enum tl_status write_file(struct tl_office *office, const struct tl_outbo
 {
     const struct tl_composed *words = &office->composed;
     struct tl_bytes bytes = TL_BYTES_NONE;
+    char *html = NULL;
     enum tl_status status = TL_OK;
 
     if (ends_with(path, ".pdf") && words->page != NULL) {
         status = tl_pdf_make(office->maker, words->page, &bytes, why);
     } else if (ends_with(path, ".html") && words->html != NULL) {
-        bytes = tl_bytes_str(words->html);
+        html = tl_brand_embed(&office->brand, words->html);
+        bytes = tl_bytes_str(html);
     } else if (ends_with(path, ".eml") && words->html != NULL &&
                office->settings.email.from != NULL) {
         status = tl_office_write_email(office, message, message->to, why);
@@ -70,7 +72,10 @@ static enum tl_status write_file(struct tl_office *office, const struct tl_outbo
                             "a letter can be saved as .pdf; an email as .html, as .pdf for its "
                             "statement, or as .eml once email is set up");
     }
-    return status == TL_OK ? tl_file_write(path, bytes, TL_FILE_SECRET, why) : status;
+    if (status == TL_OK)
+        status = tl_file_write(path, bytes, TL_FILE_SECRET, why);
+    tl_mem_free(html);
+    return status;
 }
 
 static enum tl_status show(const struct tl_composed *words, const struct tl_outbound *message,

@@ -207,6 +207,7 @@ enum tl_status tl_office_write_email(struct tl_office *office, const struct tl_o
                              .subject = redirected ? subject : words->subject,
                              .text = words->text,
                              .html = words->html,
+                             .logo = office->brand.logo.png,
                              .language = words->language,
                              .stop_url = words->stop_url,
                              .answers = fact(message, "form") != NULL &&

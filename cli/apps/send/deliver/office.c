@@ -31,6 +31,8 @@ static enum tl_status complete_sender(struct tl_office *office, struct tl_why *w
         return status;
     office->letterhead = tl_wording_read(records);
     settings->sender = tl_sender_complete(&settings->sender, office->letterhead);
+    office->brand = tl_brand_read(records);
+    settings->sender.brand = settings->letters.style.brand = &office->brand;
     if (settings->email.from_name == NULL)
         settings->email.from_name = settings->sender.name;
     if (settings->sender.name == NULL && tl_db_status(records->db, NULL) == TL_OK)
@@ -78,6 +80,7 @@ void tl_office_close(struct tl_office *office)
     if (office->wording != NULL)
         tl_wording_close(office->wording);
     tl_json_free(office->letterhead);
+    tl_brand_free(&office->brand);
     tl_send_settings_close(&office->settings);
 }
 

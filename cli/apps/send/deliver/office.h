@@ -2,6 +2,7 @@
 #ifndef TL_SEND_OFFICE_H
 #define TL_SEND_OFFICE_H
 
+#include "brand/brand.h"
 #include "mail/mailbox.h"
 #include "settings/settings.h"
 #include "wording/compose.h"
@@ -10,6 +11,7 @@ struct tl_office {
     struct tl_workspace *ws;
     struct tl_send_settings settings;
     struct tl_json *letterhead; /* lends what the settings leave out */
+    struct tl_brand brand;
     struct tl_wording *wording;
     struct tl_smtp *smtp;
     struct tl_pdf_maker *maker;

@@ -57,6 +57,7 @@ struct tl_email {
     const char *subject;
     const char *text;
     const char *html;       /* optional */
+    struct tl_bytes logo;   /* a PNG, which goes along if the HTML shows it (brand/brand.h) */
     const char *language;   /* optional */
     const char *stop_url;   /* for one click (RFC 8058); default: from the settings */
     bool answers;           /* a person's message: RFC 3834 */

@@ -2,6 +2,7 @@
 #include "mime.h"
 
 #include "base/mem.h"
+#include "brand/brand.h"
 #include "headers.h"
 #include "html_text.h"
 
@@ -111,13 +112,31 @@ static GMimeObject *take_into(const char *subtype, GMimeObject *first)
     return multipart;
 }
 
+static GMimeObject *html_part(const struct tl_email *email)
+{
+    GMimeObject *html = text_part("html", email->html);
+    GMimePart *logo;
+
+    if (email->logo.len == 0 || strstr(email->html, "\"" TL_BRAND_LOGO_URL "\"") == NULL)
+        return html;
+    logo = g_mime_part_new_with_type("image", "png");
+    g_mime_object_set_disposition((GMimeObject *)logo, "inline");
+    g_mime_part_set_filename(logo, "logo.png");
+    g_mime_part_set_content_id(logo, TL_BRAND_LOGO_ID);
+    set_content(logo, email->logo, GMIME_CONTENT_ENCODING_BASE64);
+    html = take_into("related", html);
+    g_mime_object_set_content_type_parameter(html, "type", "text/html");
+    take_part(html, (GMimeObject *)logo);
+    return html;
+}
+
 static GMimeObject *body_of(const struct tl_email *email)
 {
     GMimeObject *body = text_part("plain", email->text);
 
     if (email->html != NULL) {
         body = take_into("alternative", body);
-        take_part(body, text_part("html", email->html));
+        take_part(body, html_part(email));
     }
     if (email->file_count > 0)
         body = take_into("mixed", body);

@@ -56,6 +56,7 @@ struct tl_canvas {
     cairo_t *cairo;
     GArray *glyphs, *clusters; /* of the run that is being drawn */
     GString *words;
+    cairo_surface_t *picture; /* one for all pages, so that the file has it once */
 };
 
 /* What a lean font's face reads from.  cairo decides how long that lives. */
@@ -460,6 +461,33 @@ static void draw_qr(cairo_t *cairo, const struct tl_mark *mark)
     cairo_restore(cairo);
 }
 
+static cairo_status_t give_bytes(void *context, unsigned char *data, unsigned int len)
+{
+    struct tl_bytes *rest = context;
+
+    if (len > rest->len)
+        return CAIRO_STATUS_READ_ERROR;
+    memcpy(data, rest->ptr, len);
+    *rest = tl_bytes(rest->ptr + len, rest->len - len);
+    return CAIRO_STATUS_SUCCESS;
+}
+
+static void draw_picture(struct tl_canvas *canvas, const struct tl_mark *mark)
+{
+    struct tl_bytes rest = *mark->png;
+    cairo_t *cairo = canvas->cairo;
+
+    if (canvas->picture == NULL)
+        canvas->picture = cairo_image_surface_create_from_png_stream(give_bytes, &rest);
+    cairo_save(cairo);
+    cairo_translate(cairo, mark->x, mark->y);
+    cairo_scale(cairo, mark->width / fmax(1, cairo_image_surface_get_width(canvas->picture)),
+                mark->height / fmax(1, cairo_image_surface_get_height(canvas->picture)));
+    cairo_set_source_surface(cairo, canvas->picture, 0, 0);
+    cairo_paint(cairo);
+    cairo_restore(cairo);
+}
+
 void tl_canvas_draw(struct tl_canvas *canvas, const struct tl_mark *mark)
 {
     static const double dashes[] = {4, 3};
@@ -485,6 +513,15 @@ void tl_canvas_draw(struct tl_canvas *canvas, const struct tl_mark *mark)
         cairo_rel_line_to(cairo, mark->width, 0);
         cairo_stroke(cairo);
         cairo_set_dash(cairo, NULL, 0, 0);
+        break;
+    case TL_MARK_BAR:
+        cairo_set_source_rgb(cairo, (mark->color >> 16) / 255.0, (mark->color >> 8 & 255u) / 255.0,
+                             (mark->color & 255u) / 255.0);
+        cairo_rectangle(cairo, mark->x, mark->y, mark->width, mark->height);
+        cairo_fill(cairo);
+        break;
+    case TL_MARK_PICTURE:
+        draw_picture(canvas, mark);
         break;
     case TL_MARK_QR:
         draw_qr(cairo, mark);
@@ -521,6 +558,7 @@ enum tl_status tl_canvas_end(struct tl_canvas *canvas, struct tl_why *why)
     status = status_of(canvas, why);
     cairo_destroy(canvas->cairo);
     cairo_surface_destroy(canvas->surface);
+    cairo_surface_destroy(canvas->picture);
     (void)g_array_free(canvas->glyphs, TRUE);
     (void)g_array_free(canvas->clusters, TRUE);
     (void)g_string_free(canvas->words, TRUE);

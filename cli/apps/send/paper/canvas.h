@@ -40,6 +40,8 @@ enum tl_mark_kind {
     TL_MARK_FRAME,
     TL_MARK_DASHES,
     TL_MARK_DOT,
+    TL_MARK_BAR, /* a rectangle in `color` */
+    TL_MARK_PICTURE,
     TL_MARK_QR /* a square of that width, without its quiet zone */
 };
 struct tl_mark {
@@ -48,7 +50,9 @@ struct tl_mark {
     double x, y, width, height;
     double gray; /* 0 is black */
     const struct tl_glyphs *glyphs;
-    const char *url; /* of a QR code; the page lends it */
+    const char *url;            /* of a QR code; the page lends it */
+    uint32_t color;             /* 0xRRGGBB */
+    const struct tl_bytes *png; /* the same for all pictures of a canvas */
 };
 
 /* One PDF file.  `write` returns false when it cannot take the bytes. */

@@ -58,7 +58,8 @@ void tl_flow_run(struct tl_flow *flow, const struct tl_lines *lines, double x);
 double tl_lines_start(const struct tl_lines *lines);
 
 /* The parts of a page, each in a file of its own. */
-void tl_flow_head(struct tl_flow *flow, const struct tl_json *page, const struct tl_json *start);
+void tl_flow_head(struct tl_flow *flow, const struct tl_json *page, const struct tl_json *start,
+                  const struct tl_brand *brand);
 void tl_flow_block(struct tl_flow *flow, const struct tl_json *block);
 void tl_flow_table(struct tl_flow *flow, const struct tl_json *block);
 void tl_flow_tear_off(struct tl_flow *flow, const struct tl_json *form);

@@ -2,10 +2,16 @@
 #include "flow.h"
 #include "page.h"
 
+#include "brand/brand.h"
+
 #include <math.h>
 #include <string.h>
 
 #define HEAD_TOP  54.0
+#define BAR_TOP   24.0 /* above all that a window can show */
+#define LOGO_TOP  36.0
+#define LOGO_LOW  14.0 /* it fits above the head */
+#define LOGO_HIGH 46.0
 #define SIDE_SIZE 9.0
 #define LINES_MAX 6u
 #define CLEARANCE 9.0 /* the eighth of an inch that the Postal Service likes around an address */
@@ -159,14 +165,37 @@ static void put_reference(struct tl_flow *flow, const struct tl_json *reference)
     flow->y += value.height + 2;
 }
 
-/* In a letter the references end level with the address, and move up when there are many. */
+/* The logo stands above the side, and takes at most `spare` from it.  Gives what it took. */
+static double put_logo(struct tl_flow *flow, const struct tl_logo *logo, size_t first_mark,
+                       double spare)
+{
+    const struct tl_logo_size size = tl_logo_fit(
+        logo, (struct tl_logo_size){flow->width, fmin(LOGO_HIGH, LOGO_LOW + fmax(0, spare))});
+    const double taken = fmax(0, size.height - LOGO_LOW);
+
+    for (size_t i = first_mark; i < flow->marks; i++)
+        flow->layout->marks[i].y += taken;
+    tl_flow_mark(flow, (struct tl_mark){.kind = TL_MARK_PICTURE,
+                                        .x = flow->x + flow->width - size.width,
+                                        .y = LOGO_TOP,
+                                        .width = size.width,
+                                        .height = size.height,
+                                        .png = &logo->png});
+    return taken;
+}
+
+/* In a letter the references end level with the address, and move up when there are many.  Its logo
+ * gets only the room that is left, so the text begins where it would without one. */
 static void put_side(struct tl_flow *flow, const struct tl_json *page, const struct tl_json *start,
-                     double end)
+                     const struct tl_brand *brand, bool window)
 {
     const struct tl_json *contact = tl_page_part(page, start, "contact");
     const struct tl_json *references = tl_page_part(page, start, "references");
     bool named = !has_name(tl_json_get(page, "sender")) && has_name(contact);
+    const double end = flow->y - (window ? 44 : 22);
+    const size_t first_contact = flow->marks;
     size_t first_mark;
+    size_t end_mark;
     double drop;
 
     flow->x = flow->layout->sheet->private_x;
@@ -185,13 +214,17 @@ static void put_side(struct tl_flow *flow, const struct tl_json *page, const str
     first_mark = flow->marks;
     for (size_t i = 0; i < tl_json_count(references); i++)
         put_reference(flow, tl_json_at(references, i));
+    end_mark = flow->marks;
+    if (brand != NULL && brand->logo.png.len > 0)
+        flow->y += put_logo(flow, &brand->logo, first_contact, window ? end - flow->y : LOGO_HIGH);
     drop = fmax(0, end - flow->y);
-    for (size_t i = first_mark; i < flow->marks; i++)
+    for (size_t i = first_mark; i < end_mark; i++)
         flow->layout->marks[i].y += drop;
     flow->y += drop + 16;
 }
 
-void tl_flow_head(struct tl_flow *flow, const struct tl_json *page, const struct tl_json *start)
+void tl_flow_head(struct tl_flow *flow, const struct tl_json *page, const struct tl_json *start,
+                  const struct tl_brand *brand)
 {
     const struct tl_sheet *sheet = flow->layout->sheet;
     bool window = tl_json_count(tl_json_get(page, "recipient")) > 0;
@@ -206,7 +239,14 @@ void tl_flow_head(struct tl_flow *flow, const struct tl_json *page, const struct
     else
         put_addresses(flow, page);
     body = flow->y;
-    put_side(flow, page, start, body - (window ? 44 : 22));
+    put_side(flow, page, start, brand, window);
+    if (brand != NULL && brand->has_color)
+        tl_flow_mark(flow, (struct tl_mark){.kind = TL_MARK_BAR,
+                                            .x = sheet->left,
+                                            .y = BAR_TOP,
+                                            .width = sheet->right - sheet->left,
+                                            .height = 4,
+                                            .color = brand->palette.fill});
     flow->endless = false;
     flow->x = sheet->left;
     flow->width = sheet->right - sheet->left;

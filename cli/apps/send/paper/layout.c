@@ -26,8 +26,10 @@ struct part {
 
 void tl_layout_init(struct tl_layout *layout, const struct tl_pdf_style *style)
 {
-    *layout = (struct tl_layout){
-        .sheet = tl_sheet(style->paper), .duplex = style->duplex, .fonts = tl_fonts_new()};
+    *layout = (struct tl_layout){.sheet = tl_sheet(style->paper),
+                                 .duplex = style->duplex,
+                                 .brand = style->brand,
+                                 .fonts = tl_fonts_new()};
 }
 
 void tl_layout_fini(struct tl_layout *layout)
@@ -83,7 +85,8 @@ static void put_part(struct tl_flow *flow, const struct part *part)
 
     flow->size = BODY_SIZE;
     flow->language = tl_json_chars(tl_page_part(part->page, part->start, "language"));
-    tl_flow_head(flow, part->page, part->start);
+    /* A validation notice keeps to the model form. */
+    tl_flow_head(flow, part->page, part->start, part->tear_off ? NULL : flow->layout->brand);
     top = *flow;
     put_front(flow, &top, part, 0);
     if (flow->status == TL_OK && flow->page == top.page + 1) {

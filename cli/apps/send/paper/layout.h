@@ -13,6 +13,7 @@
 struct tl_layout {
     const struct tl_sheet *sheet;
     bool duplex;
+    const struct tl_brand *brand; /* optional */
     struct tl_fonts *fonts;
     /* The result, until the next tl_layout_page.  Marks are in the order of their pages. */
     struct tl_mark *marks;

@@ -109,7 +109,7 @@ struct tl_pdf_maker *tl_pdf_maker_new(const struct tl_pdf_style *style)
     struct tl_pdf_maker *maker = tl_mem_new(1, sizeof *maker);
 
     /* A blank back makes sense only between letters. */
-    tl_layout_init(&maker->layout, &(struct tl_pdf_style){style->paper, false});
+    tl_layout_init(&maker->layout, &(struct tl_pdf_style){style->paper, false, style->brand});
     return maker;
 }
 

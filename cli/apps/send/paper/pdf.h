@@ -7,10 +7,13 @@
 #include "tl/file.h"
 #include "tl/json.h"
 
+struct tl_brand;
+
 enum tl_paper { TL_PAPER_LETTER, TL_PAPER_A4 };
 struct tl_pdf_style {
     enum tl_paper paper;
-    bool duplex; /* every letter starts on a new sheet */
+    bool duplex;                  /* every letter starts on a new sheet */
+    const struct tl_brand *brand; /* optional; borrowed */
 };
 
 /* One document with any number of letters, written to a stream that stays the caller's. */

@@ -93,6 +93,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/settings/schedule", "/help/staff/settings#change-the-schedule"},
     {"/settings/schedule/*", "/help/staff/settings#give-customers-their-own-schedule"},
     {"/settings/days-off", "/help/staff/settings#take-days-off"},
+    {"/settings/brand*", "/help/staff/settings#add-your-logo-and-color"},
     {"/settings/templates*", "/help/staff/settings#change-a-messages-wording"},
     {"/settings/rules", "/help/staff/settings#adopt-newer-rules"},
     {"/settings/members", "/help/staff/settings#name-the-members"},

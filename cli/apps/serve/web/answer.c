@@ -406,3 +406,11 @@ FILE *tl_page_document(struct tl_page *page)
 {
     return open_stream(page->visit, HTML, DOCUMENT_POLICY);
 }
+
+FILE *tl_visit_style(struct tl_page *page, bool lasting)
+{
+    FILE *to = open_stream(page->visit, "text/css; charset=utf-8", PAGE_POLICY);
+
+    page->visit->answer->lasting = lasting;
+    return to;
+}

@@ -134,5 +134,7 @@ void tl_web_look_at_health(struct tl_workspace *ws, FILE *to);
 bool tl_visit_refuse(struct tl_page *page, unsigned code, const char *cause);
 void tl_visit_redirect(struct tl_page *page, const char *location);
 void tl_visit_finish(struct tl_page *page);
+/* Answers with a style sheet, and lends the stream to write it to.  Browsers keep a lasting one. */
+FILE *tl_visit_style(struct tl_page *page, bool lasting);
 
 #endif

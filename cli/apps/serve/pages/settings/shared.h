@@ -67,9 +67,20 @@ void tl_assign_post(struct tl_page *page);
 void tl_days_off_page(struct tl_page *page);
 void tl_days_off_post(struct tl_page *page);
 
+void tl_brand_page(struct tl_page *page);
+void tl_brand_post(struct tl_page *page);
+void tl_brand_sample_page(struct tl_page *page);
+
 void tl_templates_page(struct tl_page *page);
 void tl_template_page(struct tl_page *page);
 void tl_template_post(struct tl_page *page);
+/* What both editors share.  `take_item` is what tl_template_preview gives.  tl_template_save is
+ * like tl_change_tell, and then leads back to the editor. */
+void tl_template_show(struct tl_page *page, const char *name, struct tl_json *take_item,
+                      bool unsaved);
+bool tl_template_save(struct tl_page *page, struct tl_json *take_values);
+void tl_wording_page(struct tl_page *page);
+void tl_wording_post(struct tl_page *page);
 
 void tl_rules_page(struct tl_page *page);
 void tl_rules_post(struct tl_page *page);

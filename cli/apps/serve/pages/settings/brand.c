@@ -1,0 +1,70 @@
+/* The logo and the color, beside a sample email. */
+#include "shared.h"
+
+#include "base/mem.h"
+
+#include "tl/branding.h"
+
+static void show(struct tl_page *page)
+{
+    struct tl_json *shown = tl_settings_frame(page, "templates");
+    struct tl_why why = {0};
+    struct tl_sink *sink;
+    enum tl_status status;
+
+    if (shown == NULL)
+        return;
+    tl_json_free(shown);
+    sink = tl_sink_tree();
+    status = tl_branding_show(page->ws, sink, &why);
+    if (status == TL_OK) {
+        tl_json_set(page->data, "brand", tl_json_keep(tl_sink_tree_value(sink)));
+        tl_page_show(page, "settings/brand", "Logo and color");
+    } else {
+        (void)tl_page_fail(page, status, &why);
+    }
+    tl_sink_free(sink);
+}
+
+void tl_brand_page(struct tl_page *page)
+{
+    show(page);
+}
+
+void tl_brand_post(struct tl_page *page)
+{
+    struct tl_upload file;
+    const bool remove_logo = tl_page_value(page, "remove_logo") != NULL;
+    const bool remove_color = tl_page_value(page, "remove_color") != NULL;
+    const struct tl_branding_change change = {
+        !remove_logo && tl_page_upload(page, "logo", &file) ? &file.bytes : NULL,
+        remove_color ? NULL : tl_page_value(page, "color"), remove_logo, remove_color};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_branding_set(page->ws, &change, sink, &why);
+
+    tl_sink_free(sink);
+    if (status != TL_OK) {
+        tl_page_error_of(page, status, &why);
+        show(page);
+        return;
+    }
+    tl_page_notice(page, "%s",
+                   remove_logo    ? "The logo is removed."
+                   : remove_color ? "The standard colors are back."
+                                  : "Saved. The portal and the next messages have it.");
+    tl_page_go(page, "/settings/brand");
+}
+
+void tl_brand_sample_page(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    char *html = NULL;
+    const enum tl_status status = tl_branding_sample(page->ws, &html, &why);
+
+    if (status == TL_OK)
+        (void)fputs(html, tl_page_document(page));
+    else
+        (void)tl_page_fail(page, status, &why);
+    tl_mem_free(html);
+}
