@@ -155,7 +155,7 @@ static void conditions_stay_whole(void **state)
 
 static void mistakes_are_named(void **state)
 {
-    static const char *const cases[][2] = {{"Pay [Totl]", "no placeholder [Totl]"},
+    static const char *const cases[][2] = {{"Pay [Totl]", "no merge field [Totl]"},
                                            {"Pay [Total", "does not end"},
                                            {"**Pay", "two stars"},
                                            {"", "needs a subject"},

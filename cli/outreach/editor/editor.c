@@ -8,9 +8,9 @@
 
 #include <strings.h>
 
-#define PLACEHOLDERS_MAX 200u /* of a box; it keeps the search for a label short */
+#define MERGE_FIELDS_MAX 200u /* of a box; it keeps the search for a label short */
 
-/* ---- placeholders: an array of {label, source} ---- */
+/* ---- merge fields: an array of {label, source} ---- */
 
 static const struct tl_json *labeled(const struct tl_json *known, const char *label)
 {
@@ -23,11 +23,11 @@ static const struct tl_json *labeled(const struct tl_json *known, const char *la
 /* Lends its label, which gets a number if another has it. */
 static const char *learn(struct tl_json *known, struct tl_bytes source, struct tl_bytes dot)
 {
-    char *words = tl_label_of(source, dot);
+    char *words = tl_label_of_tags(source, dot);
     const struct tl_json *found = NULL;
     char label[160];
 
-    for (unsigned number = 1; number <= PLACEHOLDERS_MAX; number++) {
+    for (unsigned number = 1; number <= MERGE_FIELDS_MAX; number++) {
         if (number == 1)
             (void)snprintf(label, sizeof label, "%s", words);
         else
@@ -151,10 +151,10 @@ static void add_unknown(struct tl_json *known, const struct tl_json *more)
 }
 
 /* A value that stands inside a condition may be missing outside it. */
-static struct tl_json *common_placeholders(const struct tl_editing *editing)
+static struct tl_json *common_merge_fields(const struct tl_editing *editing)
 {
     const struct tl_passages shipped = tl_passages_of(editing->shipped);
-    struct tl_json *known = tl_standard_placeholders(editing->discreet);
+    struct tl_json *known = tl_standard_merge_fields(editing->discreet);
     struct tl_json *more = tl_json_array();
 
     for (size_t i = 0; i < shipped.count; i++)
@@ -166,9 +166,9 @@ static struct tl_json *common_placeholders(const struct tl_editing *editing)
     return known;
 }
 
-struct tl_json *tl_editor_placeholders(const struct tl_editing *editing)
+struct tl_json *tl_editor_merge_fields(const struct tl_editing *editing)
 {
-    struct tl_json *known = common_placeholders(editing);
+    struct tl_json *known = common_merge_fields(editing);
     struct tl_json *labels = tl_json_array();
 
     for (size_t i = 0; i < tl_json_count(known); i++)
@@ -185,7 +185,7 @@ struct writing {
     const struct tl_json *known;
     bool begins_line;
     bool bold;
-    bool worded; /* it has more than placeholders, which may be empty */
+    bool worded; /* it has more than merge fields, which may be empty */
 };
 
 static enum tl_status check_bold(const struct writing *w, struct tl_why *why)
@@ -196,7 +196,7 @@ static enum tl_status check_bold(const struct writing *w, struct tl_why *why)
                    : TL_OK;
 }
 
-static enum tl_status write_placeholder(struct writing *w, const char **at, struct tl_why *why)
+static enum tl_status write_merge_field(struct writing *w, const char **at, struct tl_why *why)
 {
     const size_t len = strcspn(*at + 1, "[]\n");
     char *label = tl_one_line(tl_mem_copy(*at + 1, len));
@@ -205,11 +205,11 @@ static enum tl_status write_placeholder(struct writing *w, const char **at, stru
 
     if ((*at)[len + 1u] != ']')
         status = tl_why_set(why, TL_ERR_USAGE,
-                            "a placeholder begins with [ but does not end with ]. For a bracket "
+                            "a merge field begins with [ but does not end with ]. For a bracket "
                             "of your own, type [[");
     else if (found == NULL)
         status = tl_why_set(why, TL_ERR_USAGE,
-                            "there is no placeholder [%s] here; copy one from the list. For a "
+                            "there is no merge field [%s] here; copy one from the list. For a "
                             "bracket of your own, type [[",
                             len <= 100 ? label : "...");
     else
@@ -266,7 +266,7 @@ static enum tl_status write_text(struct writing *w, const char *at, struct tl_wh
 
         w->begins_line = false;
         if (at[0] == '[' && at[1] != '[')
-            status = write_placeholder(w, &at, why);
+            status = write_merge_field(w, &at, why);
         else if (tl_is_one_of((uint8_t)*at, TL_WHITESPACE))
             status = write_gap(w, &at, why);
         else
@@ -313,7 +313,7 @@ enum tl_status tl_editor_apply(const struct tl_editing *editing, const struct tl
                                char **out, size_t *wrong, struct tl_why *why)
 {
     const struct tl_passages all = tl_passages_of(editing->source);
-    struct tl_json *common = common_placeholders(editing);
+    struct tl_json *common = common_merge_fields(editing);
     struct tl_draft source = {0};
     const char *done = editing->source;
     enum tl_status status = TL_OK;

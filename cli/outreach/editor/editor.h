@@ -1,7 +1,7 @@
 /* editor.h -- shows a template as boxes of plain text, and puts what was typed back into it.
  *
- * In a box, an empty line begins a paragraph, **words** are bold, [Label] is a placeholder and [[
- * is a bracket.  All else is text.  A condition within a sentence is one placeholder, so it cannot
+ * In a box, an empty line begins a paragraph, **words** are bold, [Label] is a merge field and [[
+ * is a bracket.  All else is text.  A condition within a sentence is one merge field, so it cannot
  * be broken.  A box that is not changed keeps its bytes.  Pure. */
 #ifndef TL_EDITOR_H
 #define TL_EDITOR_H
@@ -11,7 +11,7 @@
 
 struct tl_editing {
     const char *source;  /* with plain line ends */
-    const char *shipped; /* lends the placeholders that `source` has lost */
+    const char *shipped; /* lends the merge fields that `source` has lost */
     bool discreet;       /* others may see or hear it, so it gets no facts of the debt */
 };
 
@@ -19,7 +19,7 @@ struct tl_editing {
  * What stands between boxes has the name of a `part`, or the flag `law`. */
 struct tl_json *tl_editor_rows(const struct tl_editing *editing);
 /* The caller's array of the labels that any box takes. */
-struct tl_json *tl_editor_placeholders(const struct tl_editing *editing);
+struct tl_json *tl_editor_merge_fields(const struct tl_editing *editing);
 /* Gives the caller the source with each row's `text` in it.  That must still be tried as any
  * template.  TL_ERR_USAGE: the row *wrong has a mistake. */
 TL_MUST_USE enum tl_status tl_editor_apply(const struct tl_editing *editing,

@@ -36,7 +36,7 @@ static const struct {
              {"joint_debtors", "Others who owe", OWN_PLACE}};
 #define NAMES (sizeof names / sizeof names[0])
 
-struct tl_json *tl_standard_placeholders(bool discreet)
+struct tl_json *tl_standard_merge_fields(bool discreet)
 {
     struct tl_json *all = tl_json_array();
 
@@ -95,7 +95,7 @@ static void put_words(struct tl_draft *to, struct tl_bytes source, struct tl_byt
     }
 }
 
-char *tl_label_of(struct tl_bytes source, struct tl_bytes dot)
+char *tl_label_of_tags(struct tl_bytes source, struct tl_bytes dot)
 {
     struct tl_draft label = {0};
     struct tl_bytes rest = source;

@@ -65,7 +65,7 @@ static void warn_of_own_layout(struct tl_workspace *ws, struct tl_records *recor
     const char *layout = tl_json_get_chars(texts, "email.html");
 
     if (layout != NULL && strstr(layout, TL_BRAND_LOGO_URL) == NULL)
-        tl_warn(&ws->listener, NULL,
+        tl_warn(tl_workspace_listener(ws), NULL,
                 "your own email.html has no place for the logo, so emails go without it; copy "
                 "that line from the standard one");
     tl_json_free(texts);

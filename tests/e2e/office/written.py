@@ -41,7 +41,7 @@ def edit_wording(office):
     expect("{{" not in admin.text and "[past due or unpaid]" in text.input_value(), text.input_value())
     admin.tab.get_by_label("Subject").fill("A note from [Your business]")
     text.fill("# <b>Oops</b> {{x}}: [Totl] is [past due or unpaid].")
-    admin.press("Save wording").sees("no placeholder [Totl]").check("wording-wrong")
+    admin.press("Save wording").sees("no merge field [Totl]").check("wording-wrong")
     text.fill(text.input_value().replace("Totl", "Total"))
     admin.press("Preview").sees("Not saved yet", "A note from", "# <b>Oops</b> {{x}}: $")
     offer = admin.visitor.get("/settings/templates/en/settlement_offer")

@@ -1,6 +1,8 @@
 /* The logo and the color. */
 #include "commands.h"
 
+#include "tl/operations.h"
+
 static const struct tl_opt without_book[] = {TL_OPT_END};
 
 const struct tl_cmd tl_cmd_brand = {.name = "brand",

@@ -96,7 +96,7 @@ static void show(struct tl_page *page, const struct form *f, bool unsaved)
     }
     tl_json_set(page->data, "rows", tl_json_keep(f->rows));
     tl_json_set(page->data, "any", tl_json_bool(any));
-    tl_json_set(page->data, "placeholders", tl_editor_placeholders(&f->editing));
+    tl_json_set(page->data, "merges", tl_editor_merge_fields(&f->editing));
     tl_json_set_str(page->data, "source", f->source);
     tl_template_show(page, "settings/wording", tl_json_keep(f->item), unsaved);
 }
