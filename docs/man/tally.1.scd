@@ -846,6 +846,12 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	They are kept in the member's records, for all its users. Without options, the command shows them. An empty
 	text removes one.
 
+*tally brand*
+	Show your logo's size and your color.
+
+*tally brand set* [--logo FILE] [--color CODE]
+	Set the logo and color of emails, letters and the portal.
+
 *tally book names* FILE --map MAP
 	Load account numbers from a file imported earlier.
 
