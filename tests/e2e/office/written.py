@@ -53,10 +53,11 @@ def edit_wording(office):
 
 
 def check_email(office, messages):
-    email = next(message for message in messages if "ap901@" in message["To"])
-    parts = {part.get_content_type(): part for part in email.walk()}
+    email = next(message for message in messages if "ap901@" in message.recipients[0])
+    parts = {part.get_content_type(): part for part in email.parsed.walk()}
     html = parts["text/html"].get_content()
-    expect(email["Subject"].startswith("A note from") and "# <b>Oops</b> {{x}}: $321.00 is past due." in text_of(email), text_of(email))
+    expect(email.parsed["Subject"].startswith("A note from") and "# <b>Oops</b> {{x}}: $321.00 is past due." in text_of(email),
+           text_of(email))
     expect(f'src="cid:{parts["image/png"]["Content-ID"].strip("<>")}"' in html and "multipart/related" in parts, list(parts))
     expect("#ffd400" in html and "<b>Oops" not in html, html)
     letter = office.member.dir / "branded.pdf"
