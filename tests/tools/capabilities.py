@@ -20,6 +20,8 @@ BY_HAND = {
     "assign_schedule": ("", "/settings/schedule/assign"),
     "list_days_off": ("", "/settings/days-off"),
     "set_days_off": ("", "/settings/days-off"),
+    "get_brand": ("", "/settings/brand"),
+    "set_brand": ("", "/settings/brand"),
     "get_statement": ("customer statement", f"{CASE}/statement"),
     "list_cases": ("query, case list", "/cases"),
     "get_case": ("case show", CASE),

@@ -13,6 +13,7 @@ static const struct {
     const char *label;
     enum use use;
 } names[] = {{"name", "Customer name", ALWAYS},
+             {"greeted", "Contact or customer", OPTIONAL},
              {"customer", "Customer number", OPTIONAL},
              {"total", "Total", ALWAYS},
              {"number", "Invoice number", ALWAYS},
@@ -28,6 +29,7 @@ static const struct {
              {"sender.address", "Your address", OPTIONAL},
              {"sender.phone_spoken", "Your phone, digit by digit", OWN_PLACE},
              {"item", "The invoice or account", OWN_PLACE},
+             {"returned", "Day of the returned payment", OWN_PLACE},
              {"owed", "Balance", OWN_PLACE},
              {"offer", "Amount offered", OWN_PLACE},
              {"pay_by", "Deadline", OWN_PLACE},
@@ -117,6 +119,8 @@ char *tl_label_of_condition(const struct tl_piece *section)
 {
     static const char *const conditions[][2] = {
         {"name", "the customer’s name is known"},
+        {"greeted", "a name is known"},
+        {"returned", "the bank returned a payment"},
         {"email", "it is an email"},
         {"letter", "it is a letter"},
         {"first", "it is the first reminder"},

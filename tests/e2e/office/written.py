@@ -63,7 +63,7 @@ def check_email(office, messages):
     letter = office.member.dir / "branded.pdf"
     office.member.tally("send", "preview", "INV-9001", "--by", "letter", "--step", "reminder", "--out", str(letter))
     images = subprocess.run(["pdfimages", "-list", letter], capture_output=True, text=True, check=True).stdout
-    expect(images.count(" image ") == 1, images)
+    expect(len(images.splitlines()) == 3, images)
     if office.chromium.shots:
         subprocess.run(["pdftoppm", "-png", "-r", "70", letter, f"{office.chromium.shots}/brand-letter"], check=True)
 
