@@ -5,7 +5,9 @@ import email.message
 import io
 import json
 import mailbox
+import struct
 import subprocess
+import zlib
 
 from consortium import COMMAND_SECONDS, expect
 from machine import HEAD
@@ -99,6 +101,15 @@ class Sender(Member):
             "--b\nContent-Type: message/delivery-status\n\nReporting-MTA: dns; mail.example.com\n\n"
             f"Final-Recipient: rfc822; {message.recipients[0]}\nAction: failed\nStatus: {status}\n"
             f"--b\nContent-Type: text/rfc822-headers\n\n{returned}\n\n--b--\n")
+
+
+def logo_png():
+    """Stripes on a transparent ground."""
+    def chunk(body):
+        return struct.pack(">I", len(body) - 4) + body + struct.pack(">I", zlib.crc32(body))
+    row, clear = b"\0" + bytes(400) + (b"\xe0\x90\0\xff" * 150 + b"\x20\x30\x60\xff" * 50) * 4 + bytes(400), bytes(4001)
+    return b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR" + struct.pack(">IIBBBBB", 1000, 400, 8, 6, 0, 0, 0)) \
+        + chunk(b"IDAT" + zlib.compress(clear * 80 + row * 240 + clear * 80)) + chunk(b"IEND")
 
 
 def text_of(message):

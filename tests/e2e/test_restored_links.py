@@ -10,7 +10,7 @@ from alone import back_up, make_key
 from consortium import expect
 from portaling import Portal
 from receivables import same
-from sending import invoice, recipients, sender, text_of
+from sending import invoice, logo_png, recipients, sender, text_of
 
 SOURCE = pathlib.Path(__file__).parents[2]
 KEPT = {"portal.yaml": "url: https://pay.example.com\ncards: {key_file: portal/card.key, ca_file: ../elsewhere.pem}\n",
@@ -58,6 +58,9 @@ def restored_links(build, _rng):
             (acme.dir / name).write_text(text)
         debts = [invoice(n, n) for n in range(1, 8)]
         acme.load(debts[1:])
+        logo = acme.home / "logo.png"
+        logo.write_bytes(logo_png())
+        brand = acme.ask("brand", "set", "--logo", str(logo), "--color", "1a6b54")
         key, backup = make_key(acme), str(acme.home / "night.backup")
         expect("elsewhere.pem" in back_up(acme, acme.node, backup, key).stderr, "the backup hides what it lacks")
         acme.load(debts)
@@ -68,6 +71,7 @@ def restored_links(build, _rng):
         acme.reply(sent[5], "We dispute this invoice.")
         acme.morning(1)
         restore(acme, backup, key)
+        same(acme.ask("brand"), brand, "the logo and the color after the restore")
         with Portal(acme.node) as portal:
             visitor = paging.Visitor(portal)
             visitor.get(f"/l/{secret[1]}").form("Stop emails").send().has("no more emails")

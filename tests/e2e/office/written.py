@@ -1,36 +1,29 @@
 """A logo and a color on an email, a letter and the portal, and wording that is edited as plain text."""
 import datetime
-import struct
 import subprocess
-import zlib
 
 import portaling
 from browsing import NARROW
 from consortium import expect
-from sending import invoice, text_of
+from sending import invoice, logo_png, text_of
 
 BRAND, REMINDER = "/settings/brand", "/settings/templates/en/reminder_1"
 
 
-def png():
-    """Stripes on a transparent ground."""
-    def chunk(body):
-        return struct.pack(">I", len(body) - 4) + body + struct.pack(">I", zlib.crc32(body))
-    row, clear = b"\0" + bytes(400) + (b"\xe0\x90\0\xff" * 150 + b"\x20\x30\x60\xff" * 50) * 4 + bytes(400), bytes(4001)
-    return b"\x89PNG\r\n\x1a\n" + chunk(b"IHDR" + struct.pack(">IIBBBBB", 1000, 400, 8, 6, 0, 0, 0)) \
-        + chunk(b"IDAT" + zlib.compress(clear * 80 + row * 240 + clear * 80)) + chunk(b"IEND")
-
-
 def set_brand(office):
     admin, file = office.admin, office.member.dir / "logo.png"
-    file.write_bytes(png())
+    file.write_bytes(logo_png())
     admin.go(BRAND).sees("None", "Standard").check("brand-empty")
     admin.visitor.get(BRAND).submit("Upload logo", 422, logo=("logo.pdf", b"%PDF-1.4")).has("not a PNG or JPEG")
     admin.visitor.get(BRAND).submit("Save color", 422, color="red;}").has("a code like")
     admin.tab.get_by_label("Picture").set_input_files(file)
     admin.press("Upload logo").tab.get_by_label("Your color").fill("#ffd400")
     admin.press("Save color").sees("Saved").check("brand")
-    expect('src="data:image/png' in admin.tab.request.get(f"{BRAND}/sample").text(), "the sample has no logo")
+    tab = office.chromium.tab(office.server.url, NARROW, dark=True, visitor=admin.visitor)
+    expect('src="data:image/png' in tab.goto(f"{BRAND}/sample").text(), "the sample has no logo")
+    if office.chromium.shots:
+        office.chromium.shoot(tab, office.chromium.shots, "brand-email")
+    tab.context.close()
     office.member.node.run("brand", "set", "--logo", str(file), "--color", "ffd400")
 
 
