@@ -29,6 +29,22 @@ static void check_piece(void *host, struct tl_bytes piece, bool is_data)
         TL_CHECK(strchr("<>\"'", piece.ptr[i]) == NULL);
 }
 
+static void write_html(const struct tl_json *blocks)
+{
+    const struct tl_template_source source = {"email", tl_bytes_str("{{subject}}")};
+    const struct tl_html_email email = {"en", "", "", "https://example.com/", blocks, NULL};
+    struct tl_json *names = tl_html_shape();
+    const struct tl_template_config config = {.kind = TL_TEMPLATE_HTML, .shape = names};
+    struct tl_template *layout;
+    char *html;
+
+    TL_CHECK(tl_template_open(&layout, &source, &config, NULL) == TL_OK);
+    TL_CHECK(tl_html_render(layout, &email, &html, NULL) == TL_OK);
+    tl_mem_free(html);
+    tl_template_close(layout);
+    tl_json_free(names);
+}
+
 static void read_markup(const struct tl_template *template, const struct tl_json *view, bool email)
 {
     struct tl_markup markup;
@@ -42,8 +58,7 @@ static void read_markup(const struct tl_template *template, const struct tl_json
         for (const char *c = text; *c != '\0'; c++)
             TL_CHECK((uint8_t)*c >= ' ' || *c == '\n');
         if (email)
-            tl_json_free(tl_html_view(
-                &(struct tl_html_email){"en", "", "", "https://example.com/", markup.blocks}));
+            write_html(markup.blocks);
         tl_mem_free(tl_html_words(text));
         tl_mem_free(text);
     }
