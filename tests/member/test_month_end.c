@@ -141,6 +141,33 @@ static void what_comes_after_the_close_lands_on_its_own_day(void **state)
     ties(JUNE, "2070-06-30");
 }
 
+static const char *unexplained(const char *period)
+{
+    return list(tally("report collected %s", period),
+                "month collected_minor unexplained_decrease_minor");
+}
+
+static void a_closed_month_keeps_what_was_unexplained(void **state)
+{
+    (void)state;
+    start();
+    morning("2070-06-20");
+    reconcile(0, invoices("L1 80", "Larch"), 9, "--yes --source east");
+    reconcile(0, invoices("L1 30", "Larch"), 1, "--yes --source east");
+    morning("2070-07-02");
+    tally("month close 2070-06");
+    tally("pay L1 50 --date 2070-06-18 --in-list");
+    for (int closed = 0; closed < 2; closed++) {
+        same(unexplained(""), "2070-06 0 5000; 2070-07 5000 -5000");
+        same(unexplained(JUNE), "2070-06 0 5000");
+        same(unexplained(JULY), "2070-07 5000 -5000");
+        morning("2070-08-02");
+        tally("month close 2070-07");
+    }
+    tally("month reopen 2070-06");
+    same(unexplained(""), "2070-06 5000 0");
+}
+
 static void an_undone_invoice_stays_in_its_closed_month(void **state)
 {
     const char *aged;
@@ -378,6 +405,7 @@ int main(void)
                                        MEMBER_TEST(a_payment_that_moves_leaves_its_closed_month),
                                        MEMBER_TEST(what_comes_after_the_close_lands_on_its_own_day),
                                        MEMBER_TEST(an_undone_invoice_stays_in_its_closed_month),
+                                       MEMBER_TEST(a_closed_month_keeps_what_was_unexplained),
                                        MEMBER_TEST(a_row_has_its_deposit_fee_and_routes),
                                        MEMBER_TEST(losses_stand_beside_the_money),
                                        MEMBER_TEST(a_file_has_one_currency_and_keeps_text_as_text),

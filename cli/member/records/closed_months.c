@@ -4,16 +4,19 @@
 #include "labels.h"
 
 static const char *const steps[] = {
-    "CREATE TABLE closed_month (last_day INTEGER PRIMARY KEY);"
-    "CREATE TABLE closed_line (place INTEGER PRIMARY KEY, day INTEGER NOT NULL, dated INTEGER NOT"
-    " NULL, leaf INTEGER NOT NULL, case_id TEXT NOT NULL, posting TEXT NOT NULL, is_offset INTEGER"
-    " NOT NULL, kind INTEGER NOT NULL, change INTEGER NOT NULL, currency INTEGER NOT NULL,"
-    " amount_minor INTEGER NOT NULL, fee_minor INTEGER NOT NULL, method TEXT NOT NULL, member TEXT"
-    " NOT NULL, reference TEXT NOT NULL, deposit TEXT NOT NULL, routes TEXT NOT NULL);"
-    "CREATE INDEX closed_line_by_day ON closed_line (day);"
-    "CREATE INDEX closed_line_of_case ON closed_line (case_id) WHERE reference <> '';"
-    "CREATE TABLE closed_interest (day INTEGER NOT NULL, case_id TEXT NOT NULL, currency INTEGER"
-    " NOT NULL, amount_minor INTEGER NOT NULL, PRIMARY KEY (day, case_id));"};
+    ("CREATE TABLE closed_month (last_day INTEGER PRIMARY KEY);"
+     "CREATE TABLE closed_line (place INTEGER PRIMARY KEY, day INTEGER NOT NULL, dated INTEGER NOT"
+     " NULL, leaf INTEGER NOT NULL, case_id TEXT NOT NULL, posting TEXT NOT NULL, is_offset INTEGER"
+     " NOT NULL, kind INTEGER NOT NULL, change INTEGER NOT NULL, currency INTEGER NOT NULL,"
+     " amount_minor INTEGER NOT NULL, fee_minor INTEGER NOT NULL, method TEXT NOT NULL, member TEXT"
+     " NOT NULL, reference TEXT NOT NULL, deposit TEXT NOT NULL, routes TEXT NOT NULL);"
+     "CREATE INDEX closed_line_by_day ON closed_line (day);"
+     "CREATE INDEX closed_line_of_case ON closed_line (case_id) WHERE reference <> '';"
+     "CREATE TABLE closed_interest (day INTEGER NOT NULL, case_id TEXT NOT NULL, currency INTEGER"
+     " NOT NULL, amount_minor INTEGER NOT NULL, PRIMARY KEY (day, case_id));"),
+    ("CREATE TABLE closed_unexplained (day INTEGER NOT NULL, month TEXT NOT NULL, member TEXT NOT"
+     " NULL, currency INTEGER NOT NULL, decrease_minor INTEGER NOT NULL, increase_minor INTEGER NOT"
+     " NULL, PRIMARY KEY (day, member, currency));")};
 static const struct tl_records_part part = {"closed_months", steps, sizeof steps / sizeof steps[0]};
 
 enum tl_status tl_closed_months_need(struct tl_records *records, struct tl_why *why)

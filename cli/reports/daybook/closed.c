@@ -28,6 +28,7 @@ void tl_closed_forget(struct tl_records *records, int32_t after)
     tl_db_put(records->db, "DELETE FROM closed_month WHERE last_day > ?", &cell, 1);
     tl_db_put(records->db, "DELETE FROM closed_line WHERE day > ?", &cell, 1);
     tl_db_put(records->db, "DELETE FROM closed_interest WHERE day > ?", &cell, 1);
+    tl_db_put(records->db, "DELETE FROM closed_unexplained WHERE day > ?", &cell, 1);
 }
 
 /* ---- lines ---- */

@@ -1,6 +1,8 @@
 /* Closes and reopens months. */
 #include "closed.h"
 
+#include "unexplained.h"
+
 #include "base/mem.h"
 #include "base/tell.h"
 #include "records/closed_months.h"
@@ -125,6 +127,7 @@ static void close_through(struct tl_daybook *daybook, int32_t last)
     for (size_t i = 1; i < count; i++)
         tl_closed_set_through(daybook->records, days[i]);
     tl_mem_free(days);
+    tl_unexplained_close(daybook, last);
     daybook->closed_through = last;
 }
 

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "daybook/daybook.h"
 #include "daybook/postings.h"
+#include "daybook/unexplained.h"
 #include "result/emit.h"
 
 #include <string.h>
@@ -71,10 +72,9 @@ static void add_to(struct tl_json *row, const char *key, int64_t more)
     tl_json_set_int(row, key, tl_json_get_int(row, key) + more);
 }
 
-static void count(struct collecting *c, const struct tl_daybook_line *line, int32_t day,
-                  int64_t sign)
+static struct tl_json *row_of(struct collecting *c, int32_t day, const char *member,
+                              uint16_t currency)
 {
-    const int64_t minor = sign * line->amount_minor;
     struct tl_json *blank = tl_json_object();
     struct tl_json *row;
     char month[11];
@@ -82,12 +82,29 @@ static void count(struct collecting *c, const struct tl_daybook_line *line, int3
     tl_date_text(month, day);
     month[7] = '\0';
     tl_json_set_str(blank, "month", month);
-    tl_json_set_str(blank, "received_by", line->member[0] != '\0' ? line->member : "(before you)");
-    tl_report_set_currency(blank, line->currency);
+    tl_json_set_str(blank, "received_by", member[0] != '\0' ? member : "(before you)");
+    tl_report_set_currency(blank, currency);
     for (size_t i = 0; i < FIGURES; i++)
         tl_json_set_int(blank, figures[i], 0);
     row = row_like(c, blank);
     tl_json_free(blank);
+    return row;
+}
+
+static void add_unexplained(void *host, const struct tl_unexplained *more)
+{
+    struct tl_json *row = row_of(host, more->day, more->member, more->currency);
+
+    add_to(row, "unexplained_decrease_minor", more->decrease_minor);
+    add_to(row, "unexplained_increase_minor", more->increase_minor);
+}
+
+static void count(struct collecting *c, const struct tl_daybook_line *line, int32_t day,
+                  int64_t sign)
+{
+    const int64_t minor = sign * line->amount_minor;
+    struct tl_json *row = row_of(c, day, line->member, line->currency);
+
     if (strcmp(line->posting, "refund") == 0) {
         add_to(row, "refunded_minor", minor);
         return;
@@ -155,6 +172,7 @@ static enum tl_status send(struct collecting *c)
         tl_postings_each(&c->daybook, &(struct tl_daybook_query){TL_DATE_MIN, TL_DATE_MAX, true},
                          take_out, c);
     tl_daybook_each(&c->daybook, &c->period, put_in, c);
+    tl_unexplained_changes(&c->daybook, c->period.since, c->period.until, add_unexplained, c);
     status = tl_daybook_status(&c->daybook, job->why);
     if (status == TL_OK)
         status = tl_emit_begin(job->sink, job->question->shape, job->why);
