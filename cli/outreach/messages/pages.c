@@ -100,9 +100,10 @@ static enum tl_status load(struct page *g, struct tl_outgoing *o, enum stage sta
 
         if (!is_for(&g->tried[i], stage) || step->kind == TL_KIND_DEBIT_NOTICE)
             continue;
-        if (step->kind == TL_KIND_PLAN_NOTICE && o->request.way != TL_WAY_LETTERS)
-            tl_outgoing_plan_notices(o, &step->case_id, !g->p->rules->links);
-        else if (step->kind != TL_KIND_PLAN_NOTICE)
+        if (step->kind == TL_KIND_PLAN_NOTICE)
+            tl_outgoing_plan_notices(o, &step->case_id,
+                                     o->request.way == TL_WAY_LETTERS || !g->p->rules->links);
+        else
             tl_due_load_case(&o->due, o->book, o->request.way, TL_WORK_KIND(step->kind),
                              &step->case_id);
         own_new(g, o, from, i);

@@ -220,7 +220,7 @@ static void add_notices(struct loading *l, const struct tl_due_list *list, uint8
     }
 }
 
-/* A letter would come too late for them, and those about a plan send the debtor to the portal. */
+/* Those about a plan send the debtor to the portal, and a letter would come too late for them. */
 static void add_plan_notices(struct loading *l)
 {
     struct tl_pass *p = l->p;
@@ -229,8 +229,8 @@ static void add_plan_notices(struct loading *l)
 
     for (uint32_t i = 0; i < p->rules->reminder_count; i++)
         electronic = electronic || p->rules->reminders[i] != TL_WAY_LETTERS;
-    if (electronic)
-        tl_outgoing_plan_notices(&o, NULL, !p->rules->links);
+    if (p->rules->reminder_count > 0)
+        tl_outgoing_plan_notices(&o, NULL, !electronic || !p->rules->links);
     add_notices(l, &o.due, TL_KIND_PLAN_NOTICE);
     tl_due_free(&o.due);
 }

@@ -27,7 +27,7 @@ const struct tl_form_kind tl_forms[] = {
     [TL_FORM_DEBIT] = {"debit_notice", "debit_notice", "amount", LETTER, .deadline = true},
     [TL_FORM_PLAN] = {"plan_notice", "plan_notice", "total", .media = 1u << TL_BY_EMAIL},
     [TL_FORM_TEXT_PLAN] = {"text_plan_notice", "plan_notice", "total", .media = TEXT},
-    [TL_FORM_FAILED] = {"payment_failed", "payment_failed", "total", .media = 1u << TL_BY_EMAIL},
+    [TL_FORM_FAILED] = {"payment_failed", "payment_failed", "total", .media = WRITTEN},
     [TL_FORM_TEXT_FAILED] = {"text_payment_failed", "payment_failed", "total", .media = TEXT},
     [TL_FORM_TEXT_PREDUE] = {"text_predue_reminder", "predue_reminder", "total", .media = TEXT},
     [TL_FORM_TEXT_REMINDER] = {"text_reminder", "reminder", "total", .media = TEXT},
