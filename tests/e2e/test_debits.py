@@ -19,7 +19,9 @@ from debiting import (
     returns,
 )
 from one_member import fields, written
+from paging import sign_in
 from receivables import same
+from serving import Server
 
 
 def set_up(o):
@@ -120,7 +122,14 @@ def later_months(o):
     o.collect("07-18", due)
     o.collect("07-22", {"E": 10000})
     o.owed(A=5000, B1=0)
-    o.tally("debit", "cancel", o.tally("debit", "list", "A")["debits"][-1]["file"], "--book", "own.db")
+    file = o.tally("debit", "list", "A")["debits"][-1]["file"]
+    o.tally("staff", "seats", "--add", 2)
+    with Server(o.node) as server:
+        form = sign_in(server, "clerk").get("/money/debit-files").follow("All debits").has("Returned")
+        form = form.visitor.get(next(link for link in form.links if "debit-cancel" in link))
+        form.submit("Save", 422, id="none")
+        form.visitor.get(form.path).submit("Save", id=file).has("recorded as not made", "Canceled")
+        expect(file in {row.get("file") for row in server.client().rows("/v1/debits", key="debits")}, "the API lacks the file")
     o.owed(A=15000, B1=10000)
     o.collect("07-22", due)
     o.collect("07-23", {"PAID": 4000})

@@ -25,7 +25,7 @@ MAY_POST = (
     (r"/outbox|/cases/.*/skip$", "clerk collector manager admin"),
     (r"/replies/.*/accept|/customers$", STAFF),
     (r"/settings|/setup|/money/(month-end/reopen|dropped/.*/replace)|/approvals|/reviews|.*/(place|recall|accept|decline|keep|return)$", "manager admin"),
-    (r"/money|/forms/(invoice|link|unlink|card-)|.*/(invoice|credit|reversal|apply|refund|due-date|void|write-off|write-off-undo|waive-fee)$", "clerk manager admin"),
+    (r"/money|/forms/(invoice|link|unlink|card-|debit-cancel|remittance)|.*/(invoice|credit|reversal|apply|refund|due-date|void|write-off|write-off-undo|waive-fee)$", "clerk manager admin"),
     (r"/sending/resume|/compliance|/cases/.*/(release|dispute-end|verification|complaint-answer|report-end|unstop)$", "compliance manager admin"),
     (r"/replies/.*/undo|/guesses", "clerk compliance manager admin"),
     (r"/sending/pause|/replies/.*/stop|/forms/stop|.*/(autopay-stop|dispute|creditor-request|hold|complaint|report|note|document)$", STAFF),
@@ -125,6 +125,19 @@ def forms(node, people, case):
     people["admin"].send("GET", "/", None, 421, {"Host": "other.example.com"})
 
 
+def remittance(ledger, server, admin):
+    page = admin.get("/money").follow("Remittances").submit("Show", month="2026-03").has("$77.77")
+    form = page.follow("Record the remittance")
+    form.submit("Save remittance", 422).has("not over")
+    admin.get("/money/remittances?month=soon", 422)
+    expect(b"RIVAL-1" in page.follow("CSV of the payments").raw, "the CSV lacks the payment")
+    ledger.morning("2026-04-01")
+    admin.get(form.path).submit("Save remittance", bank_ref="W-1").has("It is recorded", "Settled")
+    api = server.client()
+    api.post("/v1/remittances", **{"with": "creditor", "month": "2026-03"})
+    same([row["state"] for row in api.get("/v1/remittances")["statements"]], ["settled"], "the API's statements")
+
+
 def pages_guards(build, _):
     with Rivals(build, "2026-03-02", MEMBERS[:3], seats=6) as ledger:
         ids, node = place(ledger), ledger["agency-a"]
@@ -132,5 +145,7 @@ def pages_guards(build, _):
             people = {role: sign_in(server, role, MARKUP if role == "admin" else None) for role in f"viewer {STAFF}".split()}
             wait_until(lambda: "Quux" in people["admin"].get("/search?q=ann").text, 120, "the search index")
             read_everything(node, people["admin"], people["viewer"], ids[NUMBER])
-            rivals(people["admin"], sign_in(rival_server), ids)
+            rival = sign_in(rival_server)
+            rivals(people["admin"], rival, ids)
             forms(node, people, ids[NUMBER])
+            remittance(ledger, rival_server, rival)

@@ -109,6 +109,10 @@ BY_HAND = {
     "list_guessed_acts": ("send guesses", "/guesses"),
     "undo_guessed_acts": ("send guesses", "/guesses"),
     "keep_guessed_acts": ("send guesses", "/guesses"),
+    "list_debits": ("debit list", "/money/debits"),
+    "cancel_debit": ("debit cancel", ""),
+    "get_remittances": ("remittance", "/money/remittances"),
+    "record_remittance": ("remittance", ""),
     "get_months": ("", "/money/month-end"),
     "close_month": ("", "/money/month-end"),
     "reopen_month": ("", "/money/month-end"),
@@ -150,10 +154,10 @@ OTHER_COMMANDS = (
                         "assistant try"), "", "They work on files that an expert writes. Schedules and fees are under Settings."),
     ("Connect other systems", ("import, interchange, payment split, book, book check, book names, person match, person separate, "
                                "webhook list, webhook replay"), "", "An operator sets these up once, with a mapping or a timer."),
-    ("Exchange monthly files with partners", ("remittance, inventory show, inventory state, metro2 check, metro2 show, "
+    ("Exchange monthly files with partners", ("inventory show, inventory state, metro2 check, metro2 show, "
                                               "metro2 export, metro2 acdv, metro2 answers"), "",
      "Only agencies and furnishers need them, and they go with an operator's file transfer. They have no page yet."),
-    ("Handle rare cases", "debit list, debit cancel, bank ignore, customer similar, plan choose, person locate", "",
+    ("Handle rare cases", "bank ignore, customer similar, plan choose, person locate", "",
      "They have no page yet. Staff can set a bank entry aside, join customers and agree on a plan without them."),
     ("Audit and prove", ("audit, audit replay, audit blame, evidence list, evidence show, checkpoint, witness serve, witness ask, "
                          "export, tiles, decisions, case statement, members verify, receipt verify, promise verify, promise breach, "

@@ -104,3 +104,25 @@ static enum tl_status authorize(struct tl_workspace *ws, const struct tl_argumen
 const struct tl_operation tl_op_debit_authorize = {
     TL_CHANGE("authorize_debits", authorize, authorize_params, &tl_action_shape, TL_MAY_VAULT),
     .summary = "Record that a debtor authorizes debits of installments"};
+
+static const struct tl_param list_params[] = {
+    TL_PARAM("since", "the first settlement day; default: 60 days ago", DAY), TL_PARAM_END};
+static const struct tl_param cancel_params[] = {
+    TL_PARAM("id", "of a debit, a batch or a file", TEXT, .required = true), TL_PARAM_END};
+
+static enum tl_status list_or_cancel(struct tl_workspace *ws, const struct tl_arguments *in,
+                                     struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_debit_list_request request = {.since = tl_in_day(in, "since")};
+
+    return in->operation->writes ? tl_debit_cancel(ws, tl_in_text(in, "id"), sink, why)
+                                 : tl_debit_list(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_debits = {
+    TL_LOOKUP("list_debits", list_or_cancel, list_params, &tl_debit_list_shape),
+    .summary = "List debits with their states, and ACH return rates"};
+const struct tl_operation tl_op_debit_cancel = {
+    TL_CHANGE("cancel_debit", list_or_cancel, cancel_params, &tl_debit_list_shape, 0),
+    .summary = "Record that the bank does not execute a debit or a file",
+    .about = "This does not reach the bank. The installments are due again."};

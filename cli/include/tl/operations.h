@@ -166,7 +166,8 @@ extern const struct tl_operation tl_op_outbox, tl_op_outbox_message, tl_op_outbo
     tl_op_reply_file, tl_op_step_skip;
 extern const struct tl_operation tl_op_erase, tl_op_erasures, tl_op_erasures_attest;
 extern const struct tl_operation tl_op_plan_show, tl_op_plan_change, tl_op_plan_move,
-    tl_op_plan_end, tl_op_debit_authorize, tl_op_autopay_stop;
+    tl_op_plan_end, tl_op_debit_authorize, tl_op_autopay_stop, tl_op_debits, tl_op_debit_cancel;
+extern const struct tl_operation tl_op_remittances, tl_op_remittance_record;
 extern const struct tl_operation tl_op_cards, tl_op_card_refund, tl_op_card_close;
 extern const struct tl_operation tl_op_search, tl_op_customer_link, tl_op_customer_unlink,
     tl_op_consumer_hours, tl_op_consumer_move;

@@ -50,6 +50,20 @@ static const struct tl_form_field card_refund_fields[] = {
 static const struct tl_form_field card_close_fields[] = {
     {"payment", "Card payment", .look = TL_INPUT_SHORT}, {.name = NULL}};
 
+static const struct tl_form_field debit_cancel_fields[] = {{"id", .label = "Debit, batch or file"},
+                                                           {.name = NULL}};
+
+static const struct tl_form_field remittance_fields[] = {
+    {"with", "The other member's id", .look = TL_INPUT_SHORT},
+    {"month", "Month", .look = TL_INPUT_SHORT},
+    {"bank_ref", "Bank reference", .look = TL_INPUT_SHORT,
+     .note = "Optional. It can never be erased, so enter no name or bank account number."},
+    {"not_personal", "This reference holds no personal data", .asked_by = " not_personal "},
+    {"currency", "Currency", .look = TL_INPUT_SHORT, .rare = true},
+    {"invoice_paid", "Total received on your invoice", .look = TL_INPUT_SHORT, .rare = true,
+     .note = "Only for an agency. This is then recorded in place of the remittance."},
+    {.name = NULL}};
+
 const struct tl_plain_form tl_plain_forms[] = {
     {"payment", "Record a payment",
      .about = "This also works for an account that was recalled or returned.",
@@ -87,5 +101,17 @@ const struct tl_plain_form tl_plain_forms[] = {
      .about = "Money that still waits is then never posted, so first record it or refund it.",
      .button = "Close note", .done = "The note is closed.", .back = "/money/cards",
      .operation = &tl_op_card_close, .fields = card_close_fields,
+     .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
+    {"debit-cancel", "Record that a debit was not made",
+     .about = "This does not reach your bank. Use it if the bank stopped the debit, or never got "
+              "the file. What was posted is reversed, and the next file has it again.",
+     .button = "Save", .done = "It is recorded as not made.", .back = "/money/debits",
+     .operation = &tl_op_debit_cancel, .fields = debit_cancel_fields,
+     .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
+    {"remittance", "Record a remittance",
+     .about = "The agency has sent the month's money, or the creditor has received it. This "
+              "settles the month, and moves no money.",
+     .button = "Save remittance", .done = "It is recorded.", .back = "/money/remittances",
+     .operation = &tl_op_remittance_record, .fields = remittance_fields,
      .can = TL_CAN_BOOKKEEP | TL_CAN_PERSONAL},
     {.path = NULL}};

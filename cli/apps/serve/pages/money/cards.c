@@ -1,7 +1,7 @@
 /* The page of payments that debtors made on the portal. */
 #include "money.h"
 
-#include "pages/areas.h"
+#include "pages/case/case.h"
 
 #include "tl/cards.h"
 
@@ -12,10 +12,7 @@ static void add_row(struct tl_page *page, const struct tl_json *row)
 
     tl_money_copy(item, row, "id");
     tl_money_copy(item, row, "case");
-    tl_json_set(item, "number",
-                tl_json_get(row, "number") != NULL
-                    ? tl_page_account(tl_json_get_str(row, "number"))
-                    : tl_say("%.12s…", tl_json_get_str(row, "case")));
+    tl_json_set(item, "number", tl_case_number(row));
     tl_json_set(item, "day", tl_say_date(tl_json_get(row, "date")));
     tl_json_set(item, "state", tl_say_label(tl_json_get_str(row, "state")));
     tl_json_set(item, "amount", tl_money_amount(row, "amount_minor"));

@@ -37,6 +37,9 @@ bool tl_money_entries(struct tl_page *page, bool decided, uint32_t limit, bool *
 void tl_money_inbox(struct tl_page *page);
 void tl_money_decided(struct tl_page *page);
 void tl_money_cards(struct tl_page *page);
+void tl_money_debits(struct tl_page *page);
+void tl_money_remittances(struct tl_page *page);
+void tl_money_remittances_file(struct tl_page *page);
 void tl_money_doubles(struct tl_page *page);
 void tl_money_doubles_file(struct tl_page *page);
 void tl_money_entry_page(struct tl_page *page);

@@ -1,0 +1,44 @@
+/* The page of bank debits, and what became of each. */
+#include "money.h"
+
+#include "pages/case/case.h"
+
+#include "tl/debits.h"
+
+static void add_row(struct tl_page *page, const struct tl_json *row)
+{
+    struct tl_json *item = tl_money_add(page->data, "rows");
+
+    tl_money_copy(item, row, "case");
+    tl_json_set(item, "number", tl_case_number(row));
+    tl_json_set(item, "day", tl_say_date(tl_json_get(row, "settle_on")));
+    tl_json_set(item, "state", tl_say_label(tl_json_get_str(row, "state")));
+    tl_json_set(item, "amount", tl_money_amount(row, "amount_minor"));
+    if (tl_json_get_str(row, "code")[0] != '\0')
+        tl_money_copy(item, row, "code");
+    if (tl_json_has_str(row, "state", "sent") || tl_json_has_str(row, "state", "posted"))
+        tl_json_set(item, "cancel",
+                    TL_LINK("/forms/debit-cancel", "id", tl_json_get_str(row, "id")));
+}
+
+void tl_money_debits(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status =
+        tl_debit_list(page->ws, &(struct tl_debit_list_request){.name = NULL}, sink, &why);
+
+    if (status == TL_OK) {
+        const struct tl_json *rows = tl_json_get(tl_sink_tree_value(sink), "debits");
+        const size_t count = tl_json_count(rows);
+
+        for (size_t i = 0; i < count && i < TL_PAGE_ROWS; i++)
+            add_row(page, tl_json_at(rows, count - 1u - i));
+        tl_json_set(page->data, "has_rows", tl_json_bool(count > 0));
+        tl_json_set(page->data, "cut", tl_json_bool(count > TL_PAGE_ROWS));
+        tl_page_show(page, "money/debits", "Debits");
+    } else {
+        (void)tl_page_fail(page, status, &why);
+    }
+    tl_sink_free(sink);
+}

@@ -1,0 +1,45 @@
+/* Describes the month's statement between an agency and a creditor. */
+#include "input.h"
+
+#include "tl/limits.h"
+#include "tl/remittance.h"
+
+#define STATEMENT_PARAMS(REQUIRED)                                                                 \
+    TL_PARAM("month", "such as 2026-03; default: the last that is over", TEXT, .max = 7,           \
+             .required = (REQUIRED)),                                                              \
+        TL_PARAM("with", "the other member's id", TEXT, .max = TL_MEMBER_ID_MAX,                   \
+                 .required = (REQUIRED)),                                                          \
+        TL_PARAM("currency", "such as USD; default: all", TEXT, .max = 3)
+
+static const struct tl_param show_params[] = {STATEMENT_PARAMS(false), TL_PARAM_END};
+static const struct tl_param record_params[] = {
+    STATEMENT_PARAMS(true),
+    TL_PARAM("invoice_paid",
+             "instead, the total that the agency has received on its invoice, such as 1,500.00",
+             TEXT, .max = 24),
+    TL_PARAM("bank_ref", "the transfer's reference; it goes on the ledger", TEXT,
+             .max = TL_EXT_REF_MAX),
+    TL_PARAM("not_personal", "the reference only looks like personal data", FLAG), TL_PARAM_END};
+
+static enum tl_status remit(struct tl_workspace *ws, const struct tl_arguments *in,
+                            struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_remittance_request request = {.month = tl_in_text(in, "month"),
+                                                  .with = tl_in_text(in, "with"),
+                                                  .currency = tl_in_text(in, "currency"),
+                                                  .record = in->operation->writes &&
+                                                            tl_in(in, "invoice_paid") == NULL,
+                                                  .invoice_paid = tl_in_text(in, "invoice_paid"),
+                                                  .bank_ref = tl_in_text(in, "bank_ref"),
+                                                  .not_personal = tl_in_flag(in, "not_personal")};
+
+    return tl_remittance(ws, &request, sink, why);
+}
+
+const struct tl_operation tl_op_remittances = {
+    TL_LOOKUP("get_remittances", remit, show_params, &tl_remittance_shape),
+    .summary = "Get a month's statements between agency and creditor"};
+const struct tl_operation tl_op_remittance_record = {
+    TL_CHANGE("record_remittance", remit, record_params, &tl_remittance_shape, 0),
+    .summary = "Record that a month's remittance was sent or received",
+    .about = "The first of the two members to record it settles the month."};
