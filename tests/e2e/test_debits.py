@@ -125,7 +125,7 @@ def later_months(o):
     file = o.tally("debit", "list", "A")["debits"][-1]["file"]
     o.tally("staff", "seats", "--add", 2)
     with Server(o.node) as server:
-        form = sign_in(server, "clerk").get("/money/debit-files").follow("All debits").has("Returned")
+        form = sign_in(server, "clerk").get("/money/debit-files").follow("All debits").has("Posted", "100.00 EUR")
         form = form.visitor.get(next(link for link in form.links if "debit-cancel" in link))
         form.submit("Save", 422, id="none")
         form.visitor.get(form.path).submit("Save", id=file).has("recorded as not made", "Canceled")
