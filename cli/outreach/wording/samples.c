@@ -170,8 +170,6 @@ struct tl_json *tl_sample_facts(const struct tl_sample *s)
         tl_json_set_str(facts, "failure", s->full ? "debit_retried" : "bank_refused");
     if (s->full)
         tl_json_set_str(facts, "customer", "C-2291");
-    if (s->full && !s->consumer)
-        tl_json_set_str(facts, "contact", "Dana Whitfield");
     if (s->full && s->form == TL_FORM_REMINDER_2)
         tl_json_set_str(facts, "returned", "2026-02-17");
     if (s->form == TL_FORM_THANKS)
