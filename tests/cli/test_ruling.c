@@ -96,6 +96,37 @@ static void a_guess_never_acts_and_is_never_spoken_of(void **state)
     }
 }
 
+static void a_business_that_stops_one_invoice_keeps_its_address(void **state)
+{
+    static const struct {
+        const char *text;
+        bool whole;
+    } rows[] = {{"We paid 5017 with check 880. Please stop sending reminders for it.", false},
+                {"Please stop sending reminders for 5017.", false},
+                {"Invoice 5017 is paid, stop emailing us about it", false},
+                {"Stop emailing me regarding the May invoice", false},
+                {"We already paid. Please stop the reminders.", false},
+                {"Do not send any more notices on INV-005018", false},
+                {"Stop emailing me. We paid 5017.", true},
+                {"We paid. Stop all reminders.", true},
+                {"STOP. And stop the reminders for 5017.", true},
+                {"Stop the reminders for it, and take us off your list.", true},
+                {"Stop writing to me on this address", true},
+                {"Stop emailing us for good", true},
+                {"Unsubscribe", true}};
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(rows); i++) {
+        const uint32_t found = BIT(STOP) | BIT(PAYMENT_SENT);
+        const struct tl_ruling ruling = rule(rows[i].text, true, found, 0);
+
+        if (((rows[i].whole ? ruling.acts : ruling.suggested) & BIT(STOP)) == 0)
+            fail_msg("%s", rows[i].text);
+        assert_int_equal(rule(rows[i].text, false, found, 0).acts & BIT(STOP), BIT(STOP));
+    }
+    assert_int_equal(rule("Stop sending reminders.", true, BIT(STOP), 0).acts, BIT(STOP));
+}
+
 static void a_debts_own_number_makes_a_dispute_plain(void **state)
 {
     static const char *const plain[] = {"I dispute INV-005019.",           "We dispute inv005019",
@@ -173,6 +204,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_dispute_covers_the_invoices_that_were_meant),
         cmocka_unit_test(a_guess_never_acts_and_is_never_spoken_of),
+        cmocka_unit_test(a_business_that_stops_one_invoice_keeps_its_address),
         cmocka_unit_test(a_debts_own_number_makes_a_dispute_plain),
         cmocka_unit_test(a_business_gets_no_suggestion_that_does_not_fit),
         cmocka_unit_test(a_contacts_news_is_not_the_companys),

@@ -113,6 +113,46 @@ static void an_edit_goes_out_unless_an_amount_has_changed(void **state)
     assert_true(count(where(all_emails(), "to", "ap1")) > 1);
 }
 
+static void a_message_goes_out_on_the_day_that_is_shown(void **state)
+{
+    const char *shown = "";
+    unsigned waited = 0;
+
+    (void)state;
+    start(NULL);
+    for (int n = 1; n <= 6; n++)
+        invoice(n, .customer = 1, .due = days_after("2070-05-23", 2 * n));
+    load();
+    for (int day = 0; day < 26; day++) {
+        const struct tl_json *next;
+
+        morning(day, 10);
+        next = at(tally("outbox"), "0");
+        if (shown[0] != '\0')
+            assert_true(strcmp(text(next, "on"), shown) == 0);
+        shown = next != NULL ? text(next, "on") : "";
+        waited += tl_json_get(next, "waits") != NULL;
+        same_number(count(pass(0, "")), strcmp(shown, today()) == 0);
+        if (strcmp(shown, today()) == 0)
+            shown = "";
+    }
+    assert_true(waited > 0);
+}
+
+static void words_for_one_day_do_not_go_out_much_later(void **state)
+{
+    (void)state;
+    start(NULL);
+    invoice(1);
+    load();
+    tally("outbox edit INV-1 'Happy holidays!'");
+    morning(4, 10);
+    none(pass(0, ""));
+    same(outbox("state"), "changed");
+    tally("outbox edit INV-1 'Welcome back!'");
+    has(text(only(pass(0, "")), "text"), "Welcome back!");
+}
+
 static void the_step_after_a_skipped_one_comes_in_its_time(void **state)
 {
     const struct tl_json *sent = NULL;
@@ -322,6 +362,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(it_has_a_row_for_each_message_of_the_next_days),
         MEMBER_TEST(an_edit_goes_out_unless_an_amount_has_changed),
+        MEMBER_TEST(a_message_goes_out_on_the_day_that_is_shown),
+        MEMBER_TEST(words_for_one_day_do_not_go_out_much_later),
         MEMBER_TEST(the_step_after_a_skipped_one_comes_in_its_time),
         MEMBER_TEST(now_waives_only_the_members_own_pauses),
         MEMBER_TEST(an_approval_is_for_the_message_that_was_seen),

@@ -86,7 +86,7 @@ static void staff_see_what_a_reply_is_about(void **state)
     (void)pass(0, "");
     same(fields(waiting(1), "number assistant begins"), "INV-5018 dispute I dispute INV-5018.");
     assert_non_null(strstr(tally_prints(0, "send show %s", text(waiting(1), "id")), "(INV-5018)"));
-    same(fields(waiting(2), "intents suggested"), "proof -");
+    same(fields(waiting(2), "intents suggested about urgency"), "proof - asks for a copy next_day");
     same(text(waiting(3), "begins"), "Hi, call me");
     same(text(waiting(4), "begins"), "Not ours");
 }
@@ -127,6 +127,46 @@ static void an_unclear_promise_stays_with_staff(void **state)
     (void)pass(0, "");
     assert_int_equal(count(tally("send replies")), 2);
     assert_int_equal(entries(2, "PROMISE_TO_PAY") + entries(3, "PROMISE_TO_PAY"), 0);
+}
+
+static void a_day_that_nobody_promised_is_no_promise(void **state)
+{
+    (void)state;
+    start(4);
+    receive(format("From: ap2@example.com\nSubject: Re: Hi\nIn-Reply-To: %s\n\nThanks, got it!\n\n"
+                   "On Monday, Acme wrote:\n> Dear Zebulon Works 2,\n",
+                   text(find(first, "to", "ap2"), "id")));
+    writes(3, "Thanks, got it!\n\nOn Monday", NULL);
+    writes(4, "Friday", NULL);
+    lacks(text(pass(0, ""), ""), "will pay by");
+    same(sorted(tally("send replies"), "customer"), "K3; K4");
+    for (int n = 2; n <= 4; n++)
+        assert_int_equal(entries(n, "PROMISE_TO_PAY"), 0);
+}
+
+static void an_offer_reaches_staff_and_reminders_wait(void **state)
+{
+    (void)state;
+    start(5);
+    writes(2, "OK. We will pay $50 on June 30 and the rest in August.", NULL);
+    writes(3, "Would you take $40 to settle?", NULL);
+    writes(4, "Can we get a payment plan?", NULL);
+    lacks(text(where(pass(0, ""), "to", "ap2"), ""), "offers");
+    same(sorted(tally("send replies"), "customer"), "K2; K3; K4");
+    has(emails_on(14), "INV-5");
+    lacks(text(last_of(where(all_emails(), "to", "ap2")), "text"), "past due");
+}
+
+static void a_stop_for_one_invoice_leaves_the_address_open(void **state)
+{
+    (void)state;
+    start(2);
+    writes(1, "We paid 5017 on May 5 with check 880. Please stop sending reminders for it.", NULL);
+    writes(2, "Please stop emailing us.", NULL);
+    same(list(pass(0, ""), "to"), "ap2");
+    has(text(waiting(1), "suggested"), "stop");
+    tally("send done %s", text(waiting(1), "id"));
+    has(emails_on(14), "INV-5018");
 }
 
 static void a_suggestion_acts_only_when_staff_accept_it(void **state)
@@ -241,6 +281,9 @@ int main(void)
         MEMBER_TEST(thanks_and_orders_get_no_answer),
         MEMBER_TEST(a_broken_promise_says_why_reminders_wait),
         MEMBER_TEST(an_unclear_promise_stays_with_staff),
+        MEMBER_TEST(a_day_that_nobody_promised_is_no_promise),
+        MEMBER_TEST(an_offer_reaches_staff_and_reminders_wait),
+        MEMBER_TEST(a_stop_for_one_invoice_leaves_the_address_open),
         MEMBER_TEST(a_suggestion_acts_only_when_staff_accept_it),
         MEMBER_TEST(earlier_acts_on_a_guess_are_undone_together),
     };

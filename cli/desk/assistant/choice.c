@@ -3,7 +3,6 @@
 
 #include "base/date_read.h"
 #include "base/mem.h"
-#include "intents/cues.h"
 
 #include "tl/offers.h"
 #include "tl/requests.h"
@@ -68,20 +67,11 @@ bool tl_answer_is_routine(const struct tl_reply_analysis *h)
            (h->page && (intents->found & (PROMPTING | BIT(PAYMENT_SENT))) == 0);
 }
 
-static bool has_cue(const struct tl_reply_analysis *h, const char *cue)
-{
-    char *folded = tl_cues_fold(tl_bytes_str(h->own));
-    const bool found = tl_cue_found(folded, cue);
-
-    tl_mem_free(folded);
-    return found;
-}
-
 bool tl_reply_is_courtesy(const struct tl_reply_analysis *h)
 {
     return h->known && !h->page && h->reply.intents.found == BIT(OTHER) && h->ruling.acts == 0 &&
            tl_answer_is_routine(h) && !tl_heard_words(h, "?") &&
-           has_cue(h, "thank|thx |ty |ok |okay |got it |noted |received |cheers |gracias ");
+           tl_heard_cue(h, "thank|thx |ty |ok |okay |got it |noted |received |cheers |gracias ");
 }
 
 /* A business also sends orders to this mailbox, and an answer about reminders would puzzle it. */
@@ -89,8 +79,9 @@ static bool is_other_business(const struct tl_reply_analysis *h)
 {
     return tl_json_get_bool(h->reply.words, "new_topic") && !h->reply.intents.understood &&
            !any_debt(h->debts, "consumer") &&
-           !has_cue(h, "inv |invoice|bill|pay|paid|owe|debt|balance|reminder|statement|account|"
-                       "disput|factura|pag|deuda|cuenta");
+           !tl_heard_cue(h,
+                         "inv |invoice|bill|pay|paid|owe|debt|balance|reminder|statement|account|"
+                         "disput|factura|pag|deuda|cuenta");
 }
 
 /* ---- links ---- */
@@ -207,6 +198,26 @@ static bool set_debts(const struct tl_reply_analysis *h, struct tl_json *answer)
     return offered || !wants_offers;
 }
 
+static bool asks_for_terms(const struct tl_reply_analysis *h)
+{
+    return !h->page && (h->reply.intents.found & (BIT(PLAN) | BIT(SETTLE))) != 0;
+}
+
+/* The writer's own terms, which the menu may not have. */
+static bool makes_offer(const struct tl_reply_analysis *h)
+{
+    return asks_for_terms(h) &&
+           (h->reply.intents.amount_cents != 0 || h->reply.intents.day.kind != TL_NAMED_NONE ||
+            strpbrk(h->own, "0123456789") != NULL || tl_heard_cue(h, "half|rest |mitad|resto "));
+}
+
+/* The writer of an email or text may never open the portal, to confirm a promise or find terms. */
+static bool stays_with_staff(const struct tl_reply_analysis *h)
+{
+    return (!h->page && TL_HAS(&h->reply.intents, PROMISE)) || makes_offer(h) ||
+           (asks_for_terms(h) && !any_debt(h->debts, "consumer"));
+}
+
 static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
     static const struct {
@@ -228,7 +239,7 @@ static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *an
         set_day(answer, "promised_on", tl_promised_on(h));
         return true;
     }
-    if (!tl_answer_is_routine(h) ||
+    if (!tl_answer_is_routine(h) || (makes_offer(h) && !any_debt(h->debts, "consumer")) ||
         (TL_HAS(intents, PAYMENT_SENT) && !tl_acts_hold(h->reply.ask.notes, TL_DID_SAYS_PAID)) ||
         (TL_HAS(intents, PROMISE) && !tl_promise_is_taken(h)) || !set_debts(h, answer))
         return false;
@@ -242,8 +253,7 @@ static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *an
     if (arranged)
         (void)add_link(h, answer, "arranged");
     add_links(h, answer, intents->found);
-    /* The writer of an email or text may never open the portal to confirm the promise. */
-    set_flag(answer, "closes", h->page || !TL_HAS(intents, PROMISE));
+    set_flag(answer, "closes", !stays_with_staff(h));
     return true;
 }
 

@@ -2,6 +2,7 @@
 #include "reply_analysis.h"
 
 #include "base/mem.h"
+#include "intents/cues.h"
 #include "workspace/inside.h"
 
 #include "tl/file.h"
@@ -28,6 +29,15 @@ bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters)
         if (strncasecmp(at, letters, len) == 0)
             return true;
     return false;
+}
+
+bool tl_heard_cue(const struct tl_reply_analysis *h, const char *cue)
+{
+    char *folded = tl_cues_fold(tl_bytes_str(h->own));
+    const bool found = tl_cue_found(folded, cue);
+
+    tl_mem_free(folded);
+    return found;
 }
 
 void tl_analysis_begin(struct tl_reply_analysis *h)

@@ -8,6 +8,8 @@
 
 #include "tl/offers.h"
 
+#include <string.h>
+
 int32_t tl_received_on(const struct tl_reply_analysis *h)
 {
     return tl_moment_of(h->reply.time_s, tl_local_offset_min(h->reply.time_s)).date;
@@ -44,12 +46,23 @@ static int64_t owed_minor(const struct tl_json *debts)
     return sum;
 }
 
+/* The recognizer also takes a day alone for a promise. */
+static bool speaks_of_paying(const struct tl_reply_analysis *h)
+{
+    return h->reply.intents.amount_cents != 0 ||
+           tl_heard_cue(h, "pay|paid|pmt|send|mail|check|cheque|wir|ach |transfer|remit|money|"
+                           "settle|clear|care of|have it|get it|promise|balance|pag|envi|mand|"
+                           "deposit|abon|liquid|dinero");
+}
+
 /* Under a plan or settlement, the debtor would think that the day is accepted. */
 bool tl_promise_is_taken(const struct tl_reply_analysis *h)
 {
     const int32_t day = tl_promised_on(h);
     struct tl_arranged *debt = tl_mem_new(1, sizeof *debt);
-    bool takes = tl_json_count(h->meant) > 0;
+    /* A day on a line of its own may be from a signature, or from the heading of a quote. */
+    bool takes = tl_json_count(h->meant) > 0 &&
+                 (h->page || speaks_of_paying(h) || strchr(h->own, '\n') == NULL);
 
     for (size_t i = 0; takes && i < tl_json_count(h->meant); i++) {
         const struct tl_id id = tl_heard_case(tl_json_at(h->meant, i));
@@ -89,6 +102,6 @@ bool tl_promise_is_plain(const struct tl_reply_analysis *h)
                                          "quiz",    "tal vez", "trat",   NULL};
 
     return !h->page && (h->reply.intents.found & ~TL_INTENTS_OF(PAY)) == TL_INTENTS_OF(PROMISE) &&
-           tl_promised_on(h) != TL_DATE_NONE && !has_any(h, hedges) && has_clear_amount(h) &&
-           tl_promise_is_taken(h);
+           tl_promised_on(h) != TL_DATE_NONE && speaks_of_paying(h) && !has_any(h, hedges) &&
+           has_clear_amount(h) && tl_promise_is_taken(h);
 }

@@ -160,6 +160,18 @@ static void note_suggestions(struct tl_reply_analysis *h)
         tl_json_set(notes, TL_NOTE_INVOICES, choices_of(h));
 }
 
+/* It limits no collection, so it is less urgent than a request for proof. */
+static void note_copy(struct tl_reply_analysis *h)
+{
+    struct tl_ask_row *ask = &h->reply.ask;
+
+    if (!h->ruling.wants_copy || tl_json_get(ask->notes, "topic") != NULL)
+        return;
+    tl_json_set(ask->notes, TL_NOTE_COPY, tl_json_bool(true));
+    tl_json_set_str(ask->notes, "urgency", tl_urgency_words[TL_URGENCY_NEXT_DAY]);
+    ask->due_on = tl_answer_deadline(h->reply.time_s, TL_URGENCY_NEXT_DAY);
+}
+
 /* The words of a stranger or a machine only make suggestions. */
 static enum tl_status protect(struct tl_reply_analysis *h, const struct tl_reply_reader *reader,
                               struct tl_why *why)
@@ -171,6 +183,7 @@ static enum tl_status protect(struct tl_reply_analysis *h, const struct tl_reply
     if (status != TL_OK)
         return status;
     note_suggestions(h);
+    note_copy(h);
     if (!h->known || h->off)
         return TL_OK;
     status = tl_acts_plan(h, h->ruling.acts | (h->ruling.said & ~TL_INTENTS_PROTECTED), why);

@@ -87,6 +87,8 @@ void tl_heard_origin(struct tl_records *records, const struct tl_stored_reply *r
                      struct tl_journal_row *out);
 /* Whether the writer's own text has these letters, in any case of ASCII. */
 bool tl_heard_words(const struct tl_reply_analysis *h, const char *letters);
+/* The same of a cue (intents/cues.h). */
+bool tl_heard_cue(const struct tl_reply_analysis *h, const char *cue);
 
 /* reply_analysis.c.  Stores the notes, and the answer unless it is NULL. */
 TL_MUST_USE enum tl_status tl_analysis_keep(struct tl_reply_analysis *h,

@@ -17,9 +17,9 @@
 #define TL_OUTBOX_FILES_MAX   10u
 #define TL_OUTBOX_BYTES_MAX   (10u << 20) /* of a message's files together */
 
-/* A row for each message, by day.  `state` is planned, now, approval, changed, skipped or blocked,
- * and `waits` says why it does not go out at once.  An `id` names a message below.  So does an
- * account number, for the first message about that debt. */
+/* A row for each message, by day.  `state` is planned, now, approval, changed, skipped, blocked,
+ * or paused if its day is not known; `waits` says why it does not go out at once.  An `id` names a
+ * message below.  So does an account number, for the first message about that debt. */
 extern const struct tl_shape tl_outbox_shape;
 TL_MUST_USE enum tl_status tl_outbox_list(struct tl_workspace *ws, bool personal,
                                           struct tl_sink *sink, struct tl_why *why);

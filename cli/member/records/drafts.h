@@ -34,7 +34,7 @@ struct tl_stored_draft {
     char waits[TL_DRAFT_WAITS]; /* why the last pass did not send it */
     /* Encrypted, and the holder's to free.  Each key is optional:
      *   subject, text, approved
-     *   about, total_minor         the message as staff saw it (messages/drafts.h)
+     *   about, total_minor, meant_on   the message and its day, as staff saw them
      *   debtor, to, thread, references     of an answer
      *   standard                   thanks, statement or reminder: the usual wording serves
      *   payer, paid                of thanks (messages/thanks.h)

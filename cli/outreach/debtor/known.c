@@ -4,10 +4,13 @@
 #include "base/ascii.h"
 #include "db/db_json.h"
 #include "records/labels.h"
+#include "work/customer_debts.h"
+#include "workspace/inside.h"
 
 #include <string.h>
 
-#define FACT_TEXT 128u
+#define FACT_TEXT           128u
+#define CUSTOMER_DIGITS_MIN 3u
 
 /* ---- facts, however they are written ---- */
 
@@ -36,12 +39,6 @@ static const char *bare_postcode(char out[FACT_TEXT], const char *text)
     if (len == 8 || len == 9)
         out[len - 4u] = '\0';
     return out + strspn(out, "0");
-}
-
-static bool take_number(void *host, const struct tl_label *label)
-{
-    (void)bare(host, label->number);
-    return false;
 }
 
 static struct tl_alias postcode_alias(const struct tl_records *records, const char *postcode)
@@ -77,9 +74,8 @@ static bool is_same(const char *ours, const char *theirs)
 }
 
 bool tl_known_answers(struct tl_records *records, const struct tl_debtor_link *link,
-                      const struct tl_known *known, const char *fact)
+                      const struct tl_known *known, const struct tl_json *numbers, const char *fact)
 {
-    char ours[FACT_TEXT] = "";
     char theirs[FACT_TEXT];
     int32_t born_on;
 
@@ -88,8 +84,86 @@ bool tl_known_answers(struct tl_records *records, const struct tl_debtor_link *l
                is_same(known->born.text, born_alias(records, born_on).text);
     if (link->question == TL_QUESTION_POSTCODE)
         return is_same(known->postcode.text, postcode_alias(records, fact).text);
-    tl_label_of(records, &link->case_id, &(struct tl_label_visitor){take_number, ours});
-    return is_same(ours, bare(theirs, tl_bytes_str(fact)));
+    return bare(theirs, tl_bytes_str(fact))[0] != '\0' && tl_json_get(numbers, theirs) != NULL;
+}
+
+/* ---- the numbers that answer ---- */
+
+static void add_number(struct tl_json *numbers, struct tl_bytes number)
+{
+    char text[FACT_TEXT];
+
+    tl_json_set_int(numbers, bare(text, number), 1);
+}
+
+static bool take_number(void *host, const struct tl_label *label)
+{
+    add_number(host, label->number);
+    return false;
+}
+
+static void add_named(struct tl_json *numbers, struct tl_records *records,
+                      const struct tl_debtor_link *link)
+{
+    const struct tl_label_visitor visitor = {take_number, numbers};
+    const struct tl_cell message = tl_cell_text(link->message);
+    struct tl_json *named = NULL;
+    struct tl_id id;
+
+    tl_label_of(records, &link->case_id, &visitor);
+    if (tl_message_tables_exist(records))
+        named = tl_db_json_rows(records->db, "SELECT case_id FROM message_case WHERE message = ?",
+                                &message, 1);
+    for (size_t i = 0; i < tl_json_count(named); i++)
+        if (tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(tl_json_at(named, i), "case_id")))
+            tl_label_of(records, &id, &visitor);
+    tl_json_free(named);
+}
+
+/* A customer may be filed under its name, which anybody knows. */
+static bool is_customer_number(const char *customer)
+{
+    size_t digits = 0;
+
+    for (const char *at = customer; at != NULL && *at != '\0'; at++)
+        digits += tl_is_digit((uint8_t)*at);
+    return digits >= CUSTOMER_DIGITS_MIN && strchr(customer, ' ') == NULL;
+}
+
+static void add_of_business(struct tl_json *numbers, struct tl_records *records,
+                            struct tl_casebook *book, const struct tl_id *id)
+{
+    struct tl_due_list list = {.outlook = NULL};
+    const struct tl_due *own = tl_due_add_case(&list, book, id);
+
+    if (own != NULL && own->business) {
+        if (is_customer_number(own->customer))
+            add_number(numbers, tl_bytes_str(own->customer));
+        tl_customer_debts(&list, book, id);
+    }
+    for (size_t i = 1; i < list.count; i++)
+        if (list.item[i].business)
+            tl_label_of(records, &list.item[i].case_id,
+                        &(struct tl_label_visitor){take_number, numbers});
+    tl_due_free(&list);
+}
+
+enum tl_status tl_known_numbers(struct tl_workspace *ws, const struct tl_debtor_link *link,
+                                struct tl_json *numbers, struct tl_why *why)
+{
+    struct tl_casebook *book = NULL;
+    struct tl_records *records;
+    enum tl_status status = tl_workspace_book(ws, &book, why);
+
+    if (status == TL_OK)
+        status = tl_debtor_records(ws, &records, why);
+    if (status != TL_OK)
+        return status;
+    add_named(numbers, records, link);
+    if (link->debtor == 0)
+        add_of_business(numbers, records, book, &link->case_id);
+    status = tl_db_status(records->db, why);
+    return status == TL_OK ? tl_casebook_status(book, why) : status;
 }
 
 /* ---- in the records ---- */

@@ -27,8 +27,15 @@ void tl_known_keep(struct tl_records *records, const struct tl_debtor_visitor *w
 TL_MUST_USE enum tl_status tl_known_of_link(struct tl_workspace *ws,
                                             const struct tl_debtor_link *link, struct tl_known *out,
                                             struct tl_why *why);
+/* Adds to an object the numbers that answer TL_QUESTION_NUMBER: those of the debts that the link's
+ * message named.  Each further one would help a guesser, so only a business can also give that of
+ * another open invoice, or its customer number. */
+TL_MUST_USE enum tl_status tl_known_numbers(struct tl_workspace *ws,
+                                            const struct tl_debtor_link *link,
+                                            struct tl_json *numbers, struct tl_why *why);
 /* `fact` is the answer to the link's question. */
 bool tl_known_answers(struct tl_records *records, const struct tl_debtor_link *link,
-                      const struct tl_known *known, const char *fact);
+                      const struct tl_known *known, const struct tl_json *numbers,
+                      const char *fact);
 
 #endif

@@ -81,7 +81,8 @@ static void welcome(struct tl_records *records, const struct trying *t, const ch
 
 /* One transaction judges and counts, so guesses in parallel gain nothing. */
 static enum tl_status judge(struct tl_workspace *ws, const struct tl_debtor_answer *answer,
-                            const struct tl_known *known, struct tl_why *why)
+                            const struct tl_known *known, const struct tl_json *numbers,
+                            struct tl_why *why)
 {
     struct tl_debtor_link link;
     struct tl_records *records;
@@ -96,7 +97,7 @@ static enum tl_status judge(struct tl_workspace *ws, const struct tl_debtor_answ
         tl_debtor_link_get(records, answer->secret, &link) ? usable(&link, why) : TL_ERR_NOT_FOUND;
     name_link(&t, &link);
     if (verdict == TL_OK &&
-        ((answer->fact != NULL && tl_known_answers(records, &link, known, answer->fact)) ||
+        ((answer->fact != NULL && tl_known_answers(records, &link, known, numbers, answer->fact)) ||
          is_a_letters_code(records, &link, answer->code)))
         welcome(records, &t, answer->secret);
     else if (verdict == TL_OK)
@@ -193,6 +194,7 @@ enum tl_status tl_debtor_sign_in(struct tl_workspace *ws, const struct tl_debtor
     struct tl_debtor_visitor who;
     struct tl_known known;
     struct tl_debtor_link link;
+    struct tl_json *numbers;
     enum tl_status status = tl_debtor_link_find(ws, answer->secret, &link, why);
 
     if (status == TL_OK)
@@ -202,8 +204,12 @@ enum tl_status tl_debtor_sign_in(struct tl_workspace *ws, const struct tl_debtor
     who = (struct tl_debtor_visitor){.case_id = link.case_id, .debtor = link.debtor};
     (void)memcpy(who.message, link.message, sizeof who.message);
     status = tl_known_of_link(ws, &link, &known, why);
+    numbers = tl_json_object();
+    if (status == TL_OK && link.question == TL_QUESTION_NUMBER)
+        status = tl_known_numbers(ws, &link, numbers, why);
     if (status == TL_OK)
-        status = judge(ws, answer, &known, why);
+        status = judge(ws, answer, &known, numbers, why);
+    tl_json_free(numbers);
     if (status == TL_OK)
         status = tl_debtor_find(ws, &who, why);
     if (status == TL_OK)

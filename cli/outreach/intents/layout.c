@@ -17,6 +17,10 @@
     "wrote|writes|escribi|a \u00e9crit|escreveu|schrieb|schreef|scritto|skrev|napisa|kirjoitti|"   \
     "\u00edrta|\u043f\u0438\u0448\u0435\u0442|\u043d\u0430\u043f\u0438\u0441\u0430\u043b|"         \
     "\u5199\u9053"
+#define NEAR_OPENERS "On |El |At |Yesterday|Today|Last |Earlier |This |Ayer|Hoy"
+#define SMALL_WORDS                                                                                \
+    "at |on |of |the |last |and |& |you |am|pm|week|night|morning|afternoon|evening|today|de |a "  \
+    "|la |las |lunes|martes|mi\u00e9rcoles|jueves|viernes|s\u00e1bado|domingo"
 #define SEPARATORS                                                                                 \
     "original message|mensaje original|forwarded message|forwarded by|mensaje reenviado|"          \
     "reply message|message d'origine|mensagem original|Urspr\u00fcngliche Nachricht|"              \
@@ -136,6 +140,24 @@ static bool quote_follows(const struct tl_reply_line *line, size_t left)
     return i < left && line[i].marked;
 }
 
+/* "On Monday, Acme wrote:".  Without a date, only names and a few small words may stand before the
+ * verb, so that "On Monday my lawyer wrote:" stays the writer's own. */
+static bool is_dateless_attribution(struct tl_bytes text)
+{
+    size_t len = tl_text_begins(text, NEAR_OPENERS);
+
+    for (; len > 0; len = tl_text_find(text, " ")) {
+        text = tl_trimmed(tl_text_after(text, len), ", ", "");
+        if (text.len == 0)
+            return false;
+        if (text.ptr[0] >= 'a' && !tl_text_has(text, " "))
+            return tl_text_begins(text, "wrote:|writes:|said:|escribi") > 0;
+        if (text.ptr[0] >= 'a' && text.ptr[0] <= 'z' && tl_text_begins(text, SMALL_WORDS) == 0)
+            return false;
+    }
+    return false;
+}
+
 /* "On DATE, NAME <ADDRESS> wrote:" in exactly so many lines. */
 static bool is_attribution(const struct tl_reply_line *line, size_t count, size_t left)
 {
@@ -157,6 +179,8 @@ static bool is_attribution(const struct tl_reply_line *line, size_t count, size_
     address = tl_text_has(whole, "@");
     if (opens && has_date(line->text))
         return verb || (address && (has_shape(whole, "9:99") || tl_text_has(whole, "<")));
+    if (count == 1 && is_dateless_attribution(bare) && quote_follows(line + 1, left - 1u))
+        return true;
     return count == 1 && address && tl_text_has(whole, "<") &&
            (verb || has_date(whole) || quote_follows(line + 1, left - 1u));
 }

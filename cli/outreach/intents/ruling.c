@@ -152,7 +152,55 @@ static bool only_wants_copy(const char *own)
     return found;
 }
 
-/* What the words say of the debts.  It adds to *plain what only their numbers show. */
+#define INVOICES  "inv|invoice*|bill|bills|factura*"
+#define REMINDERS "remind*|notice*|recordatorio*"
+#define MESSAGES  "email*|mail*|messag*|text*|call*|contact*|writing|correo*|mensaje*"
+
+/* Whether the request that begins at that word is only about some invoices: "stop emailing us about
+ * it", or "stop the reminders" from one who has paid or objects. */
+static bool is_narrow(const struct tl_text_words *words, size_t at, bool has_cause)
+{
+    bool reminders = false;
+    bool others = false;
+
+    for (at++; at < words->count && words->item[at].gap != TL_GAP_SENTENCE; at++) {
+        if (at + 1u < words->count &&
+            tl_text_word_is(words, at, "for|about|on|regarding|re|over|sobre") &&
+            (words->item[at + 1u].debt >= 0 || words->item[at + 1u].foreign ||
+             tl_is_digit(words->item[at + 1u].text.ptr[0]) ||
+             tl_text_word_is(words, at + 1u, "it|this|that|these|those|them|inv*|paid|esta|esa") ||
+             tl_text_word_is(words, at + 2u, INVOICES) ||
+             tl_text_word_is(words, at + 3u, INVOICES)))
+            return true;
+        reminders |= tl_text_word_is(words, at, REMINDERS);
+        others |= tl_text_word_is(words, at, MESSAGES "|all|any") &&
+                  !tl_text_word_is(words, at - 1u, REMINDERS);
+    }
+    return has_cause && reminders && !others;
+}
+
+/* Such a request is no reason to stop the emails about every later invoice. */
+static bool stops_only_some(const char *own, struct tl_open_debts debts, bool has_cause)
+{
+    const struct tl_text_words words = tl_references_find(own, debts);
+    size_t requests = 0;
+    size_t narrow = 0;
+    bool whole = false;
+
+    for (size_t at = 0; at < words.count; at++) {
+        whole |= tl_text_word_is(&words, at,
+                                 "unsub*|opt|optout|list|address|consent|again|ever|never|baja");
+        if (!tl_text_word_is(&words, at, "stop|quit|cease|discontinue|more|further|deje*"))
+            continue;
+        requests++;
+        narrow += is_narrow(&words, at, has_cause);
+    }
+    tl_mem_free(words.item);
+    return !whole && requests > 0 && narrow == requests;
+}
+
+/* What the words say of the debts.  It adds to *plain what only their numbers show, and takes
+ * out a business's request to stop if that is not for the whole address. */
 static struct tl_mentions read_own(const struct tl_ruling_request *request, uint32_t *plain,
                                    uint32_t *idle)
 {
@@ -167,6 +215,9 @@ static struct tl_mentions read_own(const struct tl_ruling_request *request, uint
     if (request->business && (*plain & BIT(DISPUTE)) == 0 && !mentions.objects &&
         only_wants_copy(own))
         *idle |= BIT(DISPUTE);
+    if (request->business && (*plain & ~request->confirmed & BIT(STOP)) != 0 &&
+        stops_only_some(own, request->debts, (intents->found & (BIT(DISPUTE) | ARRANGING)) != 0))
+        *plain &= ~BIT(STOP);
     tl_mem_free(own);
     return mentions;
 }
@@ -198,6 +249,8 @@ struct tl_ruling tl_ruling_of(const struct tl_ruling_request *request)
     if ((out.acts & DISPUTING) != 0)
         out.suggested &= ~DISPUTING;
     out.to_ask = out.suggested & may_act & ~BIT(SELF_HARM);
+    out.wants_copy =
+        (idle & BIT(DISPUTE)) != 0 && (found & ~out.dismissed & TL_INTENTS_PROTECTED) == BIT(PROOF);
     out.said = plain & ~out.suggested & ~idle;
     return out;
 }

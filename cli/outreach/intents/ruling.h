@@ -31,6 +31,7 @@ struct tl_ruling {
     uint32_t suggested; /* those that cause one if staff accept them */
     uint32_t to_ask;    /* of these, the ones for which the writer's yes is enough */
     uint32_t dismissed; /* guesses that do not fit this debtor, and are not worth showing */
+    bool wants_copy;    /* a business's request for proof is only for a copy */
     /* The debts that a dispute or a request for proof is about.  If that is not clear, they are the
      * likely ones, and may be none. */
     bool disputed[TL_MENTIONS_DEBTS_MAX];

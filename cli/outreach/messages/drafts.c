@@ -4,16 +4,16 @@
 #include "asks.h"
 #include "thanks.h"
 
+#include "base/date_read.h"
 #include "base/mem.h"
-#include "base/today.h"
 #include "wording/draft.h"
 
 #include "tl/outbox.h"
 
 #include <string.h>
 
-/* A message of staff's own that has waited this long may no longer be meant. */
-#define FRESH_S (7 * 86400)
+/* Staff's words may no longer be meant after so many days' delay.  A long weekend is none. */
+#define DELAY_DAYS_MAX 3
 
 bool tl_due_is_required(const struct tl_due *due)
 {
@@ -100,6 +100,14 @@ static bool needs_approval(struct tl_records *records, const struct tl_due *firs
            (approval == TL_APPROVE_DEMANDS && first->kind == TL_DUE_DEMAND);
 }
 
+static bool is_late(const struct tl_json *body, int32_t day)
+{
+    int32_t meant_on;
+
+    return !tl_date_parse(tl_bytes_str(tl_json_get_str(body, "meant_on")), &meant_on) ||
+           day > meant_on + DELAY_DAYS_MAX;
+}
+
 void tl_row_draft_read(struct tl_row_draft *out, const struct tl_stored_draft *own,
                        struct tl_outgoing *o, const struct tl_outgoing_row *row, const char *to)
 {
@@ -124,7 +132,7 @@ void tl_row_draft_read(struct tl_row_draft *out, const struct tl_stored_draft *o
         out->verdict = TL_VERDICT_SKIPPED;
     else if ((tl_json_get(body, "text") != NULL || tl_json_get(body, "subject") != NULL) &&
              (!same || tl_json_get_int(body, "total_minor") != out->total_minor ||
-              (own != NULL && tl_now_s() - own->changed_s > FRESH_S)))
+              is_late(body, o->day)))
         out->verdict = TL_VERDICT_CHANGED;
     else if (!out->approved && needs_approval(o->records, first))
         out->verdict = TL_VERDICT_UNAPPROVED;

@@ -13,6 +13,7 @@
 #include "pass.h"
 
 #include "records/drafts.h"
+#include "work/customer_debts.h"
 
 /* In the sender's table: an enum tl_outbox_approval. */
 #define TL_SENDER_APPROVAL "approval"
@@ -64,13 +65,23 @@ bool tl_step_is_hurried(const struct tl_pass *p, const struct tl_due *due);
 void tl_drafts_note_sent(struct tl_records *records, const struct tl_stored_draft *draft,
                          const char *message);
 
+/* ---- timing.c ---- */
+
+/* The days of messages that the person is to get first. */
+#define TL_FORESEEN_MAX 16u
+struct tl_foreseen {
+    int32_t day[TL_FORESEEN_MAX];
+    size_t count;
+};
+/* As tl_timing_caps, once those have gone out. */
+struct tl_delay tl_timing_caps_after(const struct tl_pass *p, const struct tl_outgoing_row *row,
+                                     const struct tl_journal_row *message,
+                                     const struct tl_foreseen *foreseen);
+
 /* ---- planned.c ---- */
 
 /* Adds a step as it would be on o->day.  False: it cannot be foreseen. */
 bool tl_planned_add(struct tl_outgoing *o, const struct tl_step_name *step);
-/* Adds the open debts that the member holds of this debt's customer, also itself. */
-void tl_customer_debts(struct tl_due_list *list, struct tl_casebook *book,
-                       const struct tl_id *case_id);
 
 struct tl_own_row {
     struct tl_outgoing o;

@@ -60,6 +60,11 @@ static void heed_notes(struct tl_stored_reply *reply)
     const char *urgency = tl_json_get_chars(reply->ask.notes, "urgency");
     struct tl_intents *intents = &reply->intents;
 
+    if (tl_json_get_bool(reply->ask.notes, TL_NOTE_COPY) &&
+        (intents->found & TL_INTENTS_PROTECTED) == TL_INTENT_BIT(TL_INTENT_PROOF)) {
+        reply->about = "asks for a copy";
+        intents->urgency = TL_URGENCY_NEXT_DAY;
+    }
     for (unsigned i = 0; urgency != NULL && i < TL_URGENCY_COUNT; i++)
         if (strcmp(urgency, tl_urgency_words[i]) == 0 &&
             (i < (unsigned)intents->urgency || (topic != NULL && !intents->is_protected)))

@@ -95,6 +95,14 @@ struct week {
     int64_t thanks; /* of the last 7 days, which are not in `count` and `recent` */
 };
 
+static void count_message(struct week *week, int64_t day)
+{
+    week->count += day >= week->first_day;
+    week->recent++;
+    if (day > week->last_day)
+        week->last_day = day;
+}
+
 /* id, day, step.  Thanks put off no reminder beyond their own day, or small payments would keep all
  * reminders away. */
 static bool take_message(void *host, const struct tl_db_row *row)
@@ -110,18 +118,16 @@ static bool take_message(void *host, const struct tl_db_row *row)
         tl_json_set_int(week->ids, id, 1);
         return true;
     }
-    week->count += tl_json_get(week->ids, id) == NULL && row->cell[1].number >= week->first_day;
-    week->recent += tl_json_get(week->ids, id) == NULL;
+    if (tl_json_get(week->ids, id) == NULL)
+        count_message(week, row->cell[1].number);
     tl_json_set_int(week->ids, id, 1);
-    if (row->cell[1].number > week->last_day)
-        week->last_day = row->cell[1].number;
     return true;
 }
 
 /* A message is stored under one customer number, though it may name the debts of several, and a
  * link changes that number.  So the debts count too. */
 static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row *row,
-                           const struct tl_journal_row *message)
+                           const struct tl_journal_row *message, const struct tl_foreseen *foreseen)
 {
     const struct tl_cell since = tl_cell_int(p->day - RECENT_DAYS + 1);
     struct week week = {
@@ -143,6 +149,9 @@ static struct week week_of(const struct tl_pass *p, const struct tl_outgoing_row
                   (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id), since,
                                            tl_cell_int(message->debtor)},
                   3, &visitor);
+    for (size_t i = 0; i < foreseen->count; i++)
+        if (foreseen->day[i] >= since.number)
+            count_message(&week, foreseen->day[i]);
     tl_json_free(week.ids);
     week.ids = NULL;
     return week;
@@ -202,9 +211,16 @@ static struct tl_delay weekly_wait(const struct tl_pass *p, struct week week)
     return (struct tl_delay){.reason = full ? "the person's weekly cap is reached" : NULL};
 }
 
-/* An answer is the person's own wish, so no cap holds it. */
 struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing_row *row,
                                const struct tl_journal_row *message)
+{
+    return tl_timing_caps_after(p, row, message, &(struct tl_foreseen){.count = 0});
+}
+
+/* An answer is the person's own wish, so no cap holds it. */
+struct tl_delay tl_timing_caps_after(const struct tl_pass *p, const struct tl_outgoing_row *row,
+                                     const struct tl_journal_row *message,
+                                     const struct tl_foreseen *foreseen)
 {
     const struct tl_due *due = &row->told[0].due;
     const bool reminds = tl_queue_is_reminder(due->kind) && due->news == TL_PLAN_NO_NEWS;
@@ -213,12 +229,12 @@ struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing
 
     if (p->own != NULL && p->own->kind == TL_DRAFT_OWN && p->own->reply[0] == '\0' &&
         !tl_draft_is_thanks(p->own))
-        return weekly_wait(p, week_of(p, row, message));
+        return weekly_wait(p, week_of(p, row, message, foreseen));
     if (is_timed(p, due))
         return (struct tl_delay){.reason = NULL};
     if (has_reply(p, row))
         return (struct tl_delay){.reason = TL_REPLY_WAITS};
-    week = week_of(p, row, message);
+    week = week_of(p, row, message, foreseen);
     rests = !tl_step_is_hurried(p, due);
     if (rests && (tl_json_get(p->served, message->customer.text) != NULL ||
                   tl_json_get(p->served, message->person.text) != NULL || week.last_day >= p->day))

@@ -72,6 +72,7 @@ bool tl_outbox_keep(struct tl_workspace *ws, struct tl_outbox_item *item)
 
     tl_json_set_str(draft->body, "about", item->judged.about);
     tl_json_set_int(draft->body, "total_minor", item->judged.total_minor);
+    tl_json_set_str(draft->body, "meant_on", tl_json_get_str(item->row, "on"));
     if (!tl_drafts_keep(&ws->records, draft, &ws->key.pub))
         return false;
     for (size_t i = 0; i < item->steps; i++)
@@ -218,6 +219,8 @@ static enum tl_status change(struct deciding *d, struct tl_why *why)
         status = edit(d, why);
     if (act == TL_OUTBOX_NOW || (d->draft->kind == TL_DRAFT_OWN && !tl_draft_is_thanks(d->draft)))
         d->draft->now_on = d->today;
+    if (act == TL_OUTBOX_NOW)
+        tl_outbox_set_day(d->item.row, d->today);
     if (status != TL_OK)
         return status;
     return act == TL_OUTBOX_NOW && d->item.coming ? bring_forward(d, why) : keep(d, why);

@@ -9,8 +9,6 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
-#include "tl/reg_f.h"
-
 #include <string.h>
 
 #define HEX_LEN (2u * TL_ID_BYTES)
@@ -20,7 +18,8 @@ struct survey {
     struct tl_json *rows; /* of the list; or NULL, and then: */
     struct tl_outbox_item *item;
     struct tl_id wanted;
-    const char *wanted_kind; /* NULL: any */
+    const char *wanted_kind;  /* NULL: any */
+    struct tl_json *foreseen; /* for tl_outbox_timing_of */
     int32_t goes_on;
     bool coming;
 };
@@ -36,14 +35,6 @@ void tl_outbox_item_free(struct tl_outbox_item *item)
 }
 
 /* ---- one row ---- */
-
-static void set_day(struct tl_json *row, int32_t day)
-{
-    char text[11];
-
-    tl_date_text(text, day);
-    tl_json_set_str(row, "on", text);
-}
 
 static const char *state_of(const struct tl_row_draft *judged, int32_t today)
 {
@@ -92,24 +83,6 @@ static void set_message(struct tl_outbox_item *item, const struct tl_due *first,
         tl_json_set_int(item->row, "total_minor", tl_json_get_int(item->facts, "total_minor"));
 }
 
-/* Why the sender would not take it at this minute, for the person's sake. */
-static const char *pause_of(const struct tl_pass *p, struct tl_outgoing *o,
-                            const struct tl_outgoing_row *row, const char *to)
-{
-    const size_t first = row->place[0].step;
-    const struct tl_due *due = tl_outgoing_due(o, first);
-    const struct tl_journal_row message = {
-        .way = o->request.way,
-        .debtor = due->debtor,
-        .customer = tl_outgoing_customer(o, due),
-        .person = tl_person_alias(p->records, &tl_outgoing_to(o, first)->person, to)};
-    const char *reason = tl_timing_follow_up(o, row).reason;
-
-    if (reason == NULL)
-        reason = tl_timing_caps(p, row, &message).reason;
-    return reason != NULL ? reason : tl_timing_hours(p, due, o->request.way, tl_now_s()).reason;
-}
-
 /* False: this channel cannot reach the person. */
 static bool take_item(struct tl_outbox_item *item, const struct tl_pass *p, struct tl_outgoing *o,
                       const struct tl_outgoing_row *row)
@@ -117,7 +90,6 @@ static bool take_item(struct tl_outbox_item *item, const struct tl_pass *p, stru
     const size_t first = row->place[0].step;
     const struct tl_due *due = tl_outgoing_due(o, first);
     char to[TL_ADDRESS_TEXT];
-    const char *pause;
 
     if (!tl_message_address(to, &tl_outgoing_to(o, first)->person, due, o->request.way) ||
         (o->request.way == TL_WAY_EMAIL && !tl_email_is_address(to)))
@@ -135,9 +107,6 @@ static bool take_item(struct tl_outbox_item *item, const struct tl_pass *p, stru
     tl_row_draft_read(&item->judged, p->own, o, row, to);
     set_message(item, due, to);
     set_judged(item->row, &item->judged, p->day);
-    pause = o->day == p->day ? pause_of(p, o, row, to) : NULL;
-    if (pause != NULL)
-        tl_json_set_str(item->row, "waits", pause);
     tl_wipe(to, sizeof to);
     return true;
 }
@@ -163,6 +132,7 @@ static enum tl_status see_row(struct tl_pass *p, struct tl_outgoing *o, struct t
 {
     struct survey *s = p->request->carrier.host;
     struct tl_outbox_item item;
+    const struct tl_outbox_timing timing = tl_outbox_timing_of(p, o, row, s->goes_on, s->foreseen);
 
     if (!is_wanted(s, o, row))
         return TL_OK;
@@ -172,7 +142,7 @@ static enum tl_status see_row(struct tl_pass *p, struct tl_outgoing *o, struct t
         return TL_OK;
     }
     item.coming = s->coming;
-    set_day(item.row, !s->coming && item.judged.draft.now_on == p->day ? p->day : s->goes_on);
+    tl_outbox_set_timing(item.row, &timing);
     if (item.judged.draft.kind != TL_DRAFT_EARLY && s->rows == NULL) {
         *s->item = item;
         return TL_OK;
@@ -207,7 +177,11 @@ static enum tl_status see_own(struct tl_outbox_item *item, struct tl_pass *p,
 
     p->own = draft;
     if (status == TL_OK && own.row != NULL && take_item(item, p, &own.o, own.row)) {
+        const struct tl_outbox_timing timing =
+            tl_outbox_timing_of(p, &own.o, own.row, tl_outbox_sending_day(p, p->day), NULL);
+
         tl_json_set(item->facts, "statement", tl_json_keep(own.statement));
+        tl_outbox_set_timing(item->row, &timing);
     } else {
         *item = (struct tl_outbox_item){
             .row = tl_json_object(), .judged.draft = *draft, .way = TL_WAY_EMAIL};
@@ -216,9 +190,9 @@ static enum tl_status see_own(struct tl_outbox_item *item, struct tl_pass *p,
         tl_json_set_str(item->row, "channel", "email");
         tl_json_set_str(item->row, "step", "reminder");
         set_judged(item->row, &item->judged, p->day);
+        tl_outbox_set_day(item->row, p->day);
     }
     p->own = NULL;
-    set_day(item->row, p->day);
     set_own(item, draft,
             own.reason[0] == '\0' && item->facts == NULL ? "the email address is not valid"
                                                          : own.reason);
@@ -302,27 +276,6 @@ static void find_calendar(struct tl_pass *p, struct tl_casebook *book)
               "AND c.party <> 0 LIMIT 1",
               NULL, 0, &(struct tl_db_visitor){take_policy, &any});
     p->calendar = any.currency != 0 ? tl_book_policy_fetch(book, &any.policy) : NULL;
-}
-
-/* The first day from `day` on that has sending hours left. */
-static int32_t sending_day(struct tl_pass *p, int32_t day)
-{
-    const struct tl_policy *policy = p->calendar;
-    const struct tl_due anybody = {.leaf = 0};
-    const int32_t today = p->day;
-    int32_t found;
-
-    for (p->day = day; p->day < day + 366; p->day++) {
-        const struct tl_delay wait = tl_timing_hours(p, &anybody, TL_WAY_LETTERS, tl_now_s());
-
-        if ((wait.reason == NULL || wait.retry_s > TL_NEXT_PASS) &&
-            (policy == NULL ||
-             !tl_holiday_on(policy->holiday, policy->holiday_count, p->day, true)))
-            break;
-    }
-    found = p->day;
-    p->day = today;
-    return found;
 }
 
 struct forecast {
@@ -425,7 +378,7 @@ static enum tl_status see_days(struct survey *s, struct tl_pass *p, struct tl_wh
          from = s->goes_on + 1) {
         struct forecast f;
 
-        s->goes_on = sending_day(p, from);
+        s->goes_on = tl_outbox_sending_day(p, from);
         f = forecast_of(s, book, from, s->goes_on);
         if (p->rules->letters)
             status = see_way(p, &f, TL_WAY_LETTERS, true, why);
@@ -451,7 +404,7 @@ static enum tl_status narrow_queue(struct tl_pass *p, struct tl_why *why)
     size_t people = 0;
     size_t kept = 0;
 
-    s->goes_on = sending_day(p, p->day);
+    s->goes_on = tl_outbox_sending_day(p, p->day);
     for (size_t i = 0; i < p->queued && s->rows == NULL; i++)
         if (memcmp(p->queue[i].case_id.b, s->wanted.b, TL_ID_BYTES) == 0 &&
             (person == UINT32_MAX || p->queue[i].kind <= TL_DUE_LAST))
@@ -488,12 +441,14 @@ static enum tl_status run(struct survey *s, struct tl_workspace *ws, struct tl_r
     enum tl_status status = pass_new(&p, ws, &request, why);
 
     s->unused.row = take_nothing;
+    s->foreseen = tl_json_object();
     if (status == TL_OK && s->rows != NULL)
         status = list_own(s, p, why);
     if (status == TL_OK)
         status = tl_messages_send(ws, &request, &s->unused, why);
     if (status == TL_OK)
         status = see_days(s, p, why);
+    tl_json_free(s->foreseen);
     tl_mem_free(p);
     return status;
 }

@@ -35,6 +35,23 @@ TL_MUST_USE enum tl_status tl_outbox_own(struct tl_workspace *ws, struct tl_rehe
                                          const struct tl_stored_draft *draft,
                                          struct tl_outbox_item *out, struct tl_why *why);
 
+/* ---- days.c ---- */
+
+/* The first day from `day` on that has sending hours left. */
+int32_t tl_outbox_sending_day(struct tl_pass *p, int32_t day);
+struct tl_outbox_timing {
+    int32_t on;
+    const char *waits; /* why it does not go at once; or NULL */
+    bool paused;       /* it waits for a person, so `on` is only the earliest day */
+};
+/* The first day from the sending day `from` on that no pause or cap holds the row.  `foreseen` is
+ * NULL, or an object in which the rows of one survey leave their days for the later ones. */
+struct tl_outbox_timing tl_outbox_timing_of(struct tl_pass *p, struct tl_outgoing *o,
+                                            const struct tl_outgoing_row *row, int32_t from,
+                                            struct tl_json *foreseen);
+void tl_outbox_set_day(struct tl_json *row, int32_t day);
+void tl_outbox_set_timing(struct tl_json *row, const struct tl_outbox_timing *timing);
+
 /* ---- show.c ---- */
 
 /* Writes the message with its draft into r->composed.  TL_ERR_USAGE: staff's words do not fit. */

@@ -17,6 +17,7 @@ static const struct state {
               {"approval", "Needs approval", "warn", true},
               {"changed", "Check your words", "warn", true},
               {"blocked", "Cannot go out", "bad", true},
+              {"paused", "Paused", "warn", false},
               {"skipped", "Skipped", "", false},
               {NULL, "Planned", "info", false}};
 
@@ -47,7 +48,9 @@ static void fill_row(struct tl_page *page, struct tl_json *to, const struct tl_j
     int32_t day = tl_today();
 
     (void)page;
-    if (!tl_date_parse(tl_bytes_str(tl_json_get_str(row, "on")), &day) || day <= tl_today())
+    if (tl_json_has_str(row, "state", "paused"))
+        tl_json_set_str(to, "day", "No day yet");
+    else if (!tl_date_parse(tl_bytes_str(tl_json_get_str(row, "on")), &day) || day <= tl_today())
         tl_json_set_str(to, "day", "Today");
     else
         tl_json_set(to, "day", day == tl_today() + 1 ? tl_json_str("Tomorrow") : tl_say_day(day));
