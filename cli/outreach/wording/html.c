@@ -147,7 +147,7 @@ static struct tl_json *view_of(const struct tl_html_email *email)
 }
 
 struct painting {
-    const struct tl_palette *palette; /* NULL: the standard colors */
+    const struct tl_palette *palette;
     struct tl_draft html;
 };
 
@@ -186,7 +186,7 @@ static void write_piece(void *host, struct tl_bytes piece, bool is_data)
 {
     struct painting *p = host;
 
-    if (is_data || p->palette == NULL)
+    if (is_data)
         tl_draft_put(&p->html, piece.ptr, piece.len);
     else
         for (size_t at = 0; at < piece.len;)
@@ -200,10 +200,12 @@ enum tl_status tl_html_render(const struct tl_template *template, const struct t
         .palette = email->brand != NULL && email->brand->has_color ? &email->brand->palette : NULL};
     struct tl_json *view = view_of(email);
     const enum tl_status status =
-        tl_template_stream(template, view, &(struct tl_template_writer){write_piece, &p}, why);
+        p.palette == NULL ? tl_template_render(template, view, out, why)
+                          : tl_template_stream(template, view,
+                                               &(struct tl_template_writer){write_piece, &p}, why);
 
     tl_json_free(view);
-    if (status == TL_OK)
+    if (status == TL_OK && p.palette != NULL)
         *out = tl_draft_take(&p.html);
     tl_mem_free(p.html.text);
     return status;

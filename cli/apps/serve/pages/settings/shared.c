@@ -1,5 +1,7 @@
 #include "shared.h"
 
+#include <string.h>
+
 /* The routine answers within a second, unless it is in a long job or waits for a mail server. */
 #define ANSWER_WAIT_MS 10000u
 
@@ -123,4 +125,30 @@ bool tl_task_tell(struct tl_page *page, const char *task, const char *value, con
 
     tl_json_set_str(values, "value", value);
     return tl_change_tell_of(page, TL_SETTING_TASK, task, values, done);
+}
+
+void tl_template_show(struct tl_page *page, const char *name, struct tl_json *take_item,
+                      bool unsaved)
+{
+    const char *language = tl_page_exact(page, "language");
+
+    tl_json_set(page->data, "item", take_item);
+    tl_json_set_str(page->data, "language", language);
+    tl_json_set(page->data, "spanish", tl_json_bool(strcmp(language, "es") == 0));
+    tl_json_set(page->data, "unsaved", tl_json_bool(unsaved));
+    if (tl_last_change_set(page, "last", TL_SETTING_TEMPLATE, tl_json_get_str(take_item, "file")))
+        tl_page_show(page, name, tl_json_get_str(take_item, "title"));
+}
+
+bool tl_template_save(struct tl_page *page, struct tl_json *take_values)
+{
+    if (!tl_change_tell(page, TL_SETTING_TEMPLATE, take_values,
+                        tl_page_value(page, "reset") != NULL
+                            ? "The standard wording is back."
+                            : "The wording is saved. The next messages use it."))
+        return false;
+    tl_page_go(page, "/settings/templates/%s/%s%s", tl_page_exact(page, "language"),
+               tl_page_exact(page, "template"),
+               tl_page_value(page, "markup") != NULL ? "?markup=yes" : "");
+    return true;
 }

@@ -37,19 +37,6 @@ void tl_templates_page(struct tl_page *page)
         tl_page_show(page, "settings/templates", "Templates");
 }
 
-void tl_template_show(struct tl_page *page, const char *name, struct tl_json *take_item,
-                      bool unsaved)
-{
-    const char *language = tl_page_exact(page, "language");
-
-    tl_json_set(page->data, "item", take_item);
-    tl_json_set_str(page->data, "language", language);
-    tl_json_set(page->data, "spanish", tl_json_bool(strcmp(language, "es") == 0));
-    tl_json_set(page->data, "unsaved", tl_json_bool(unsaved));
-    if (tl_last_change_set(page, "last", TL_SETTING_TEMPLATE, tl_json_get_str(take_item, "file")))
-        tl_page_show(page, name, tl_json_get_str(take_item, "title"));
-}
-
 /* `text` is NULL for the one in use.  After a failed save, the page has its error already. */
 static void edit(struct tl_page *page, const char *text, bool has_error)
 {
@@ -81,19 +68,6 @@ void tl_template_page(struct tl_page *page)
         edit(page, NULL, false);
     else
         tl_wording_page(page);
-}
-
-bool tl_template_save(struct tl_page *page, struct tl_json *take_values)
-{
-    if (!tl_change_tell(page, TL_SETTING_TEMPLATE, take_values,
-                        tl_page_value(page, "reset") != NULL
-                            ? "The standard wording is back."
-                            : "The wording is saved. The next messages use it."))
-        return false;
-    tl_page_go(page, "/settings/templates/%s/%s%s", tl_page_exact(page, "language"),
-               tl_page_exact(page, "template"),
-               tl_page_value(page, "markup") != NULL ? "?markup=yes" : "");
-    return true;
 }
 
 void tl_template_post(struct tl_page *page)
