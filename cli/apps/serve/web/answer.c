@@ -6,7 +6,6 @@
 #include "base/ascii.h"
 #include "base/mem.h"
 #include "call/say.h"
-#include "result/emit.h"
 #include "wording/draft.h"
 
 #include "tl/check.h"
@@ -390,16 +389,6 @@ FILE *tl_page_file(struct tl_page *page, const char *type, const char *name)
     (void)snprintf(header, sizeof header, "attachment; filename=\"%s\"", safe);
     add_header(page->visit->answer, "Content-Disposition", header);
     return to;
-}
-
-struct tl_sink *tl_page_csv(struct tl_page *page, const char *name)
-{
-    FILE *to = tl_page_file(page, "text/csv; charset=utf-8", name);
-    const char *amounts = tl_page_value(page, "amounts");
-
-    page->visit->sink = amounts != NULL && strcmp(amounts, "decimal") == 0 ? tl_sink_csv_decimal(to)
-                                                                           : tl_sink_csv(to, false);
-    return page->visit->sink;
 }
 
 FILE *tl_page_document(struct tl_page *page)
