@@ -242,6 +242,19 @@ static void two_routes_may_name_one_return_differently(void **state)
     same(list(at(only(inbox()), "candidates"), "shares.0.payment"), "CHK-503; CHK-504");
 }
 
+static void a_later_deposit_may_hold_the_payment_that_came_back(void **state)
+{
+    (void)state;
+    begin();
+    tally("pay INV-1 100 --ref FIRST --date %s", ago(21));
+    tally("pay INV-1 100 --ref SECOND --date %s", ago(20));
+    bank("19 100 ALDER CAFE INV-1; 14 100 ALDER CAFE INV-1");
+    tally("pay reverse INV-1 --ref SECOND --reason bounced --date %s", ago(13));
+    bank("16 -100 RETURNED ITEM ALDER CAFE");
+    none(inbox());
+    same_number(collected(), 10000);
+}
+
 static void a_check_is_deposited_again(void **state)
 {
     (void)state;
@@ -358,6 +371,7 @@ int main(void)
         MEMBER_TEST(a_person_names_the_payment_that_came_back),
         MEMBER_TEST(a_customer_means_the_payment_that_staff_have_reversed),
         MEMBER_TEST(two_routes_may_name_one_return_differently),
+        MEMBER_TEST(a_later_deposit_may_hold_the_payment_that_came_back),
         MEMBER_TEST(a_check_is_deposited_again),
         MEMBER_TEST(a_refund_counts_once),
         MEMBER_TEST(a_refund_by_check_names_nobody_and_waits),

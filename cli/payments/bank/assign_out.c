@@ -149,6 +149,9 @@ static void take_named(void *host, const struct tl_inflow *r)
     struct naming *n = host;
     struct tl_deciding *d = n->m->d;
 
+    /* A later deposit may have been linked to an earlier payment. */
+    if (r->on > d->item->line.booked_on && r->credit->state != TL_ITEM_RECORDED)
+        return;
     for (size_t i = 0; i < r->paid.count && r->extent == TL_EXTENT_WHOLE; i++) {
         struct tl_share *share = &r->paid.share[i];
         const struct tl_inflow one = {r->credit,    {.share = share, .count = 1},
@@ -186,7 +189,8 @@ static bool payments_named(const struct meaning *m, const struct tl_bank_debtor 
         n.party = TL_NO_DEBT;
         tl_inflows_each(&m->d->b.all, &(struct tl_inflow_query){line->currency, 1, TL_AMOUNT_MAX,
                                                                 line->booked_on - TL_RETURN_DAYS,
-                                                                line->booked_on, take_named, &n});
+                                                                line->booked_on + TL_AGREED_DAYS,
+                                                                take_named, &n});
         if (n.party == TL_NO_DEBT)
             tl_deciding_fail(m->d, TL_ERR_NOT_FOUND, "return",
                              "there is no payment '%.64s' that this return could take back", name);
@@ -209,7 +213,7 @@ static bool entry_named(const struct meaning *m, const char *id, struct tl_inflo
                                   credit->line.currency, .on = credit->line.booked_on};
     else if (credit == NULL || !tl_inflow_of(credit, out))
         credit = NULL;
-    if (credit != NULL && out->minor > 0 && out->on <= line->booked_on &&
+    if (credit != NULL && out->minor > 0 && (out->on <= line->booked_on || m->candidate != NULL) &&
         out->currency == line->currency)
         return true;
     tl_deciding_fail(m->d, TL_ERR_USAGE, "return",

@@ -222,12 +222,17 @@ static bool is_enough(const struct search *s, const struct tl_inflow *r, enum tl
     return age <= TL_RECENT_DAYS && r->credit->state != TL_ITEM_ASIDE;
 }
 
+/* Equal payments may be linked crosswise, so a later deposit may hold the one that staff reversed.
+ */
 static void consider(void *host, const struct tl_inflow *r)
 {
     struct search *s = host;
+    const enum tl_inflow_state state = tl_inflow_state(s->all, r, s->item, NULL);
     enum tl_sign sign;
 
-    if (tl_inflow_state(s->all, r, s->item, NULL) == TL_INFLOW_GONE)
+    if (state == TL_INFLOW_GONE ||
+        (r->on > s->item->line.booked_on &&
+         (state != TL_INFLOW_REPORTED || r->credit->state != TL_ITEM_RECORDED)))
         return;
     sign = sign_of(s, r);
     if (is_enough(s, r, sign))
@@ -240,7 +245,7 @@ static void look(struct search *s, int64_t least, int64_t most, int32_t days)
 
     tl_inflows_each(s->all,
                     &(struct tl_inflow_query){line->currency, least, most, line->booked_on - days,
-                                              line->booked_on, consider, s});
+                                              line->booked_on + TL_AGREED_DAYS, consider, s});
 }
 
 static void look_for_amount(struct search *s)
