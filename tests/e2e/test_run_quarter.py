@@ -40,6 +40,7 @@ class Words:
     coming: dict
     credit: int
     total: int
+    others: dict  # late, and left out of a demand
 
 
 def words_of(text):
@@ -47,9 +48,10 @@ def words_of(text):
         return {number: (datetime.datetime.strptime(due, "%b %d, %Y").date(), minor(amount)) for number, due, amount in
                 re.findall(r"(INV-\d+)\W+(?:Due\W+)?(\w{3} \d+, \d{4})[^$]{1,12}" + MONEY, part)}
     now, _, soon = " ".join(text.split()).partition("Due soon, and not part of this total")
+    now, _, others = now.partition("Also unpaid, and not part of this total")
     credit, total = (re.search(label + r"[^$\w]+" + MONEY, now) for label in ("Your credit", "Total"))
     expect(total and rows(now), f"no table in: {text}")
-    return Words(rows(now), rows(soon), minor(credit[1]) if credit else 0, minor(total[1]))
+    return Words(rows(now), rows(soon), minor(credit[1]) if credit else 0, minor(total[1]), rows(others))
 
 
 def us_date(text):
@@ -135,14 +137,18 @@ class Quarter:
                    if str(self.listed_on - 5 * DAY) <= day < str(self.today) and self.truth.customer.get(min(shares)) == customer.number)
 
     def check_amounts(self, customer, words):
-        for number, (due_on, amount) in {**words.asked, **words.coming}.items():
+        for number, (due_on, amount) in {**words.asked, **words.coming, **words.others}.items():
             expect(self.owner(number) is customer and due_on == self.due_on[number], f"{number} has another customer or due date")
             expect(amount > 0 and amount in self.amounts[number], f"{number} is not one of {self.amounts[number]}")
             expect(number not in self.disputes, f"{number} is disputed")
             self.counts["amounts"] += 1
         expect(all(due_on >= self.today for due_on, _ in words.coming.values()), "a late invoice is due soon")
         credit = self.credits[customer.name]
-        expect(words.credit in range(credit, credit + self.overpaid(customer) + 1, 10000), f"the list has a credit of {credit}")
+        # Credit goes against the oldest invoices, also if the message leaves them out.
+        oldest = min(due_on for due_on, _ in words.asked.values())
+        spent = words.credit < credit and any(due_on < oldest and self.owner(number) is customer and self.amounts[number] != {0}
+                                              for number, due_on in self.due_on.items())
+        expect(spent or words.credit in range(credit, credit + self.overpaid(customer) + 1, 10000), f"the list has a credit of {credit}")
         same(words.total, sum(amount for _, amount in words.asked.values()) - words.credit, "the total")
 
     def check_tone(self, customer, heard):
@@ -160,14 +166,14 @@ class Quarter:
     def check_message(self, customer, text):
         words, flat = words_of(text), " ".join(text.split())
         self.check_amounts(customer, words)
-        stated = {words.total, words.credit, *(amount for _, amount in (*words.asked.values(), *words.coming.values()))}
+        stated = {words.total, words.credit, *(amount for _, amount in (*words.asked.values(), *words.coming.values(), *words.others.values()))}
         same({minor(amount) for amount in re.findall(MONEY, text)} - stated, set(), "amounts that the table lacks")
         expect(self.today.weekday() < 5 and self.today not in HOLIDAYS, "it is the weekend, or a holiday")
         expect(customer.waits is None, "the customer's reply waits")
         expect(not customer.within(self.today, 1), "it is the second of the day")
         expect(customer.within(self.today, 7) < WEEKLY_CAP, "it is above the weekly cap")
         heard = Heard(self.today, next((level for phrase, level in LEVELS.items() if phrase in flat), 0),
-                      {number for number, (due_on, _) in words.asked.items() if due_on < self.today}, {*words.asked, *words.coming})
+                      {number for number, (due_on, _) in words.asked.items() if due_on < self.today}, {*words.asked, *words.coming, *words.others})
         self.check_tone(customer, heard)
         customer.heard.append(heard)
         return words
@@ -273,6 +279,8 @@ class Quarter:
                  "the customer's reply waits": customer.waits is not None,
                  "another message today": customer.within(self.today, 1),
                  "a message in the last 3 days": customer.within(self.today, 4),
+                 "10 days after the first reminder": row["kind"] == "demand" and not any(
+                     heard.level and row["number"] in heard.late and (self.today - heard.day).days > 14 for heard in customer.heard),
                  "the deadline of a demand": any(not heard.level and heard.late and (self.today - heard.day).days <= 14
                                                  for heard in customer.heard),
                  "weekly cap": customer.within(self.today, 7) >= WEEKLY_CAP,

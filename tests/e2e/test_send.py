@@ -26,7 +26,7 @@ def before_it_is_live(m):
          "what would go out")
     expect(not (m.dir / "letters").exists() and not m.ask("send", "log"), "a list leaves something behind")
     has(m.tally("send", "preview", "INV-1", "--level", 3), "$1,280.50", "INV-2")
-    has(m.tally("send", "preview", "INV-1", "--language", "es", "--step", "demand", "--out", "demand.pdf"), "factura")
+    has(m.tally("send", "preview", "INV-1", "--language", "es", "--step", "demand", "--out", "demand.pdf"), "Factura")
     expect((m.home / "demand.pdf").read_bytes().startswith(b"%PDF"), "the preview is not a PDF")
     m.set(LETTERS, "test_address: tester@example.com")
     m.go(0, 12)

@@ -31,6 +31,8 @@ static const struct tl_json *first_messages(void)
     invoice(10, .customer = 7, .due = "2070-06-10");
     invoice(11, .customer = 8);
     load();
+    /* A person reminded of it before, or it would get no demand yet. */
+    tally("submit NOTICE --case INV-1 --date %s --set kind=reminder", days_after(FIRST_DAY, -12));
     sent = pass(0, "");
     same(sorted(sent, "to"), "ap2; ap3; ap4; ap7; ap8; lou");
     same(text(find(sent, "to", "ap2"), "language"), "es");
@@ -63,7 +65,7 @@ static void a_customers_messages_fit_together(void **state)
 
     morning(4, 10);
     /* A step before the due date keeps the tone of the reminder before it. */
-    same(text(only(pass(0, "")), "subject"), text(find(sent, "to", "ap7"), "subject"));
+    has(text(only(pass(0, "")), "subject"), text(find(sent, "to", "ap7"), "subject"));
     has(why_unsent(2), "deadline of a demand");
 
     morning(11, 10);

@@ -238,6 +238,22 @@ static void an_approval_is_for_the_message_that_was_seen(void **state)
     same(sorted(pass(0, "--unattended"), "to"), "ap1; ap2; ap3; ap4");
 }
 
+static void the_reminder_before_a_demand_can_be_edited_or_skipped(void **state)
+{
+    (void)state;
+    start(NULL);
+    settings("max_age: {list: 0}\nletters: {folder: letters}", NULL);
+    invoice(1, .issued = "2070-01-05", .due = "2070-02-05");
+    invoice(2, .issued = "2070-01-05", .due = "2070-02-05");
+    load();
+    same(outbox("channel step"), "email reminder; email reminder");
+    tally("outbox skip INV-1");
+    tally("outbox edit INV-2 'We found an old invoice.'");
+    has(text(only(pass(0, "")), "text"), "We found an old invoice.", "INV-2");
+    morning(10, 10);
+    same(outbox("channel step"), "letter demand; letter demand");
+}
+
 static void a_demand_waits_for_approval(void **state)
 {
     (void)state;
@@ -367,6 +383,7 @@ int main(void)
         MEMBER_TEST(the_step_after_a_skipped_one_comes_in_its_time),
         MEMBER_TEST(now_waives_only_the_members_own_pauses),
         MEMBER_TEST(an_approval_is_for_the_message_that_was_seen),
+        MEMBER_TEST(the_reminder_before_a_demand_can_be_edited_or_skipped),
         MEMBER_TEST(a_demand_waits_for_approval),
         MEMBER_TEST(an_own_email_obeys_the_rules_and_is_proven),
         MEMBER_TEST(an_answer_joins_the_thread_and_is_erased_with_the_person)};

@@ -2,9 +2,9 @@
 #include "sending.h"
 
 #define QUIET "max_age: {list: 0}\nletters: {folder: letters, format: csv, mailed: confirm}\n"
-#define STANDARD_STEPS                                                                             \
-    "remind_before_due: 7\nreminders: [5, 15]\ncall: none\ndemand: 35\ndemand_deadline: 14\n"      \
-    "follow_up_every: 14\ncharge_off: 180\n"
+#define LATER_STEPS                                                                                \
+    "call: none\ndemand: 35\ndemand_deadline: 14\nfollow_up_every: 14\ncharge_off: 180\n"
+#define STANDARD_STEPS "remind_before_due: 7\nreminders: [5, 15]\n" LATER_STEPS
 #define WITHOUT_DEMAND                                                                             \
     "remind_before_due: none\ncall: none\ndemand: none\ndemand_deadline: none\ncharge_off: none\n"
 
@@ -107,11 +107,13 @@ static void a_move_withdraws_a_demand_and_repeats_no_step(void **state)
 
     (void)state;
     start();
+    publish("us-commercial:Blunt", 1, "remind_before_due: none\nreminders: none\n" LATER_STEPS);
     invoice(1, .issued = day(-70), .due = day(-40));
     invoice(2);
     invoice(3, .due = day(7));
     invoice(4, .issued = day(-70), .due = day(-40));
     load();
+    tally("schedule assign Blunt K1");
     tally("schedule assign Silent K4");
     same(sorted(pass(0, ""), "to"), "ap2");
     morning(1, 10);

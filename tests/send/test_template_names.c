@@ -79,6 +79,22 @@ static void expect_same(struct tl_json *take_set, struct tl_json *take_shape)
     tl_json_free(take_set);
 }
 
+/* Each debt gets a fee, and a demand mentions a late one that it does not ask for. */
+static void add_fees(struct tl_json *facts, const struct tl_sample *sample)
+{
+    struct tl_json *debts = tl_json_keep(tl_json_get(facts, "debts"));
+
+    for (size_t i = 0; i < tl_json_count(debts); i++) {
+        struct tl_json *debt = tl_json_keep(tl_json_at(debts, i));
+
+        tl_json_set_int(debt, "fee_minor", 2500);
+        if (sample->form == TL_FORM_DEMAND && tl_json_get_bool(debt, "coming"))
+            tl_json_set_int(debt, "days_past_due", 2);
+        tl_json_free(debt);
+    }
+    tl_json_free(debts);
+}
+
 /* Adds what the shipped samples lack: a SEPA mandate, and a time-barred debt among several. */
 static struct tl_json *facts_of(const struct tl_sample *sample)
 {
@@ -89,6 +105,7 @@ static struct tl_json *facts_of(const struct tl_sample *sample)
     tl_json_set_str(facts, "mandate", "M-1");
     tl_json_set(first, "time_barred", tl_json_bool(sample->barred));
     tl_json_free(first);
+    add_fees(facts, sample);
     return facts;
 }
 

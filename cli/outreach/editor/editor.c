@@ -150,7 +150,7 @@ static void add_unknown(struct tl_json *known, const struct tl_json *more)
             tl_json_add(known, tl_json_keep(tl_json_at(more, i)));
 }
 
-/* A value that stands inside a condition may be missing outside it. */
+/* A value that stands inside an "if" may be missing outside it.  An "unless" brings none. */
 static struct tl_json *common_merge_fields(const struct tl_editing *editing)
 {
     const struct tl_passages shipped = tl_passages_of(editing->shipped);
@@ -158,7 +158,7 @@ static struct tl_json *common_merge_fields(const struct tl_editing *editing)
     struct tl_json *more = tl_json_array();
 
     for (size_t i = 0; i < shipped.count; i++)
-        if (shipped.at[i].kind < TL_PASSAGE_PART && shipped.at[i].within.name.len == 0)
+        if (shipped.at[i].kind < TL_PASSAGE_PART && shipped.at[i].dot.len == 0)
             tl_mem_free(shown(&shipped.at[i], more));
     add_unknown(known, more);
     tl_json_free(more);

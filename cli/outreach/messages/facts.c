@@ -156,6 +156,12 @@ static int64_t level_raised(struct tl_outgoing *o, const struct tl_due *due, int
     return own < wanted ? own : wanted;
 }
 
+/* Whoever has paid an invoice is not pressed for its late fee. */
+static bool sets_tone(const struct tl_told_debt *told)
+{
+    return !told->coming && !told->due.only_fees;
+}
+
 /* Every debt that it asks for counts, so a new invoice does not soften the tone about an old one.
  * A step before the due date repeats the last tone: the late debts' own steps raise it. */
 static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row)
@@ -170,15 +176,63 @@ static int64_t level_of(struct tl_outgoing *o, const struct tl_outgoing_row *row
         return joint_level(o, first);
     for (size_t i = 0; i < row->tolds && level < LEVELS; i++) {
         const struct tl_due *due = &row->told[i].due;
-        const int64_t reminders = row->told[i].coming ? 0 : earlier(o, due, "reminder");
+        const int64_t reminders = sets_tone(&row->told[i]) ? earlier(o, due, "reminder") : -1;
 
+        if (reminders < 0)
+            continue;
         if (reminders > 0 && earlier(o, due, "demand") > 0)
             return LEVELS;
         level = level_raised(o, due, level, reminders + raise);
-        if (!raise && !row->told[i].coming && last_level(o, due) > level)
-            level = last_level(o, due);
+        if (!raise)
+            level = level_raised(o, due, level, last_level(o, due));
     }
     return level < LEVELS ? level : LEVELS;
+}
+
+/* Each invoice has its own second reminder, but the customer reads them in one mailbox. */
+static void set_level(struct tl_json *facts, struct tl_outgoing *o,
+                      const struct tl_outgoing_row *row)
+{
+    const int64_t level = level_of(o, row);
+    char hex[2u * TL_ID_BYTES + 1u];
+    bool repeated = false;
+
+    for (size_t i = 0; i < row->tolds && !repeated; i++)
+        repeated =
+            tl_db_number(
+                o->records->db,
+                "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
+                " m.id = c.message AND m.step = 'reminder' AND m.level = ? AND m.debtor = ?"
+                " AND" TL_COUNTS " LIMIT 1",
+                (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id),
+                                         tl_cell_int(level), tl_cell_int(row->told[0].due.debtor)},
+                3, 0) != 0;
+    tl_json_set_int(facts, "level", level);
+    if (repeated)
+        tl_json_set(facts, "repeated", tl_json_bool(true));
+}
+
+/* Staff, or a returned payment, may have added a fee of another kind. */
+static bool has_other_charges(struct tl_outgoing *o, const struct tl_due *due)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, &due->case_id);
+
+    return tl_db_number(o->book->db,
+                        "SELECT 1 FROM leaf WHERE case_id = ? AND void = 0 AND type IN ('CHARGE',"
+                        " 'PAYMENT_REVERSAL', 'RETURN_CODE') LIMIT 1",
+                        &cell, 1, 0) != 0;
+}
+
+/* An installment, or what a dispute leaves, need not have the fees in it. */
+static void set_fees(struct tl_outgoing *o, struct tl_json *debt, const struct tl_due *due)
+{
+    if (due->fee_minor <= 0 || due->fee_minor > due->asked_minor || due->disputed || !due->late ||
+        due->agreed || tl_outgoing_is_alone(due))
+        return;
+    tl_json_set_int(debt, "fee_minor", due->fee_minor);
+    tl_json_set(debt, "late_fee", tl_json_bool(due->late_fee && !has_other_charges(o, due)));
+    tl_json_set(debt, "only_fees", tl_json_bool(due->only_fees));
 }
 
 static void set_creditor(struct tl_outgoing *o, struct tl_json *debt, const struct tl_due *due)
@@ -211,6 +265,7 @@ static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt 
     tl_json_set_int(debt, "asked_minor", due->asked_minor);
     tl_json_set_int(debt, "owed_minor", due->sums.owed_minor);
     tl_json_set(debt, "coming", tl_json_bool(told->coming));
+    set_fees(o, debt, due);
     if (due->barred)
         tl_json_set(debt, "time_barred", tl_json_bool(true));
     return debt;
@@ -335,26 +390,19 @@ static void set_returned(struct tl_json *facts, struct tl_outgoing *o,
         tl_json_set(facts, "returned_check", tl_json_bool(true));
 }
 
-/* A message about several jobs is to the customer, and not to the first of them. */
-static void set_name(struct tl_json *facts, const struct tl_outgoing *o,
-                     const struct tl_outgoing_row *row)
+/* A message about several jobs is to the business, and has no job's name or number. */
+static void set_addressee(struct tl_json *facts, const struct tl_outgoing *o,
+                          const struct tl_outgoing_row *row)
 {
     const struct tl_work_person *first = &tl_outgoing_to(o, row->place[0].step)->person;
-    const char *name = first->name;
-    size_t len = strlen(name);
+    const char *name =
+        row->of_jobs && row->parent != NULL ? tl_json_chars(row->parent) : first->name;
+    const size_t len = row->of_jobs ? strcspn(name, ":") : strlen(name);
 
-    for (size_t i = 1; i < row->count; i++) {
-        const struct tl_work_person *other = &tl_outgoing_to(o, row->place[i].step)->person;
-
-        if (tl_hash_eq(&other->called, &first->called) ||
-            !tl_hash_eq(&other->family, &first->family))
-            continue;
-        if (tl_hash_eq(&other->called, &other->family))
-            name = other->name;
-        len = strcspn(name, ":");
-    }
     if (len > 0)
         tl_json_set(facts, "name", tl_json_text(tl_bytes(name, len)));
+    if (!row->of_jobs || tl_hash_eq(&first->called, &first->family))
+        set_text(facts, "customer", o->due.item[row->place[0].step].customer);
 }
 
 struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing_row *row)
@@ -368,16 +416,15 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     set_text(facts, "channel", tl_ways[o->request.way].word);
     set_text(facts, "step", step);
     if (strcmp(step, "reminder") == 0)
-        tl_json_set_int(facts, "level", level_of(o, row));
+        set_level(facts, o, row);
     set_text(facts, "language", language_in(o, row));
     set_day(facts, "date", o->day);
     tl_json_set(facts, "consumer", tl_json_bool(due->consumer));
     tl_json_set(facts, "third_party", tl_json_bool(due->collector));
     tl_json_set(facts, "collector", tl_json_bool(due->collector && due->consumer));
-    set_name(facts, o, row);
+    set_addressee(facts, o, row);
     if (due->business)
         set_text(facts, "contact", person->contact);
-    set_text(facts, "customer", due->customer);
     if (!row->told[0].coming) /* else they are not those of the debt that it asks for */
         set_text(facts, "joint_debtors", person->joint);
     set_text(facts, "creditor", tl_json_get_chars(tl_json_at(debts, 0), "creditor"));

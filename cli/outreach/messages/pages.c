@@ -1,6 +1,8 @@
 /* Takes the queue through the stages of an export, a page at a time, so that memory stays flat. */
 #include "pass.h"
 
+#include "demands.h"
+
 #include "base/mem.h"
 #include "base/tell.h"
 #include "base/today.h"
@@ -103,6 +105,8 @@ static enum tl_status load(struct page *g, struct tl_outgoing *o, enum stage sta
         if (step->kind == TL_KIND_PLAN_NOTICE)
             tl_outgoing_plan_notices(o, &step->case_id,
                                      o->request.way == TL_WAY_LETTERS || !g->p->rules->links);
+        else if (step->turn == TL_DEMAND_UNANNOUNCED)
+            tl_demand_load_reminder(&o->due, o->book, o->request.way, &step->case_id);
         else
             tl_due_load_case(&o->due, o->book, o->request.way, TL_WORK_KIND(step->kind),
                              &step->case_id);
@@ -271,7 +275,10 @@ static void add_step(struct page *g, const struct tl_queued *step, bool demand)
     *t = (struct tried){.step = step,
                         .with_demand =
                             demand && p->rules->letters && tl_queue_is_reminder(step->kind)};
-    if (lacks != NULL)
+    if (step->kind == TL_DUE_DEMAND && step->turn != TL_DEMAND_GOES)
+        end_with(t, (struct tl_delay){tl_demand_reason((enum tl_demand_turn)step->turn), 0,
+                                      step->turn == TL_DEMAND_FOR_FEES});
+    else if (lacks != NULL)
         end_with(t, (struct tl_delay){lacks, 0, true});
     else if (p->hold[0] != '\0' && p->request->mode != TL_SEND_LIST)
         end_with(t, (struct tl_delay){p->hold, TL_NEXT_PASS, false});
@@ -287,7 +294,8 @@ static size_t add_person(struct page *g, size_t from)
 
     for (; to < g->p->queued && queue[to].person == queue[from].person; to++) {
         settled = settled && queue[to].settled;
-        demand = demand || (queue[to].kind == TL_DUE_DEMAND && !queue[to].lasting);
+        demand = demand || (queue[to].kind == TL_DUE_DEMAND && !queue[to].lasting &&
+                            queue[to].turn == TL_DEMAND_GOES);
     }
     for (size_t i = from; i < to && !settled; i++)
         add_step(g, &queue[i], demand);

@@ -30,6 +30,7 @@ struct tl_queued {
     uint32_t person; /* the same for steps that may share a message */
     uint32_t rank;   /* the oldest and largest come first */
     uint8_t kind;
+    uint8_t turn; /* enum tl_demand_turn, of a demand and of the reminder that precedes it */
     bool settled; /* an earlier pass of this day skipped it, and nothing has changed */
     bool lasting; /* it could not go out by any channel when it was last tried */
 };

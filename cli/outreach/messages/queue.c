@@ -1,6 +1,8 @@
 /* Lists the due steps of a pass, person by person, and remembers why some did not go out. */
 #include "pass.h"
 
+#include "demands.h"
+
 #include "base/fnv.h"
 #include "base/mem.h"
 #include "base/today.h"
@@ -63,6 +65,16 @@ static struct tl_bytes without_job(struct tl_bytes customer)
                : customer;
 }
 
+/* It keeps the demand's `person`, so that both are on one page. */
+static void add_first_reminder(struct loading *l, struct tl_queued demand)
+{
+    struct tl_pass *p = l->p;
+
+    p->queue = tl_mem_grow(p->queue, &l->cap, p->queued + 1u, sizeof *p->queue);
+    p->queue[p->queued] = demand;
+    p->queue[p->queued++].kind = TL_DUE_REMINDER;
+}
+
 /* kind, customer, case_id, record */
 static bool take_step(void *host, const struct tl_db_row *row)
 {
@@ -90,8 +102,14 @@ static bool take_step(void *host, const struct tl_db_row *row)
         p->calendar = tl_book_policy_fetch(l->book, &c.policy);
     step.case_id = c.id;
     step.stamp = (int64_t)((c.last_leaf ^ p->request->stamp) & INT64_MAX);
+    if (step.kind == TL_DUE_DEMAND)
+        step.turn = (uint8_t)tl_demand_turn_of(l->book, &c);
+    if (step.turn == TL_DEMAND_UNANNOUNCED && p->rules->reminder_count == 0)
+        step.turn = TL_DEMAND_GOES;
     p->queue = tl_mem_grow(p->queue, &l->cap, p->queued + 1u, sizeof *p->queue);
     p->queue[p->queued++] = step;
+    if (step.turn == TL_DEMAND_UNANNOUNCED)
+        add_first_reminder(l, step);
     return true;
 }
 

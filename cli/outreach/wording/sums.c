@@ -130,9 +130,30 @@ static struct dated *sorted(const struct tl_json *debts)
     return all;
 }
 
-static size_t set_list(struct summing *s, bool coming)
+enum list { ASKED, COMING, OTHERS };
+
+/* Only a demand leaves a late debt out of its total. */
+static enum list list_of(const struct summing *s, const struct tl_json *debt)
 {
-    const size_t most = s->o->medium == TL_BY_EMAIL ? TL_EMAIL_DEBTS_MAX : SIZE_MAX;
+    if (!is_coming(s, debt))
+        return ASKED;
+    return s->o->form == TL_FORM_DEMAND && tl_json_get_int(debt, "days_past_due") > 0 ? OTHERS
+                                                                                      : COMING;
+}
+
+static void set_fee(struct summing *s, struct tl_json *to, const struct tl_json *debt)
+{
+    tl_json_set(to, "fee", money(s, debt, "fee_minor"));
+    tl_json_set(to, "late_fee", tl_json_bool(tl_json_get_bool(debt, "late_fee")));
+    tl_json_set(to, "paid_but_fees", tl_json_bool(tl_json_get_bool(debt, "only_fees")));
+}
+
+static size_t set_list(struct summing *s, enum list which)
+{
+    static const char *const keys[][2] = {
+        {"debts", "more_debts"}, {"coming", "more_coming"}, {"others", NULL}};
+    const size_t most =
+        s->o->medium == TL_BY_EMAIL && which != OTHERS ? TL_EMAIL_DEBTS_MAX : SIZE_MAX;
     struct tl_json *list = tl_json_array();
     struct dated *order = sorted(s->debts);
     size_t count = 0;
@@ -141,19 +162,20 @@ static size_t set_list(struct summing *s, bool coming)
         const struct tl_json *debt = tl_json_at(s->debts, order[i].place);
         struct tl_json *item;
 
-        if (is_coming(s, debt) != coming || ++count > most)
+        if (list_of(s, debt) != which || ++count > most)
             continue;
         item = tl_json_object();
         set_debt(s, item, debt, true);
+        set_fee(s, item, debt);
         tl_json_set(item, "creditor", tl_typed_line(creditor_of(s, debt)));
         tl_json_set(item, "po_number", tl_typed_line(tl_fact_text(debt, "po_number")));
         tl_json_set(item, "description", tl_typed_line(tl_fact_text(debt, "description")));
         tl_json_add(list, item);
     }
     tl_mem_free(order);
-    tl_json_set_int(s->view, coming ? "more_coming" : "more_debts",
-                    (int64_t)(count - tl_json_count(list)));
-    tl_json_set(s->view, coming ? "coming" : "debts", list);
+    if (keys[which][1] != NULL)
+        tl_json_set_int(s->view, keys[which][1], (int64_t)(count - tl_json_count(list)));
+    tl_json_set(s->view, keys[which][0], list);
     return count;
 }
 
@@ -187,6 +209,7 @@ static void add_up(struct summing *s)
 {
     size_t late = 0;
     size_t asked = 0;
+    size_t fees = 0;
 
     for (size_t i = 0; i < tl_json_count(s->debts); i++) {
         s->coded |= currency_of(s, tl_json_at(s->debts, i)) != s->total[0].currency;
@@ -200,7 +223,9 @@ static void add_up(struct summing *s)
         add_to_total(s, currency_of(s, debt), tl_json_get_int(debt, "asked_minor"));
         asked++;
         late += is_late(s, debt);
+        fees += tl_json_get_bool(debt, "only_fees");
     }
+    tl_json_set(s->view, "only_fees", tl_json_bool(fees == asked));
     tl_json_set(s->view, "past_due", tl_json_bool(late == asked));
     tl_json_set(s->view, "partly_past_due", tl_json_bool(late > 0 && late < asked));
 }
@@ -329,10 +354,11 @@ enum tl_status tl_sums_view(struct tl_json *view, const struct tl_occasion *o, s
                           TL_MESSAGE_DEBTS_MAX);
     add_up(&s);
     set_debt(&s, view, tl_json_at(s.debts, 0), false);
-    count = set_list(&s, false);
+    count = set_list(&s, ASKED);
     tl_json_set_int(view, "count", (int64_t)count);
     tl_json_set(view, "several", tl_json_bool(count > 1));
-    tl_json_set(view, "has_coming", tl_json_bool(set_list(&s, true) > 0));
+    tl_json_set(view, "has_coming", tl_json_bool(set_list(&s, COMING) > 0));
+    tl_json_set(view, "has_others", tl_json_bool(set_list(&s, OTHERS) > 0));
     tl_json_set(view, "first_is_coming", tl_json_bool(is_coming(&s, tl_json_at(s.debts, 0))));
     tl_json_set(view, "nothing_due",
                 tl_json_bool(tl_json_get_int(tl_json_at(s.debts, 0), "asked_minor") <= 0));

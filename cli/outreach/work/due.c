@@ -88,6 +88,12 @@ int64_t tl_undisputed(const struct tl_case *c, int64_t amount)
     return amount > 0 ? amount : 0;
 }
 
+bool tl_only_late_fees(const struct tl_case *c)
+{
+    return c->debt_class != TL_DEBT_CONSUMER && c->fees > 0 && c->fee_minor > 0 &&
+           c->principal_paid_minor > 0 && c->fee_minor == tl_case_balance(c);
+}
+
 /* `next_minor` is the installment that a reminder before the due date is about. */
 static int64_t asked_of(const struct tl_due *due, const struct tl_case *c, int64_t next_minor)
 {
@@ -268,6 +274,10 @@ static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_
                 (c.due_on != TL_DATE_NONE && c.due_on <= l->closed_on && tl_case_past_due(&c) > 0);
     due->sums = sums_of(&c, l->closed_on);
     due->asked_minor = asked_of(due, &c, due->leaf != 0 ? row->cell[9].number : 0);
+    due->fee_minor = c.fee_minor;
+    due->late_fee = c.fees > 0;
+    due->only_fees = tl_only_late_fees(&c);
+    due->demanded = c.demanded_on != TL_DATE_NONE && c.demanded_on >= c.due_on;
     due->disputed = c.disputes.count > 0;
     due->agreed = c.deal == TL_DEAL_PLAN || c.deal == TL_DEAL_SETTLEMENT;
     due->credit_minor = tl_case_net(&c) < 0 && !c.undone ? -tl_case_net(&c) : 0;
@@ -412,14 +422,20 @@ void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way
 void tl_due_load_case(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                       uint32_t wanted, const struct tl_id *id)
 {
+    tl_due_load_kinds(list, book, way, tl_ways[way].kinds & wanted, id);
+}
+
+void tl_due_load_kinds(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
+                       uint32_t kinds, const struct tl_id *id)
+{
     char hex[2u * TL_ID_BYTES + 1u];
     const struct tl_cell cell = tl_cell_case(hex, id);
     char sql[8192];
 
     TL_CHECK(snprintf(sql, sizeof sql, STEPS, tl_book_work_of_case) < (int)sizeof sql);
-    load_all(
-        &(struct loading){.list = list, .book = book, .kinds = tl_ways[way].kinds & wanted}, sql,
-        (const struct tl_cell[]){tl_cell_text(tl_ways[way].in_book), cell, cell, cell, cell}, 5);
+    load_all(&(struct loading){.list = list, .book = book, .kinds = kinds}, sql,
+             (const struct tl_cell[]){tl_cell_text(tl_ways[way].in_book), cell, cell, cell, cell},
+             5);
 }
 
 void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const struct tl_id *id,
@@ -457,6 +473,18 @@ void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const cha
                      " 'payment_on_way' OR (x.waiting <> 0 AND x.waits_for = 'promise'))) AND "
                      "NOT " TL_BOOK_MONEY_ON_WAY("c.case_id") " ORDER BY n.number || ''",
          customer, hex);
+}
+
+void tl_due_older(struct tl_due_list *list, struct tl_casebook *book, const char *customer,
+                  int32_t day)
+{
+    char before[11];
+
+    tl_date_text(before, day);
+    load(&(struct loading){.list = list, .book = book},
+         OF_CUSTOMER " AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND"
+                     " c.due_on || '' < ?",
+         customer, before);
 }
 
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book)

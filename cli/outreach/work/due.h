@@ -75,6 +75,10 @@ struct tl_due {
     /* What may be asked for: past due, or about to be in a reminder before the due date, and not
      * disputed.  A notice states the whole debt. */
     int64_t asked_minor;
+    int64_t fee_minor; /* the fees in its balance */
+    bool late_fee;     /* its policy has charged one */
+    bool only_fees;    /* see tl_only_late_fees */
+    bool demanded;     /* since its due date */
     bool disputed;
     bool agreed;   /* a plan or settlement is running */
     bool business; /* not a consumer's debt */
@@ -130,6 +134,9 @@ void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way
 /* tl_due_load_case does so for one case. */
 void tl_due_load_case(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                       uint32_t wanted, const struct tl_id *id);
+/* The same for exactly these kinds, whether or not the way can carry them. */
+void tl_due_load_kinds(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
+                       uint32_t kinds, const struct tl_id *id);
 /* tl_due_as_if adds one case as if a step of that kind were due. */
 void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const struct tl_id *id,
                   uint8_t kind);
@@ -138,6 +145,9 @@ void tl_due_as_if(struct tl_due_list *list, struct tl_casebook *book, const stru
  * their validation notice.  It does not read the case `except`. */
 void tl_due_beside(struct tl_due_list *list, struct tl_casebook *book, const char *customer,
                    const struct tl_id *except);
+/* tl_due_older adds the customer's open debts with the member that fall due before that day. */
+void tl_due_older(struct tl_due_list *list, struct tl_casebook *book, const char *customer,
+                  int32_t day);
 /* tl_due_capped adds the cases, paid or not, that had a contact lately under a state's limit. */
 void tl_due_capped(struct tl_due_list *list, struct tl_casebook *book);
 /* tl_due_credits adds the customer's cases that hold credit. */
@@ -145,6 +155,8 @@ void tl_due_credits(struct tl_due_list *list, struct tl_casebook *book, const ch
 /* A list can move a debt's overpayment to the case of a credit row, `*id`.
  * tl_due_listed_credit gives how much of it is still there. */
 int64_t tl_due_listed_credit(struct tl_casebook *book, const struct tl_case *c, struct tl_id *id);
+/* A business has paid its invoice, and left the late fees that the policy charged. */
+bool tl_only_late_fees(const struct tl_case *c);
 /* tl_undisputed gives what the open disputes leave of an amount. */
 int64_t tl_undisputed(const struct tl_case *c, int64_t amount);
 /* tl_due_returned adds the customer's cases, paid or not, about which a letter or email came back.

@@ -2,6 +2,8 @@
 #include "outgoing.h"
 
 #include "disclosures.h"
+#include "jobs.h"
+#include "row_credit.h"
 #include "row_index.h"
 #include "work_words.h"
 
@@ -20,15 +22,10 @@ struct named {
     size_t more; /* for which there is no room in the text */
 };
 
-/* One creditor's part of a row, in the currency of its first debt. */
-struct creditor_part {
-    int64_t asked_minor;
-    int64_t credit_minor;
-};
-
 /* What stands in a letter beside the debt it is about. */
 struct beside {
     const struct tl_due *first;
+    const struct tl_work_person *person; /* of that debt */
     const struct tl_json *wording;
     struct tl_outgoing_row *told; /* the row, if it keeps every debt that it names */
     struct named barred;          /* of all debts in the row */
@@ -38,8 +35,7 @@ struct beside {
     struct named coming;     /* mentioned, and not asked for */
     int64_t asked_minor;     /* of the first debt and the others in its currency */
     struct tl_id paid_first; /* the first of those, which the payment reference names */
-    int64_t credit_minor;    /* that goes against it */
-    struct creditor_part of[TL_MEMBERS_MAX];
+    struct tl_row_credit credit;
 };
 
 static void name_debt(struct named *named, const struct tl_due *due)
@@ -69,9 +65,17 @@ static bool is_coming(const struct tl_due *due)
     return due->leaf != 0 && due->kind == TL_DUE_PREDUE_REMINDER && !due->late;
 }
 
+/* A demand only mentions the invoices that have not come to their own. */
+static bool is_spared(const struct beside *beside, const struct tl_due *due)
+{
+    return beside->told != NULL && beside->first->kind == TL_DUE_DEMAND && due != beside->first &&
+           due->business && !due->agency &&
+           (due->only_fees || !(due->demanded || (due->leaf != 0 && due->kind == TL_DUE_DEMAND)));
+}
+
 static bool is_asked(const struct beside *beside, const struct tl_due *due)
 {
-    return beside->asks_coming || !is_coming(due);
+    return beside->asks_coming || !(is_coming(due) || is_spared(beside, due));
 }
 
 static void note_barred(struct beside *beside, const struct tl_due *due)
@@ -109,6 +113,10 @@ static void keep_told(const struct beside *beside, const struct tl_due *due,
     *told = (struct tl_told_debt){*due, !is_asked(beside, due), fields_of(due, person)};
     told->due.number = tl_mem_copy(due->number, strlen(due->number));
     told->due.customer = NULL;
+    if (row->parent == NULL && due->business && tl_hash_eq(&person->called, &person->family))
+        row->parent = tl_json_str(person->name);
+    row->of_jobs = row->of_jobs || (!tl_hash_eq(&person->called, &beside->person->called) &&
+                                    tl_hash_eq(&person->family, &beside->person->family));
 }
 
 void tl_outgoing_row_untell(struct tl_outgoing_row *row)
@@ -117,14 +125,19 @@ void tl_outgoing_row_untell(struct tl_outgoing_row *row)
         tl_mem_free(row->told[row->tolds - 1u].due.number);
         tl_json_free(row->told[row->tolds - 1u].fields);
     }
+    tl_json_free(row->parent);
+    row->parent = NULL;
+    row->of_jobs = false;
 }
 
 static void ask_for(struct beside *beside, const struct tl_due *due)
 {
+    if (beside->asked_minor == 0 || due->due_on < beside->credit.oldest_on)
+        beside->credit.oldest_on = due->due_on;
     if (beside->asked_minor == 0)
         beside->paid_first = due->case_id;
     beside->asked_minor += due->asked_minor;
-    beside->of[due->owner].asked_minor += due->asked_minor;
+    beside->credit.of[due->owner].asked_minor += due->asked_minor;
 }
 
 static void name_beside(struct beside *beside, const struct tl_due *due,
@@ -174,8 +187,7 @@ static enum tl_status try_name(struct tl_outgoing *o, const struct tl_reached *r
     if (!permission->allowed)
         return TL_OK;
     status = tl_reached_person(reached, o, place, &person, why);
-    *may = status == TL_OK && tl_hash_eq(&person.called, &to->person.called) &&
-           !tl_identities_differ(&person.identity, &to->person.identity) &&
+    *may = status == TL_OK && tl_is_addressee(o, reached->debt[place].due, &person, &to->person) &&
            tl_permission_join(&joined, permission);
     if (*may && permission->zone[0] != '\0')
         tl_outgoing_edit_to(o, step)->permission = joined;
@@ -189,15 +201,6 @@ static enum tl_status try_name(struct tl_outgoing *o, const struct tl_reached *r
         return status;
     *why = (struct tl_why){0};
     return TL_OK;
-}
-
-/* The customer's number of a step, unless an earlier one of the person has the same. */
-static const char *new_customer(const struct tl_row_index *index, const struct tl_due *due)
-{
-    size_t count;
-    const struct tl_row_step *same = tl_row_of_customer(index, due, &count);
-
-    return count > 0 && same[0].due == due ? due->customer : NULL;
 }
 
 /* A customer number is one creditor's.  A collector's call names another debt only if the contract
@@ -241,7 +244,9 @@ static bool is_too_small(struct tl_outgoing *o, const struct tl_due *first,
 {
     char hex[2u * TL_ID_BYTES + 1u];
 
-    return o->automatic && is_coming(first) &&
+    if (!o->automatic || !is_coming(first))
+        return false;
+    return other->only_fees ||
            tl_db_number(o->book->db,
                         "SELECT 1 FROM next_step WHERE case_id = ? AND waits_for = 'below_minimum'",
                         (const struct tl_cell[]){tl_cell_case(hex, &other->case_id)}, 1, 0) != 0;
@@ -289,34 +294,61 @@ static void load_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
     row->may_have_credit = row->may_have_credit || past_due != more;
 }
 
+static void load_jobs(struct tl_outgoing *o, struct tl_outgoing_row *row,
+                      const struct tl_row_index *index)
+{
+    struct tl_json *all =
+        o->automatic ? tl_jobs_customers(o, tl_outgoing_due(o, row->place[0].step)) : NULL;
+
+    tl_json_free(row->jobs);
+    row->jobs = all != NULL ? tl_json_array() : NULL;
+    for (size_t i = 0; i < tl_json_count(all); i++) {
+        const char *customer = tl_json_chars(tl_json_at(all, i));
+        size_t steps; /* the lookup does not change the number */
+
+        (void)tl_row_of_customer(index, &(struct tl_due){.customer = (char *)customer}, &steps);
+        if (steps > 0)
+            continue;
+        tl_json_add(row->jobs, tl_json_str(customer));
+        load_others(o, row, index, customer);
+    }
+    tl_json_free(all);
+}
+
 /* Loads the row's `others`: the person's debts for which nothing is due today, under each of their
  * customer numbers.  Those that the row could name join `reached`. */
 static void find_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
                         struct tl_reached *reached)
 {
     const struct tl_outgoing_place *place = row->place;
+    const struct tl_due *first = tl_outgoing_due(o, place[0].step);
     struct tl_row_index index = tl_row_index(o, row);
+    size_t own; /* those after it are other jobs' */
 
     row->others = (struct tl_due_list){.outlook = o->due.outlook};
     row->reached = reached->count;
     row->may_have_credit = false;
     for (size_t i = 0; i < row->count; i++) {
         const struct tl_due *due = tl_outgoing_due(o, place[i].step);
-        const char *customer = new_customer(&index, due);
+        const char *customer = tl_row_new_customer(&index, due);
 
         row->may_have_credit = row->may_have_credit || due->credit_minor > 0;
         if (customer != NULL)
             load_others(o, row, &index, customer);
     }
+    own = row->others.count;
+    load_jobs(o, row, &index);
     for (size_t i = 0; i < row->others.count; i++) {
         const struct tl_due *other = &row->others.item[i];
+        const bool theirs =
+            i < own ? belongs(o, &index, other) : tl_jobs_one_creditor(first, other);
 
         if (other->asked_minor != 0 && !is_left_alone(other) &&
             !tl_outgoing_lacks_words(o, other) && !tl_outgoing_lacks_creditor(o, other) &&
             !in_letter(&index, &other->case_id) &&
             !tl_hold_gaps_has(&o->gaps, other->customer, &other->case_id) &&
-            !tl_outgoing_guards(o, place[0].step, other) && belongs(o, &index, other) &&
-            !is_too_small(o, tl_outgoing_due(o, place[0].step), other))
+            !tl_outgoing_guards(o, place[0].step, other) && theirs &&
+            !is_too_small(o, first, other))
             (void)tl_reached_add(reached, other);
     }
     row->reached_end = reached->count;
@@ -373,72 +405,6 @@ static enum tl_status name_others(struct tl_outgoing *o, struct beside *beside,
     row->asked_ahead = NULL; /* the next time it has other steps */
     tl_reached_clear(&own);
     tl_due_free(&row->others);
-    return status;
-}
-
-/* The customer number says whose credit it is, unless the vault has another name for it. */
-static enum tl_status is_theirs(struct tl_outgoing *o, const struct tl_due *credit,
-                                const struct tl_addressee *to, bool *theirs, struct tl_why *why)
-{
-    struct tl_work_person person;
-    enum tl_status status = tl_outgoing_person(o, credit, &person, why);
-
-    *theirs = status != TL_OK || person.name[0] == '\0' ||
-              (tl_hash_eq(&person.called, &to->person.called) &&
-               !tl_identities_differ(&person.identity, &to->person.identity));
-    tl_wipe(&person, sizeof person);
-    if (status != TL_ERR_NOT_FOUND && status != TL_ERR_DENIED)
-        return status;
-    *why = (struct tl_why){0};
-    return TL_OK;
-}
-
-static bool has_account(const struct tl_row_index *index, const struct tl_due *credit)
-{
-    size_t count;
-    const struct tl_row_step *same = tl_row_of_customer(index, credit, &count);
-
-    for (size_t i = 0; i < count; i++)
-        if (same[i].due->owner == credit->owner)
-            return true;
-    return false;
-}
-
-/* A credit with one creditor pays nothing to another. */
-static void add_credit(struct beside *beside, const struct tl_due *credit)
-{
-    struct creditor_part *part = &beside->of[credit->owner];
-    const int64_t left = part->asked_minor - part->credit_minor;
-    const int64_t used = credit->credit_minor < left ? credit->credit_minor : left;
-
-    part->credit_minor += used;
-    beside->credit_minor += used;
-}
-
-static enum tl_status sum_credit(struct tl_outgoing *o, struct beside *beside,
-                                 const struct tl_outgoing_place *place,
-                                 const struct tl_row_index *index, struct tl_why *why)
-{
-    struct tl_due_list credits = {0};
-    enum tl_status status;
-
-    for (size_t i = 0; i < index->count; i++) {
-        const char *customer = new_customer(index, tl_outgoing_due(o, place[i].step));
-
-        if (customer != NULL)
-            tl_due_credits(&credits, o->book, customer);
-    }
-    status = tl_db_status(o->book->db, why);
-    for (size_t i = 0; i < credits.count && status == TL_OK; i++) {
-        const struct tl_due *credit = &credits.item[i];
-        bool theirs = false;
-
-        if (credit->currency == beside->first->currency && has_account(index, credit))
-            status = is_theirs(o, credit, tl_outgoing_to(o, place[0].step), &theirs, why);
-        if (theirs)
-            add_credit(beside, credit);
-    }
-    tl_due_free(&credits);
     return status;
 }
 
@@ -604,8 +570,9 @@ static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_ro
     row->names = 0;
     tl_outgoing_row_untell(row);
     beside->wording = o->wording;
+    beside->person = &tl_outgoing_to(o, row->place[0].step)->person;
     beside->told = o->automatic ? row : NULL;
-    keep_told(beside, beside->first, &tl_outgoing_to(o, row->place[0].step)->person);
+    keep_told(beside, beside->first, beside->person);
     note_barred(beside, beside->first);
     if (is_asked(beside, beside->first))
         ask_for(beside, beside->first);
@@ -618,7 +585,7 @@ static enum tl_status gather_beside(struct tl_outgoing *o, struct tl_outgoing_ro
     if (!tl_outgoing_is_alone(beside->first)) {
         status = name_others(o, beside, row, why);
         if (status == TL_OK && row->may_have_credit)
-            status = sum_credit(o, beside, row->place, &index, why);
+            status = tl_row_credit_sum(&beside->credit, o, row, &index, why);
     }
     tl_row_index_free(&index);
     return status;
@@ -630,9 +597,9 @@ static bool skip_covered(struct tl_outgoing *o, const struct tl_outgoing_row *ro
 {
     bool skipped = false;
 
-    for (size_t i = 0; i < row->count && beside->credit_minor > 0; i++) {
+    for (size_t i = 0; i < row->count && beside->credit.minor > 0; i++) {
         const struct tl_due *due = tl_outgoing_due(o, row->place[i].step);
-        const struct creditor_part *part = &beside->of[due->owner];
+        const struct tl_creditor_part *part = &beside->credit.of[due->owner];
 
         if (due->currency != beside->first->currency || part->credit_minor == 0 ||
             part->credit_minor < part->asked_minor)
@@ -647,7 +614,7 @@ static void set_row(struct tl_outgoing *o, struct tl_outgoing_row *out, struct b
 {
     const struct tl_due *first = beside->first;
     const struct tl_addressee *one = tl_outgoing_to(o, out->place[0].step);
-    const int64_t together = beside->asked_minor - beside->credit_minor;
+    const int64_t together = beside->asked_minor - beside->credit.minor;
     struct tl_json *row = tl_json_object();
 
     out->pay_by = first->debit ? first->debit_on : pay_by_of(o, out);
@@ -662,14 +629,14 @@ static void set_row(struct tl_outgoing *o, struct tl_outgoing_row *out, struct b
     set_named(row, "others", &beside->others);
     set_money(row, "together", together, first->currency);
     set_money(row, "asked", is_asked(beside, first) ? first->asked_minor : 0, first->currency);
-    set_money(row, "customer_credit", beside->credit_minor, first->currency);
+    set_money(row, "customer_credit", beside->credit.minor, first->currency);
     set_named(row, "not_yet_due", &beside->coming);
     if (beside->barred.text[0] != '\0')
         set_named(row, "time_barred", &beside->barred);
     tl_outgoing_statements(o, row, &out->place[0], beside->disclosure);
     hash_row(o, out->place, out->count, row, &out->said);
     tl_json_set_int(row, "together_minor", together);
-    out->credit_minor = beside->credit_minor;
+    out->credit_minor = beside->credit.minor;
     out->json = row;
 }
 
@@ -697,7 +664,7 @@ enum tl_status tl_outgoing_fill(struct tl_outgoing *o, struct tl_outgoing_row *o
         struct beside beside = {.first = first};
         enum tl_status status = gather_beside(o, out, &beside, why);
 
-        if (status == TL_OK && is_coming(first) && beside.asked_minor <= beside.credit_minor) {
+        if (status == TL_OK && is_coming(first) && beside.asked_minor <= beside.credit.minor) {
             beside = (struct beside){.first = first, .asks_coming = true};
             status = gather_beside(o, out, &beside, why);
         }

@@ -46,7 +46,7 @@ struct tl_outgoing_place {
 /* A debt that an automatic message names.  It owns its number, and has no customer. */
 struct tl_told_debt {
     struct tl_due due;
-    bool coming;            /* not asked for yet */
+    bool coming;            /* not asked for: it is not due yet, or too young for a demand */
     struct tl_json *fields; /* its own: po_number and description; NULL: it shows none */
 };
 
@@ -64,12 +64,15 @@ struct tl_outgoing_row {
     struct tl_told_debt *told; /* if the export is `automatic` */
     size_t tolds;
     size_t tolds_cap;
+    bool of_jobs;           /* those are of several jobs of one business */
+    struct tl_json *parent; /* its name, if one of them is its own; or NULL */
     int64_t credit_minor;
     int32_t pay_by;
     struct tl_hash said; /* of its content */
     /* Until it is filled: the customer's other debts, and the places in a tl_reached of those that
      * it may name.  That is `asked_ahead`, if there is one. */
     struct tl_due_list others;
+    struct tl_json *jobs; /* customer numbers of the same business that have no step in the row */
     size_t reached;
     size_t reached_end;
     const struct tl_reached *asked_ahead;

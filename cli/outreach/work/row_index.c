@@ -84,3 +84,11 @@ const struct tl_row_step *tl_row_of_customer(const struct tl_row_index *index,
     *count = before(steps, all, (struct tl_row_step){due, SIZE_MAX}, by_customer) - from;
     return steps + from;
 }
+
+const char *tl_row_new_customer(const struct tl_row_index *index, const struct tl_due *due)
+{
+    size_t count;
+    const struct tl_row_step *same = tl_row_of_customer(index, due, &count);
+
+    return count > 0 && same[0].due == due ? due->customer : NULL;
+}

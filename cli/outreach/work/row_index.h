@@ -27,5 +27,7 @@ size_t tl_row_first_of_case(const struct tl_row_index *index, const struct tl_id
 /* The *count steps with the customer number of `due`, if it has one, in the row's order. */
 const struct tl_row_step *tl_row_of_customer(const struct tl_row_index *index,
                                              const struct tl_due *due, size_t *count);
+/* The customer's number of a step, unless an earlier one of the person has the same. */
+const char *tl_row_new_customer(const struct tl_row_index *index, const struct tl_due *due);
 
 #endif

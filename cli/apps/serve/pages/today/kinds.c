@@ -73,7 +73,7 @@ void tl_desk_fill_work(struct tl_page *page, struct tl_json *to, const struct tl
     tl_json_set_str(to, "task",
                     offer ? "The customer offers to settle for less."
                     : strcmp(rule, "work.says_paid") == 0
-                        ? "Said it was paid, but no payment came. Call."
+                        ? "Said it was paid, but this amount is still open. Call."
                         : kind->task);
     if (tl_json_get(row, "blocked") != NULL) {
         tl_json_set_str(to, "tone", "bad");

@@ -1,0 +1,253 @@
+/* What reminders and demands say of fees, credit and jobs, and who gets which tone. */
+#include "sending.h"
+
+#define LETTERS "max_age: {list: 0}\nletters: {folder: letters, format: csv, mailed: at-once}\n"
+
+static const char *day(int days)
+{
+    return days_after(FIRST_DAY, days);
+}
+
+static void start(const char *reminders, const char *more)
+{
+    sending_start(NULL);
+    settings(LETTERS, "nothing");
+    tally("policy publish %s",
+          write_file("schedule.yaml",
+                     format("schedule: us-commercial\nversion: 7\ndebts: commercial\n"
+                            "minimum_balance: 5.00\nhandoff: none\nremind_before_due: 7\n"
+                            "reminders: %s\ncall: none\ndemand: 35\ndemand_deadline: 14\n"
+                            "follow_up_every: 14\ncharge_off: 180\n%s",
+                            reminders, more)));
+}
+
+static void start_with_fees(void)
+{
+    start("[5, 15]", "late_fee: {monthly: 1.5%, grace: 10}\n");
+}
+
+/* With single spaces, because lines break anywhere. */
+static const char *flat(const char *words)
+{
+    words = replace(words, "\n", " ");
+    while (strstr(words, "  ") != NULL)
+        words = replace(words, "  ", " ");
+    return words;
+}
+
+static const char *email_on(int at_day)
+{
+    morning(at_day, 11);
+    return flat(text(only(pass(0, "")), "text"));
+}
+
+/* The channel and step of each message of a pass on that day. */
+static const char *steps_on(int at_day)
+{
+    morning(at_day, 11);
+    (void)pass(0, "");
+    return list(at(pass_result(), "messages"), "channel step");
+}
+
+static const char *last_words(void)
+{
+    return flat(tally_prints(0, "send show %s", text(pass_result(), "messages.0.id")));
+}
+
+/* ---- late fees ---- */
+
+static void a_fee_is_named_and_alone_is_never_pressed(void **state)
+{
+    const struct tl_json *sent;
+    const char *words;
+
+    (void)state;
+    start_with_fees();
+    invoice(1, .amount = "828.80");
+    invoice(2, .amount = "828.80", .language = "es");
+    invoice(3, .amount = "828.80");
+    load();
+    lacks(text(find(pass(0, ""), "to", "ap1"), "text"), "fee");
+    morning(7, 11);
+    tally("pay INV-3 828.80");
+    morning(11, 11);
+    sent = pass(0, "");
+    has(flat(text(find(sent, "to", "ap1"), "text")), "$841.23", "Includes $12.43 in late fees");
+    has(flat(text(find(sent, "to", "ap2"), "text")), "Incluye $12.43 en cargos por mora");
+    words = flat(text(find(sent, "to", "ap3"), "text"));
+    has(words, "Thank you for your payment. Only $12.43 in fees remains",
+        "Paid, except for $12.43 in late fees");
+    lacks(words, "overlooked", "reminded you", "Despite");
+}
+
+static void a_demand_is_not_sent_once_only_the_fee_is_left(void **state)
+{
+    (void)state;
+    start_with_fees();
+    invoice(1, .amount = "1000.00");
+    invoice(2, .customer = 1, .amount = "500.00", .due = day(25));
+    load();
+    (void)email_on(0);
+    (void)email_on(11);
+    (void)email_on(21);
+    morning(31, 10);
+    has(sorted(tally("work"), "number kind"), "INV-1 demand");
+    tally("pay INV-1 1000.00");
+    same(steps_on(31), "email reminder");
+    has(last_words(), "$515.00", "Paid, except for $15.00 in late fees", "overlooked");
+    has(why_unsent(1), "late fee alone");
+}
+
+static void paying_a_demand_ends_its_tone(void **state)
+{
+    (void)state;
+    start_with_fees();
+    invoice(1, .amount = "1000.00");
+    invoice(2, .customer = 1, .amount = "500.00", .due = day(28));
+    invoice(3, .customer = 1, .amount = "70.00", .due = day(55));
+    load();
+    (void)email_on(0);
+    (void)email_on(11);
+    (void)email_on(22);
+    same(steps_on(31), "letter demand");
+    has(last_words(), "Pay $1,015.00 by", "Also unpaid, and not part of this total", "$500.00");
+    tally("pay INV-1 1000.00");
+    lacks(email_on(49), "Despite");
+}
+
+/* ---- demands ---- */
+
+static void an_old_invoice_gets_a_reminder_before_its_demand(void **state)
+{
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1, .amount = "900.00", .issued = day(-95), .due = day(-65));
+    invoice(2, .customer = 1, .amount = "40.00", .due = day(-2));
+    load();
+    has(email_on(0), "$940.00 is past due for the items below", "overlooked");
+    has(why_unsent(1), "10 days after the first reminder");
+    none(pass(0, ""));
+    lacks(steps_on(9), "demand");
+    same(steps_on(10), "letter demand");
+    has(last_words(), "Pay $900.00 by", "Also unpaid, and not part of this total", "$40.00");
+    lacks(sorted(tally("work"), "number kind"), "demand");
+}
+
+static void a_first_reminder_takes_any_channel(void **state)
+{
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1, .issued = day(-95), .due = day(-65), .email = "");
+    load();
+    same(steps_on(0), "letter reminder");
+    same(steps_on(7), "");
+    same(steps_on(10), "letter demand");
+}
+
+static void a_schedule_without_reminders_begins_with_its_demand(void **state)
+{
+    (void)state;
+    start("none", "");
+    invoice(1, .issued = day(-95), .due = day(-65));
+    load();
+    same(steps_on(0), "letter demand");
+}
+
+/* ---- subjects ---- */
+
+static void no_subject_comes_twice(void **state)
+{
+    (void)state;
+    start("[5, 15]", "");
+    for (int n = 1; n <= 4; n++)
+        invoice(n, .customer = 1, .due = day(5 * n - 13));
+    load();
+    for (int at_day = 0; at_day <= 21; at_day += 7)
+        (void)email_on(at_day);
+    same(list(all_emails(), "subject"),
+         "Payment reminder from Acme Supply; Payment reminder from Acme Supply, June 9, 2070; "
+         "Second payment reminder from Acme Supply; "
+         "Payment follow-up from Acme Supply, June 23, 2070");
+}
+
+/* ---- totals ---- */
+
+static void a_parents_total_has_all_jobs_at_its_address(void **state)
+{
+    const char *words;
+
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1, .name = "Capital:Saratoga", .email = "ap@example.com");
+    invoice(2, .name = "Capital:Troy", .email = "AP@example.com", .due = day(-2),
+            .amount = "20.00");
+    invoice(3, .name = "Capital", .email = "ap@example.com", .due = day(-2), .amount = "3.00");
+    invoice(4, .name = "Capital:Utica", .email = "utica@example.com", .due = day(-2));
+    invoice(5, .name = "Other", .email = "ap@example.com", .due = day(-2));
+    load();
+    load(); /* links the jobs that came before their parent */
+    words = flat(tally_prints(0, "send preview INV-1 --by letter"));
+    lacks(words, "INV-2"); /* each has its own street */
+    words = email_on(0);
+    has(words, "Dear Capital,", "$123.00 is past due for the items below", "INV-2", "INV-3");
+    lacks(words, "INV-4", "INV-5", "Saratoga");
+}
+
+static void a_statement_of_several_jobs_has_no_jobs_number(void **state)
+{
+    const char *words;
+
+    (void)state;
+    start("[5, 15]", "");
+    tally("reconcile %s --yes --as-of %s",
+          write_file("list.csv",
+                     "Invoice,Customer,Street,City,State,ZIP,Invoice Date,Due Date,Balance\n"
+                     "INV-1,Capital:Saratoga,1 A St,Austin,TX,78701,2070-04-20,2070-05-25,100.00\n"
+                     "INV-2,Capital:Troy,1 A St,Austin,TX,78701,2070-04-20,2070-05-31,100.00\n"),
+          today());
+    same(steps_on(0), "letter reminder");
+    words = last_words();
+    has(words, "Dear Capital,", "$200.00");
+    lacks(words, "Customer Capital:");
+}
+
+static void a_credit_is_deducted_from_the_oldest_invoice_only(void **state)
+{
+    const char *words;
+
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1, .amount = "1000.00");
+    invoice(2, .customer = 1, .amount = "900.00", .due = day(13));
+    invoice(3, .customer = 1, .amount = "-120.00");
+    invoice(4, .customer = 2, .amount = "100.00", .due = day(6));
+    invoice(5, .customer = 2, .amount = "900.00", .due = day(13));
+    invoice(6, .customer = 2, .amount = "-120.00");
+    load();
+    has(email_on(0), "Your credit -$120.00", "$880.00");
+    tally("promise INV-1 880.00 %s", day(20));
+    tally("hold INV-4");
+    morning(7, 11);
+    (void)pass(0, "");
+    words = flat(text(last_of(where(all_emails(), "to", "ap1")), "text"));
+    has(words, "The amount to pay is $900.00");
+    lacks(words, "credit");
+    has(flat(text(only(where(all_emails(), "to", "ap2")), "text")), "Your credit -$20.00");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        MEMBER_TEST(a_fee_is_named_and_alone_is_never_pressed),
+        MEMBER_TEST(a_demand_is_not_sent_once_only_the_fee_is_left),
+        MEMBER_TEST(paying_a_demand_ends_its_tone),
+        MEMBER_TEST(an_old_invoice_gets_a_reminder_before_its_demand),
+        MEMBER_TEST(a_first_reminder_takes_any_channel),
+        MEMBER_TEST(a_schedule_without_reminders_begins_with_its_demand),
+        MEMBER_TEST(no_subject_comes_twice),
+        MEMBER_TEST(a_parents_total_has_all_jobs_at_its_address),
+        MEMBER_TEST(a_statement_of_several_jobs_has_no_jobs_number),
+        MEMBER_TEST(a_credit_is_deducted_from_the_oldest_invoice_only)};
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
