@@ -171,6 +171,7 @@ void enter_payment(struct telling *t, int payment, int part, enum teller teller,
                    const char *members)
 {
     const int customer = t->s.payment[payment].customer;
+    struct names *names = &t->names[payment];
     const struct tl_json *result;
     struct tl_why why;
 
@@ -193,6 +194,9 @@ void enter_payment(struct telling *t, int payment, int part, enum teller teller,
 
         if (name != NULL)
             name_payment(t, payment, teller, part, name);
+        if (tl_json_get(entry, "same_as") == NULL || !names->written)
+            names->writer = teller;
+        names->written = names->written || tl_json_get(entry, "same_as") == NULL;
     }
 }
 
@@ -253,9 +257,37 @@ void load_bank_file(struct telling *t, const char *content)
     tl_sink_free(sink);
 }
 
+static const char *const kinds[] = {"receipt", "deposit",     "terminal's payout",
+                                    "payout",  "debit batch", "return",
+                                    "refund",  "other money"};
+
+/* What there was to tell a line's payments by, besides the line. */
+static const char *evidence_of(struct telling *t, const struct line *l)
+{
+    for (int i = 0; i < l->payments; i++)
+        if (recorded_as(t, l->payment[i], WHOLE, BY_BANK)[0] == '\0')
+            return t->s.habits.list_day != NEVER ? "listed" : "only at the bank";
+    return "entered";
+}
+
+/* A history counts under the first entry that it has left. */
+static void note_left(struct telling *t, const struct line *l, const struct tl_json *entry)
+{
+    for (int i = 0; i < l->payments; i++) {
+        const int customer = t->s.payment[l->payment[i]].customer;
+
+        if ((t->marks[customer] >> MARK_LEFT & 1u) == 0)
+            t->note(format("left a %s (%s): %s", kinds[l->kind], evidence_of(t, l),
+                           text(entry, "reason")));
+        mark(t, customer, MARK_LEFT);
+    }
+}
+
 void look_at_inbox(struct telling *t, enum mark what)
 {
     EACH (entry, entries(false)) {
+        if (what == MARK_LEFT)
+            note_left(t, line_of(t, entry), entry);
         mark_line(t, line_of(t, entry), what);
         mark_line(t, line_of(t, entry), MARK_ASKED);
         if (what == MARK_STUCK)
@@ -289,6 +321,19 @@ static bool assign(struct telling *t, const struct line *l,
     return status == TL_OK;
 }
 
+/* The checks that one deposit has posted have one name, and differ by their invoices. */
+static bool is_share_of(const struct telling *t, int payment, const struct tl_json *share)
+{
+    const struct names *n = &t->names[payment];
+    const int part = part_on(t, &t->s.payment[payment], text(share, "number"));
+
+    for (int i = 0; i < n->count; i++)
+        if (strcmp(n->name[i].text, text(share, "payment")) == 0 &&
+            (n->name[i].teller != BY_BANK || n->name[i].part == part))
+            return true;
+    return false;
+}
+
 /* The candidate that has just the line's payments, as the ledger knows them; or 0. */
 static uint32_t true_candidate(const struct telling *t, const struct line *l,
                                const struct tl_json *entry)
@@ -305,7 +350,7 @@ static uint32_t true_candidate(const struct telling *t, const struct line *l,
         EACH (share, at(candidate, "shares")) {
             const int payment = payment_of(t, l, share);
 
-            fits = fits && payment >= 0 && is_named(t, payment, text(share, "payment"));
+            fits = fits && payment >= 0 && is_share_of(t, payment, share);
         }
         if (fits)
             return place;
@@ -438,9 +483,6 @@ static bool answer_money_out(struct telling *t, const struct line *l, const stru
 
 static void answer(struct telling *t, const struct tl_json *entry, bool at_end)
 {
-    static const char *const kinds[] = {"receipt", "deposit",     "terminal's payout",
-                                        "payout",  "debit batch", "return",
-                                        "refund",  "other money"};
     const struct line *l = line_of(t, entry);
     struct tl_why why;
 

@@ -207,7 +207,8 @@ static void send_payment(struct telling *t, int payment)
                              date_of_day(t->s.habits.line_ids ? p->on : p->booked_on), payment, i));
 }
 
-/* Staff choose the payment among the customer's.  The bank may have reversed it already. */
+/* Staff choose one payment among the customer's, although its reports may have been linked to two
+ * equal ones.  The bank may have reversed it already. */
 static void reverse_payment(struct telling *t, int payment)
 {
     const struct payment *p = &t->s.payment[payment];
@@ -217,7 +218,7 @@ static void reverse_payment(struct telling *t, int payment)
     for (int i = 0; i < names->count; i++) {
         const char *name = format("'%s'", names->name[i].text);
 
-        if (names->name[i].teller == BY_BANK || strstr(done, name) != NULL)
+        if (names->name[i].teller != names->writer || strstr(done, name) != NULL)
             continue;
         append(done, "%s", name);
         enter_reversal(t, payment,

@@ -36,6 +36,8 @@ struct names {
         const char *text;
     } name[NAMES_MAX];
     int count;
+    enum teller writer; /* the last whose report posted it; else the last who entered it */
+    bool written;
     const char *typed_ref;
     const struct tl_json *debit;
 };

@@ -330,10 +330,10 @@ static void the_payer_cites_an_invoice_that_was_reissued(void **state)
     (void)state;
     open_books("INV-1 C1 1000; INV-2 C2 500");
     listed("INV-7 C1 1000; INV-2 C2 500", 30, "--yes");
-    pay(22, "INV-7 1000 --not-in-list");
+    pay(22, "INV-7 1000");
     bank("23 1000 ALDER CAFE INV-1");
     listed("INV-2 C2 500", 10, "--yes");
-    tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
+    none(inbox());
     same(balances(), "INV-2 500");
     same_number(collected(), 100000);
 }
@@ -448,6 +448,9 @@ static void without_a_bank_an_installment_of_another_day_is_a_question(void **st
     assert_int_equal(by_api(request("INV-1", 10000, 21, ""), NULL), TL_ERR_CONFLICT);
     assert_int_equal(by_api(request("INV-1", 10000, 24, ""), NULL), TL_OK);
     same_number(collected(), 10000);
+    /* In a series, one route's late entry may fall on the day of the next payment. */
+    pay(17, "INV-1 100");
+    assert_int_equal(by_api(request("INV-1", 10000, 17, ""), NULL), TL_ERR_CONFLICT);
 }
 
 static void a_wire_for_a_part_may_have_lost_a_large_share(void **state)
@@ -523,6 +526,7 @@ static void a_check_on_the_wrong_invoice_is_typed_again(void **state)
     tally("pay reverse INV-1 --ref CHK-9 --reason error");
     has(text(tally_exits(6, "pay %s", again), ""), "in your books");
     has(text(tally_exits(6, "pay %s --in-list", again), ""), "in your books");
+    has(text(tally_exits(6, "pay %s --not-in-list", again), ""), "still shows this check");
     listed("INV-1 C1 610; INV-2 C1 245", 5, "--yes");
     tally("pay %s --in-list", again);
     bank("29 500 DEPOSIT");
@@ -548,9 +552,94 @@ static void a_mistyped_check_is_pointed_out_and_keeps_its_number(void **state)
     same_number(collected(), 43300);
 }
 
+static void a_round_wire_for_a_part_waits_until_its_gross_amount_is_known(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    bank("24 400 WIRE IN ALDER CAFE INV-1; 24 300 WIRE IN DOGWOOD PRINT INV-4");
+    same_number(count(inbox()), 2);
+    pay(24, "INV-4 300");
+    tally("bank assign %s INV-1 --fee 25", text(only(inbox()), "entry"));
+    same_number(collected(), 72500);
+}
+
+static void a_wire_that_lacks_a_flat_fee_is_the_payment_that_closed_the_invoice(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(24, "INV-2 482.50");
+    bank("24 457.50 WIRE IN BIRCH TOOLS");
+    none(inbox());
+    same_number(collected(), 48250);
+    same_number(stored("SELECT sum(fee_minor) FROM sighting"), 2500);
+}
+
+static void a_stranger_may_bring_a_recorded_payment_of_an_odd_amount(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(24, "INV-1 1000");
+    pay(24, "INV-3 309.75");
+    bank("23 1000 ACH CREDIT ZETA BILL PAY; 22 309.75 ACH CREDIT ZETA BILL PAY");
+    same_number(number(only(inbox()), "amount_minor"), 100000);
+    same_number(collected(), 130975);
+}
+
+/* At 2.6% and 0.10, the first payout is of 482.50 and 309.75, and the second is of 660.00. */
+static void a_tariff_explains_a_terminals_payout(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(26, "INV-2 482.50 --method card");
+    pay(26, "INV-3 309.75");
+    pay(26, "INV-1 1000 --method card");
+    listed("INV-5 C5 999", 25, "--yes --allow-closing");
+    bank("24 771.45 BANKCARD DEP 1; 24 642.74 BANKCARD DEP 2; 24 981.07 BANKCARD DEP 3");
+    same_number(count(inbox()), 2);
+    listed("INV-5 C5 999", 15, "--yes");
+    same(fields(only(inbox()), "text candidates.0.fee_minor"), "BANKCARD DEP 3 1893");
+    same(balances(), "INV-5 999");
+    same_number(collected(), 245225);
+    same_number(stored("SELECT sum(fee_minor) FROM sighting"), 2080 + 1726);
+}
+
+static void a_deposit_explains_each_customers_oldest_decrease(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 750; INV-2 C2 500");
+    listed("INV-1 C1 600; INV-2 C2 500", 30, "--yes");
+    listed("INV-1 C1 300; INV-2 C2 300", 16, "--yes");
+    bank("28 273 DEPOSIT 1; 21 150 DEPOSIT 2; 14 150 DEPOSIT 3");
+    tally("bank assign %s INV-1=150 INV-2=123", waiting_entry("DEPOSIT 1"));
+    tally("bank assign %s INV-1", waiting_entry("DEPOSIT 2"));
+    tally("bank assign %s INV-1 --in-list", waiting_entry("DEPOSIT 3"));
+    same(balances(), "INV-1 300; INV-2 300");
+    same_number(collected(), 57300);
+}
+
+static void a_check_of_a_deposit_explains_a_lists_credit_row(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 875; INV-2 C1 910; INV-3 C2 500");
+    pay(38, "INV-1 875");
+    bank("37 875 DEPOSIT 1");
+    listed("INV-2 C1 910; INV-3 C2 500", 30, "--yes");
+    listed("PMT-1 C1 -875; INV-2 C1 910; INV-3 C2 500", 23, "--yes");
+    bank("21 975 DEPOSIT 2");
+    tally("bank assign %s INV-1=875 INV-3=100 --in-list", waiting_entry("DEPOSIT 2"));
+    same_number(net("INV-1"), 0);
+    same_number(collected(), 185000);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        MEMBER_TEST(a_round_wire_for_a_part_waits_until_its_gross_amount_is_known),
+        MEMBER_TEST(a_wire_that_lacks_a_flat_fee_is_the_payment_that_closed_the_invoice),
+        MEMBER_TEST(a_stranger_may_bring_a_recorded_payment_of_an_odd_amount),
+        MEMBER_TEST(a_tariff_explains_a_terminals_payout),
+        MEMBER_TEST(a_deposit_explains_each_customers_oldest_decrease),
+        MEMBER_TEST(a_check_of_a_deposit_explains_a_lists_credit_row),
         MEMBER_TEST(a_mistyped_check_is_pointed_out_and_keeps_its_number),
         MEMBER_TEST(a_check_on_the_wrong_invoice_is_typed_again),
         MEMBER_TEST(a_converted_receipt_may_be_a_typed_payment),

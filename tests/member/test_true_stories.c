@@ -1,17 +1,21 @@
 /* True stories of invoices, payments, returns and refunds reach the member by a random set of
  * routes.  Nothing may count twice, and the answers must lead to the truth.
  *
- * TALLY_CASES sets the number of histories and TALLY_SEED the first firm.  TALLY_HISTORY=F.C prints
- * the steps of customer C of firm F, and TALLY_HISTORY=F those of the whole firm. */
+ * TALLY_CASES sets the number of histories and with it TALLY_SEED sets the first firm.  Without it
+ * the firms are always the same.  TALLY_HISTORY=F.C prints the steps of customer C of firm F, and
+ * TALLY_HISTORY=F those of the whole firm. */
 #include "telling.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 
-#define NOTES_MAX   300
-#define NOTE_BYTES  130
-#define EXAMPLES    8
-#define SETTLE_DAYS 16 /* after the last report: the lag, and a list after it */
+#define NOTES_MAX     300
+#define NOTE_BYTES    130
+#define EXAMPLES      8
+#define MANY          2000
+#define ANSWERED_MOST 21 /* percent */
+#define LEFT_MOST     15
+#define SETTLE_DAYS   16 /* after the last report: the lag, and a list after it */
 
 static const char *const mark_words[MARKS] = {"ever had a question",
                                               "needed an answer",
@@ -107,6 +111,7 @@ static void print_counts(void)
         (void)printf("%6d %5.1f%%  %s%s\n", seen.marked[m],
                      of > 0 ? 100.0 * seen.marked[m] / of : 0.0, mark_words[m], seen.examples[m]);
     }
+    (void)printf("%d histories are of firms that do not work the inbox\n", seen.patient);
     (void)printf(
         "needed an answer: %d of %d where nearly all payments are entered, else %d of %d\n",
         seen.by_entering[1][1], seen.by_entering[1][0], seen.by_entering[0][1],
@@ -354,24 +359,19 @@ static uint64_t setting(const char *name, uint64_t otherwise)
     return value != NULL ? strtoull(value, NULL, 10) : otherwise;
 }
 
-/* The product does not meet its aims yet, which are no fault and 5% of questions.  These ceilings,
- * in 1,000 histories, keep it from getting worse.  A few hundred histories of another seed may
- * exceed them by chance.  */
-static void check_ceilings(void)
+/* Among fewer histories, the share of questions depends too much on which firms they are. */
+static void check_questions(void)
 {
-    static const int ceiling[MARKS] = {
-        [MARK_ASKED] = 400,  [MARK_ANSWERED] = 280, [MARK_LEFT] = 150,   [MARK_TWICE] = 9,
-        [MARK_TOO_LOW] = 10, [MARK_COLLECTED] = 25, [MARK_BALANCE] = 15, [MARK_INVOICE] = 5,
-        [MARK_FEES] = 9,     [MARK_REFUNDS] = 9,    [MARK_REFUSED] = 5,  [MARK_STUCK] = 7};
-
-    for (int m = 0; m < MARKS; m++)
-        expect(seen.marked[m] * 1000 <= ceiling[m] * seen.histories, "too many: %s", mark_words[m]);
+    if (seen.histories < MANY)
+        return;
+    expect(seen.marked[MARK_ANSWERED] * 100 <= ANSWERED_MOST * seen.histories, "too many answers");
+    expect(seen.marked[MARK_LEFT] * 100 <= LEFT_MOST * seen.patient, "too many questions are left");
 }
 
 static void every_story_ends_with_the_truth(void **state)
 {
     const uint64_t firms = (setting("TALLY_CASES", 100) + CUSTOMERS - 1u) / CUSTOMERS;
-    const uint64_t seed = setting("TALLY_SEED", 1);
+    const uint64_t seed = getenv("TALLY_CASES") != NULL ? setting("TALLY_SEED", 1) : 1;
     const char *history = getenv("TALLY_HISTORY");
     char *customer = NULL;
 
@@ -382,11 +382,12 @@ static void every_story_ends_with_the_truth(void **state)
         tell_firm(firm, *customer == '.' ? (int)strtol(customer + 1, NULL, 10) - 1 : CUSTOMERS);
         return;
     }
-    print_message("seed %" PRIu64 "\n", seed);
+    print_message("first firm %" PRIu64 "\n", seed);
     for (uint64_t firm = seed; firm < seed + firms; firm++)
         tell_firm(firm, -1);
     print_counts();
-    check_ceilings();
+    expect(seen.faulty == 0, "%d histories have a fault", seen.faulty);
+    check_questions();
 }
 
 int main(void)

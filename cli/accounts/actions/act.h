@@ -169,6 +169,8 @@ bool tl_act_is_listed(struct tl_action_session *a, const struct tl_act_step *ste
 /* tl_act_check_unlisted fails, or warns if no later date is possible, when the contract would take
  * a share of new money to explain a list's decrease. */
 void tl_act_check_unlisted(struct tl_action_session *a, const struct tl_act_step *step);
+/* The day on which the invoice came.  A list may bring one long after its date. */
+int32_t tl_act_billed_on(const struct tl_action_session *a, const struct tl_case *c);
 /* The debt has this number, or is a list's credit row with it.  Accepts NULL. */
 bool tl_act_is_numbered(const struct tl_act_debt *debt, const char *ref);
 

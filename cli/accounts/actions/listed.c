@@ -58,6 +58,38 @@ bool tl_act_is_numbered(const struct tl_act_debt *debt, const char *ref)
             tl_bytes_eq(tl_bytes(first + 1, (size_t)(last - first - 1)), tl_bytes_str(ref)));
 }
 
+static bool take_day(void *host, const struct tl_db_row *row)
+{
+    return !tl_date_parse(row->cell[0].bytes, host);
+}
+
+/* That may be after the last day that was closed. */
+int32_t tl_act_billed_on(const struct tl_action_session *a, const struct tl_case *c)
+{
+    const struct tl_cell leaf = tl_cell_int((int64_t)c->opened_leaf);
+    int32_t listed_on = c->came_on;
+
+    tl_db_few(a->book->db, "SELECT date FROM leaf WHERE leaf = ? AND ref LIKE 'list/%'", &leaf, 1,
+              &(struct tl_db_visitor){take_day, &listed_on});
+    return listed_on;
+}
+
+/* The list that dropped it brought the customer an invoice of the same date and amount. */
+static bool is_renumbered(const struct tl_action_session *a, const struct tl_act_debt *old)
+{
+    const struct fall fall = fall_of(old, TL_DATE_MIN);
+
+    for (size_t i = 0; i < a->debts && fall.minor > 0 && tl_case_net(&old->c) == 0; i++) {
+        const struct tl_case *c = &a->debt[i].c;
+
+        if (c->opened_on == old->c.opened_on && c->principal_charged_minor == fall.minor &&
+            c->currency == old->c.currency && c->owner == old->c.owner &&
+            tl_act_billed_on(a, c) == fall.on && tl_act_billed_on(a, &old->c) < fall.on)
+            return true;
+    }
+    return false;
+}
+
 /* How well a debt's decrease fits the step. */
 enum fit { FIT_NONE, FIT_PART, FIT_AMOUNT, FIT_REF };
 
@@ -95,6 +127,8 @@ static struct suspect suspect_of(const struct tl_action_session *a, const struct
         const enum fit fit = fit_of(a, &a->debt[i], step, from);
         const struct fall fall = fall_of(&a->debt[i], fit == FIT_REF ? TL_DATE_MIN : from);
 
+        if (a->whole && is_renumbered(a, &a->debt[i]))
+            continue;
         if (fit > best.fit || (fit == best.fit && fit != FIT_NONE && fall.on > best.fall.on))
             best = (struct suspect){fit, i, fall};
     }
@@ -145,6 +179,36 @@ static void check_not_misplaced(struct tl_action_session *others, size_t debt, c
     tl_mem_free(entries.item);
 }
 
+/* A check that is typed again, whatever its new reference, is what the list has shown. */
+static void check_not_retyped(struct tl_action_session *a, const struct tl_act_step *step)
+{
+    struct tl_action_session others = {
+        .ws = a->ws, .book = a->book, .target = a->target, .why = a->why, .self = a->self};
+    const char *ref = a->target->automatic_ref ? NULL : a->target->ref;
+    const uint64_t check = ref != NULL ? tl_check_number_of(ref, TL_PAY_CHECK) : 0;
+    struct tl_act_entries entries;
+
+    if (step->type != TL_ENTRY_PAYMENT || check == 0 || a->customer == NULL)
+        return;
+    others.owners = UINT32_C(1) << a->debt[0].c.owner;
+    tl_act_load(&others, "n.customer = ?", a->customer);
+    entries = tl_act_entries(&others, TL_ENTRY_PAYMENT);
+    for (size_t i = 0; i < entries.count; i++) {
+        const struct tl_act_entry *one = &entries.item[i];
+
+        if (one->reversed && one->amount_minor == step->amount_minor &&
+            tl_check_number_of(one->name, TL_PAY_CHECK) == check &&
+            fall_of(&others.debt[one->debt], one->on).minor >= one->amount_minor)
+            tl_act_fail(&others, TL_ERR_CONFLICT, NULL,
+                        "nothing was recorded, because your list still shows this check, as the "
+                        "reversed '%s' on '%s'; once your books and a list have it on the right "
+                        "invoice, record it as one that the list shows",
+                        one->name, others.debt[one->debt].number);
+    }
+    tl_mem_free(entries.item);
+    a->status = tl_act_free(&others);
+}
+
 /* The accounting system may have put the money on another row of the invoice's customer.  That row
  * then takes the invoice's place. */
 static bool look_elsewhere(struct tl_action_session *a, const struct tl_act_step *step,
@@ -161,7 +225,8 @@ static bool look_elsewhere(struct tl_action_session *a, const struct tl_act_step
     for (size_t i = 0; i < others.debts; i++) {
         const struct tl_act_debt one = others.debt[i];
 
-        if (one.c.currency != a->currency || one.c.owner != a->debt[0].c.owner)
+        if (one.c.currency != a->currency || one.c.owner != a->debt[0].c.owner ||
+            (listed != TL_PAY_LISTED_YES && is_renumbered(&others, &one)))
             continue;
         others.debt[i] = others.debt[kept];
         others.debt[kept++] = one;
@@ -282,7 +347,7 @@ static size_t decreases_of(struct tl_action_session *a, struct tl_known_payment 
         struct tl_list rows = debt->c.list_rows;
         struct tl_list_row row;
 
-        if (fall_of(debt, TL_DATE_MIN).minor == 0 ||
+        if (fall_of(debt, TL_DATE_MIN).minor == 0 || is_renumbered(a, debt) ||
             (debt->c.principal_charged_minor == 0 && strncmp(debt->number, "payment-", 8) != 0))
             continue;
         while (tl_list_next(&rows, &tl_list_row_record, &row) && count < TL_KNOWN_MAX)
@@ -349,6 +414,8 @@ bool tl_act_is_listed(struct tl_action_session *a, const struct tl_act_step *ste
     const bool recent = a->whole && listed != TL_PAY_LISTED_YES;
     struct suspect suspect;
 
+    if (a->status == TL_OK && listed == TL_PAY_LISTED_NO)
+        check_not_retyped(a, step);
     if (a->status != TL_OK || listed == TL_PAY_LISTED_NO)
         return false;
     if (step->type == TL_ENTRY_PAYMENT && listed == TL_PAY_LISTED_UNKNOWN && is_shown(a, step))

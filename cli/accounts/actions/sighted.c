@@ -52,22 +52,6 @@ static int64_t owed_of(const struct tl_action_session *a)
     return owed;
 }
 
-static bool take_day(void *host, const struct tl_db_row *row)
-{
-    return !tl_date_parse(row->cell[0].bytes, host);
-}
-
-/* A list may bring an invoice long after its date, and after the last day that was closed. */
-static int32_t billed_on(const struct tl_action_session *a, const struct tl_case *c)
-{
-    const struct tl_cell leaf = tl_cell_int((int64_t)c->opened_leaf);
-    int32_t listed_on = c->came_on;
-
-    tl_db_few(a->book->db, "SELECT date FROM leaf WHERE leaf = ? AND ref LIKE 'list/%'", &leaf, 1,
-              &(struct tl_db_visitor){take_day, &listed_on});
-    return listed_on;
-}
-
 static struct tl_payment_report report_of(const struct tl_action_session *a,
                                           const struct tl_pay_request *request, int64_t amount)
 {
@@ -85,7 +69,7 @@ static struct tl_payment_report report_of(const struct tl_action_session *a,
                      ? tl_check_number_of(target->ref, request->method)
                      : 0,
         .on = a->on,
-        .billed_on = billed_on(a, c),
+        .billed_on = tl_act_billed_on(a, c),
         .unchecked = !tl_register_reaches(a->records, a->on - TL_FAR_DAYS),
         .has_id = target->ref != NULL,
         .owed = asked >= amount,

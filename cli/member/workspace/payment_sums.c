@@ -12,6 +12,7 @@
 #define ODDS        20.0  /* against chance, for a fit to be certain */
 #define LONG_ODDS   500.0 /* for one that no later report would mend */
 #define ROUND_MINOR 2500  /* of which prices and installments are often multiples */
+#define EVEN_MINOR  500   /* and of which anybody's transfer may be one */
 #define FEE_USUAL   3000  /* which banks take even of a small wire */
 #define FEE_FLAT    6000  /* the most that banks take of a wire, in hundredths */
 
@@ -366,7 +367,9 @@ static bool is_certain(const struct search *s, bool far)
     /* What only a list has shown is posted, and cannot be handed to another entry later. */
     if (recorded < fit->count)
         return r->plain && !s->twins;
-    return r->plain || fit->count > 1 || has_all(s, fit, is_on_its_invoices);
+    /* A stranger may send a round amount too, but hardly the odd one of a payment that is due. */
+    return r->plain || fit->count > 1 || has_all(s, fit, is_on_its_invoices) ||
+           (!s->twins && !r->processor && r->minor % EVEN_MINOR != 0);
 }
 
 /* It is all that one list took off, and all of that from one customer. */
@@ -498,7 +501,10 @@ void tl_payment_sums(struct tl_payment_verdict *out, const struct tl_payment_rep
         try_payout(&s);
         return;
     }
-    try_exact(&s, TL_LAG_DAYS);
+    if (report->processor)
+        tl_payment_tariffs(out, report, known, count);
+    if (out->fits == 0)
+        try_exact(&s, TL_LAG_DAYS);
     if (out->fits == 0 && (report->nameless || !report->owed))
         try_exact(&s, TL_FAR_DAYS);
     if (out->fits > 0 || report->route != TL_ROUTE_BANK)

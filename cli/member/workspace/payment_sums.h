@@ -10,5 +10,8 @@ bool tl_payment_methods_agree(enum tl_pay_method a, enum tl_pay_method b);
 /* Finds the sums that are the report; or else, as hints, those that are more by a fee. */
 void tl_payment_sums(struct tl_payment_verdict *out, const struct tl_payment_report *report,
                      const struct tl_known_payment *known, size_t count);
+/* Finds the card payments of which a common tariff leaves just the report (payment_tariffs.c). */
+void tl_payment_tariffs(struct tl_payment_verdict *out, const struct tl_payment_report *report,
+                        const struct tl_known_payment *known, size_t count);
 
 #endif

@@ -20,6 +20,7 @@ struct weighing {
     const struct tl_payment_report *r;
     /* Another report of this route has taken the payment with this check's number. */
     bool swapped;
+    size_t equals; /* known payments of the report's amount */
 };
 
 static bool is_of(const struct tl_known_payment *k, enum tl_route route)
@@ -82,16 +83,20 @@ static int32_t lag_of(const struct tl_payment_report *r, const struct tl_known_p
 
 /* What is dated well after the bank's day may be next week's, and a return must find the right
  * one.  Staff and programs may each miss the payment that the other has, and without a bank nothing
- * would tell. */
-static int32_t sure_lag_of(const struct tl_payment_report *r, const struct tl_known_payment *k)
+ * would tell: in a series of equal payments, not even the day, which may be that of the typing. */
+static int32_t sure_lag_of(const struct weighing *w, const struct tl_known_payment *k)
 {
+    const struct tl_payment_report *r = w->r;
+
     if (r->owed &&
         (r->route == TL_ROUTE_BANK ? k->on > r->on : is_of(k, TL_ROUTE_BANK) && r->on > k->on))
         return ENTRY_DAYS + 2; /* and a weekend */
     if (!r->unchecked || is_of(k, TL_ROUTE_BANK) || is_of(k, TL_ROUTE_CARD) ||
         is_of(k, TL_ROUTE_DEBIT))
         return lag_of(r, k);
-    return r->owed ? 0 : ENTRY_DAYS;
+    if (!r->owed)
+        return ENTRY_DAYS;
+    return w->equals > 1 ? -1 : 0;
 }
 
 /* Both routes name an invoice.  That is believed if each asked for the amount, and the second is
@@ -126,7 +131,7 @@ static enum grade grade_exact(const struct weighing *w, const struct tl_known_pa
     /* It has paid one of two equal invoices, and this is just what the other asks for. */
     if (k->tie == TL_TIED_ELSEWHERE && r->settles && r->owed && gap > 0 && gap <= lag_of(r, k))
         return DOUBTFUL;
-    if (gap <= sure_lag_of(r, k))
+    if (gap <= sure_lag_of(w, k))
         return SAME;
     return gap <= MONTH_DAYS || !r->owed ? DOUBTFUL : APART;
 }
@@ -162,9 +167,10 @@ static enum grade grade_near(const struct weighing *w, const struct tl_known_pay
     const struct tl_payment_report *r = w->r;
     const int64_t fee = fee_between(r, k);
     const bool banked = r->route == TL_ROUTE_BANK || is_of(k, TL_ROUTE_BANK);
-    const bool wired = r->method == TL_PAY_TRANSFER && k->method == TL_PAY_TRANSFER &&
+    /* A flat fee is missing, and the debts have no room for a second payment. */
+    const bool wired = (r->method == TL_PAY_TRANSFER || k->method == TL_PAY_TRANSFER) &&
                        fee % 50 == 0 && fee <= k->minor / 4 && !r->owed &&
-                       k->tie == TL_TIED_BY_INVOICE;
+                       k->tie != TL_TIED_ELSEWHERE;
 
     if (k->kind != TL_KNOWN_RECORDED || k->returned_on != 0 || is_elsewhere(k) ||
         has_other_check(w, k) || gap_of(r, k) > lag_of(r, k) ||
@@ -326,6 +332,7 @@ void tl_same_payment(struct tl_payment_verdict *out, const struct tl_payment_rep
         w.swapped = w.swapped || (is_of(&known[i], report->route) && report->check != 0 &&
                                   known[i].check == report->check && is_exact(report, &known[i]) &&
                                   known[i].returned_on == 0);
+        w.equals += known[i].kind == TL_KNOWN_RECORDED && known[i].minor == report->minor;
         if (is_twin(report, &known[i])) {
             out->kind = TL_PAYMENT_TWIN;
             add_single(out, known, i);

@@ -43,6 +43,7 @@ struct tl_known_payment {
     int64_t minor;
     int64_t order;  /* in which it was recorded; of a decrease, whose it is */
     uint64_t check; /* its number; or 0 */
+    uint32_t payer; /* tells customers apart, if they are everybody's */
     int32_t on;
     int32_t own_on;      /* as the asking route has it, if that has seen it */
     int32_t returned_on; /* 0: it stands */
@@ -65,6 +66,7 @@ struct tl_payment_report {
     bool has_id;       /* by which its route would know a repeat */
     bool nameless;     /* it names no customer, so the known payments are everybody's */
     bool plain;        /* and it has no words that may be a stranger's */
+    bool processor;    /* or its words are those of a card processor */
     bool collected;    /* the bank says that it has collected it for the member */
     bool converted;    /* from another currency, and others may have used another rate */
     bool payout;       /* it is a processor's payout: the fit is the card payments in it */

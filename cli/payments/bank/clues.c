@@ -546,6 +546,21 @@ static bool is_banks_word(const struct tl_tokens *t, size_t at)
     return t->token[at].digits || t->token[at].len == 1 || tl_token_is_among(t, at, words);
 }
 
+bool tl_clues_processor(const struct tl_bank_line *line)
+{
+    struct tl_tokens t;
+
+    tl_tokens_read(&t, line->payer);
+    tl_tokens_add(&t, line->text);
+    for (size_t i = 0; i < t.count; i++)
+        if (tl_token_is_among(&t, i,
+                              " PAYPAL STRIPE SQUARE SQUAREUP SQ VENMO CASHOUT SUMUP ZETTLE MOLLIE "
+                              "ADYEN GOCARDLESS BRAINTREE SHOPIFY PAYOUT MERCHANT MERCH BANKCARD "
+                              "BKCD CLOVER ELAVON WORLDPAY "))
+            return true;
+    return false;
+}
+
 bool tl_clues_mention(const struct tl_clues *clues, uint32_t debt)
 {
     for (size_t i = 0; i < clues->mentions; i++)

@@ -48,6 +48,8 @@ bool tl_clues_refund(const struct tl_clues *clues, const struct tl_bank_line *li
                      const struct tl_bank_debt *debt);
 /* From its own field, or else from the text.  0: the line has none. */
 uint64_t tl_clues_check_number(const struct tl_bank_line *line);
+/* It has the name of a payment processor, or a bank's word for card takings. */
+bool tl_clues_processor(const struct tl_bank_line *line);
 bool tl_clues_mention(const struct tl_clues *clues, uint32_t debt);
 /* A customer number can cover several people, as for one-time buyers. */
 bool tl_payer_has(const struct tl_payer *payer, const struct tl_bank_debt *debt);

@@ -57,6 +57,15 @@ bool tl_bank_debt_is_live(const struct tl_bank_debt *debt)
     return debt->open_minor > 0 || debt->fall[0].minor > 0;
 }
 
+bool tl_bank_debt_replaces(const struct tl_bank_debt *debt, const struct tl_bank_debt *old)
+{
+    return debt != old && debt->party == old->party && debt->opened_on == old->opened_on &&
+           debt->currency == old->currency && debt->billed_minor == old->billed_minor &&
+           debt->billed_minor > 0 &&
+           (old->is_void || (old->fall[0].gone && old->fall[0].on == debt->known_on &&
+                             old->known_on != debt->known_on));
+}
+
 int64_t tl_bank_debt_fall_at(const struct tl_bank_debt *debt, size_t place, int32_t on)
 {
     const int32_t list_on = debt->fall[place].on;

@@ -32,6 +32,7 @@ struct tl_bank_debt {
     int32_t due_on;
     int32_t known_on; /* of the list or take-over whose balance opened it; or none */
     int64_t vault_leaf;
+    int64_t billed_minor;
     int64_t open_minor;     /* what pays it off; 0 if it has ended */
     int64_t past_due_minor; /* or 0 */
     int64_t lost_minor;     /* written off, so that only money which names it pays it */
@@ -56,6 +57,7 @@ struct tl_bank_debt {
     bool has_had_credit; /* and so is among the `credits` */
     bool is_credit;      /* a credit memo or an unapplied payment, and no invoice */
     bool rose;           /* lists have taken back all of its decreases */
+    bool is_void;
     bool taken_over;
     bool listed;
     bool in_plan;
@@ -117,6 +119,9 @@ void tl_bank_debts_free(struct tl_bank_debts *d);
 
 /* Something is owed, or a list has lowered it without explanation. */
 bool tl_bank_debt_is_live(const struct tl_bank_debt *debt);
+/* It is `old` under a new number: it has the same customer, date and amount, and `old` is void or
+ * has left the list that brought this one. */
+bool tl_bank_debt_replaces(const struct tl_bank_debt *debt, const struct tl_bank_debt *old);
 /* The decrease at `place`, and the sum of all, that a payment of that day would explain. */
 int64_t tl_bank_debt_fall_at(const struct tl_bank_debt *debt, size_t place, int32_t on);
 int64_t tl_bank_debt_fall(const struct tl_bank_debt *debt, int32_t on);

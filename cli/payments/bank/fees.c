@@ -11,7 +11,6 @@
 
 /* The banks on a wire's way keep up to about this many dollars or euros between them. */
 #define FEE_UNITS_MOST 60
-#define PART_MINOR     5000 /* a fee seldom leaves a multiple of this */
 #define DEBTS_MOST     1000u
 
 __extension__ typedef unsigned __int128 product;
@@ -118,9 +117,7 @@ bool tl_fee_is_likely(const struct tl_items *all, const struct tl_item *item,
     }
     owed = owed_on(all, choice, line->booked_on);
     /* Of a wire that pays a part, only the payer knows how much was sent. */
-    return (may_be_fee(line, owed) || (line->fee_minor == 0 && owed > line->amount_minor &&
-                                       line->amount_minor % PART_MINOR != 0)) &&
-           is_wire(line);
+    return line->fee_minor == 0 && owed > line->amount_minor && is_wire(line);
 }
 
 static struct tl_choice in_full(struct tl_items *all, const struct tl_item *item,

@@ -209,28 +209,6 @@ static bool fits_within(const struct search *s, struct tl_choice *out)
     return true;
 }
 
-/* A deposit's checks are booked one by one, so an earlier list may have only some of them.  The
- * others do no harm on its day: a list need not show a payment at once. */
-static bool fits_some_checks(const struct search *s, struct tl_choice *out)
-{
-    int32_t list_on = s->on;
-    bool deposit = false;
-
-    for (size_t share = 0; share < s->choice->count; share++) {
-        const struct tl_bank_debt *debt = debt_of(s, share);
-
-        deposit = deposit || debt->party != debt_of(s, 0)->party;
-        for (size_t at = 0; at < s->falls; at++)
-            if (holds(s, &s->fall[at], share) && s->fall[at].on < list_on &&
-                tl_bank_debt_fall(debt, s->on) < s->choice->share[share].minor)
-                list_on = s->fall[at].on;
-    }
-    if (!deposit || list_on == s->on)
-        return false;
-    *out = same_shares_on(s, list_on);
-    return true;
-}
-
 static bool is_first_of_its_list(const struct search *s, size_t place)
 {
     for (size_t i = 0; i < place; i++)
@@ -268,10 +246,8 @@ static struct search search_of(struct tl_items *all, const struct tl_item *item,
                            .from_on = item->line.booked_on - days};
 }
 
-static enum tl_listed find(struct search *s, struct tl_choice *out)
+static enum tl_listed find_payment(struct search *s, struct tl_choice *out)
 {
-    if (!has_debts(s->choice) || s->choice->listed_on != 0)
-        return TL_LISTED_NOWHERE;
     s->shown = is_shown(s);
     gather(s);
     for (size_t i = 0; i < s->falls; i++) {
@@ -281,8 +257,100 @@ static enum tl_listed find(struct search *s, struct tl_choice *out)
             return TL_LISTED_EXACTLY;
         return has_same_shares(out, s->choice) ? TL_LISTED_EITHER : TL_LISTED_PERHAPS;
     }
-    return !s->shown && (fits_within(s, out) || fits_some_checks(s, out)) ? TL_LISTED_PERHAPS
-                                                                          : TL_LISTED_NOWHERE;
+    return !s->shown && fits_within(s, out) ? TL_LISTED_PERHAPS : TL_LISTED_NOWHERE;
+}
+
+/* ---- deposits ---- */
+
+struct deposit {
+    const struct search *whole;
+    struct tl_choice choice; /* as the lists have it */
+    size_t room;
+    enum tl_listed found;
+};
+
+static void add_shares(struct deposit *d, const struct tl_choice *more)
+{
+    struct tl_items *all = d->whole->all;
+
+    if (d->choice.count + more->count > d->room) {
+        const struct tl_share *old = d->choice.share;
+
+        d->room = 2u * (d->choice.count + more->count);
+        d->choice.share = tl_pool_new(&all->debts.pool, d->room, sizeof *old);
+        for (size_t i = 0; i < d->choice.count; i++)
+            d->choice.share[i] = old[i];
+    }
+    for (size_t i = 0; i < more->count; i++)
+        tl_choice_give(&d->choice, all, &all->debts.debt[more->share[i].debt],
+                       more->share[i].minor);
+}
+
+/* False: no list has shown it, and it was not added. */
+static bool add_check(struct deposit *d, const struct tl_choice *check)
+{
+    const struct search *whole = d->whole;
+    struct search s = search_of(whole->all, whole->item, check, whole->on - whole->from_on);
+    struct tl_choice listed;
+    enum tl_listed found;
+
+    s.told = whole->told;
+    found = find_payment(&s, &listed);
+    if (found == TL_LISTED_NOWHERE)
+        return false;
+    add_shares(d, &listed);
+    if (d->found == TL_LISTED_NOWHERE || listed.listed_on < d->choice.listed_on)
+        d->choice.listed_on = listed.listed_on;
+    if (d->found != TL_LISTED_PERHAPS)
+        d->found = found == TL_LISTED_EITHER ? found : TL_LISTED_PERHAPS;
+    return true;
+}
+
+/* A customer's shares may be one check, or one each. */
+static void add_customer(struct deposit *d, const struct tl_choice *shares)
+{
+    if (shares->count > 1 && add_check(d, shares))
+        return;
+    for (size_t i = 0; i < shares->count; i++) {
+        const struct tl_choice one = {.share = &shares->share[i], .count = 1};
+
+        if (!add_check(d, &one))
+            add_shares(d, &one);
+    }
+}
+
+static size_t end_of_customer(const struct search *s, size_t from)
+{
+    size_t to = from + 1u;
+
+    while (to < s->choice->count && debt_of(s, to)->party == debt_of(s, from)->party)
+        to++;
+    return to;
+}
+
+/* Its checks are booked one by one, so each is looked for by itself.  All get the day of the first
+ * list that has one, which does the others no harm: a list need not show a payment at once. */
+static enum tl_listed find_deposit(const struct search *s, struct tl_choice *out)
+{
+    struct deposit d = {.whole = s, .found = TL_LISTED_NOWHERE};
+
+    for (size_t from = 0, to; from < s->choice->count; from = to) {
+        to = end_of_customer(s, from);
+        add_customer(&d, &(struct tl_choice){.share = &s->choice->share[from], .count = to - from});
+    }
+    if (d.found == TL_LISTED_NOWHERE)
+        return d.found;
+    *out = choice_of_list(s, 0, d.choice.listed_on);
+    out->share = d.choice.share;
+    out->count = d.choice.count;
+    return d.found;
+}
+
+static enum tl_listed find(struct search *s, struct tl_choice *out)
+{
+    if (!has_debts(s->choice) || s->choice->listed_on != 0)
+        return TL_LISTED_NOWHERE;
+    return end_of_customer(s, 0) < s->choice->count ? find_deposit(s, out) : find_payment(s, out);
 }
 
 enum tl_listed tl_listed_find(struct tl_items *all, const struct tl_item *item,

@@ -122,6 +122,8 @@ static bool take_case(void *host, const struct tl_db_row *row)
     debt->owner = c.owner;
     debt->currency = c.currency;
     debt->opened_on = c.opened_on;
+    debt->billed_minor = c.principal_charged_minor;
+    debt->is_void = c.stage == TL_STAGE_CANCELLED;
     debt->due_on = c.due_on != TL_DATE_NONE ? c.due_on : c.opened_on;
     debt->disputed = c.disputes.count > 0;
     take_amounts(debt, &c, b->book->closed_on);

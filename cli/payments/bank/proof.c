@@ -128,7 +128,8 @@ static bool shares_add_up(const struct tl_item *item)
 {
     return item->state != TL_ITEM_POSTING || item->was == TL_ITEM_POSTING ||
            item->was == TL_ITEM_POSTED || item->line.amount_minor < 0 ||
-           tl_choice_sum(&item->chosen) == tl_bank_line_gross(&item->line);
+           tl_choice_sum(&item->chosen) == tl_bank_line_gross(&item->line) ||
+           tl_choice_sum(&item->chosen) == item->line.amount_minor + item->chosen.fee_minor;
 }
 
 enum tl_status tl_bank_run_prove(const struct tl_bank_run *run, struct tl_why *why)

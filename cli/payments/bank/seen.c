@@ -59,6 +59,18 @@ static bool says_reference(struct asking *a, const struct tl_share *share)
            says(a, share->payment);
 }
 
+/* A payer may cite the number that an invoice had before it was issued again. */
+static bool cites(const struct asking *a, uint32_t place)
+{
+    const struct tl_bank_debt *debt = a->all->debts.debt;
+
+    for (size_t i = 0; i < a->clues->mentions; i++)
+        if (a->clues->mention[i].strong &&
+            tl_bank_debt_replaces(&debt[place], &debt[a->clues->mention[i].option[0]]))
+            return true;
+    return tl_clues_mention(a->clues, place);
+}
+
 static enum tl_known_tie tie_of(struct asking *a, const struct tl_known_payment *known)
 {
     const struct tl_seen_payment *p = known->host;
@@ -68,7 +80,7 @@ static enum tl_known_tie tie_of(struct asking *a, const struct tl_known_payment 
     if ((!a->report.nameless || known->minor == a->report.minor) && says_reference(a, p->share))
         return TL_TIED_BY_REFERENCE;
     for (size_t i = 0; i < p->shares; i++)
-        if (tl_clues_mention(a->clues, p->share[i].debt))
+        if (cites(a, p->share[i].debt))
             return TL_TIED_BY_INVOICE;
     return a->clues->strong || a->clues->strangers ? TL_TIED_ELSEWHERE : TL_TIED_NOT;
 }
@@ -187,6 +199,8 @@ static void ask(struct asking *a, bool named_only)
         tl_seen_gather(a->all, line, TL_NO_DEBT, a->report.minor);
     if (seen->knowns > 0)
         a->report.check = tl_clues_check_number(line);
+    a->report.processor =
+        seen->knowns > 0 && a->report.nameless && line->fee_minor == 0 && tl_clues_processor(line);
     for (size_t i = 0; i < seen->knowns; i++)
         seen->known[i].tie = tie_of(a, &seen->known[i]);
     tl_same_payment(&seen->verdict, &a->report, seen->known, seen->knowns);
@@ -208,7 +222,9 @@ static const char *reason_of(struct tl_items *all, const struct tl_item *item, s
     char text[160];
 
     if (recorded == 0)
-        return "their sum, and your list has taken it off";
+        return choice->fee_minor > item->line.fee_minor
+                   ? "what your list has taken off, less the processor's fee"
+                   : "their sum, and your list has taken it off";
     if (choice->share[choice->count - 1u].payment[0] == '\0' && choice->share[0].payment[0] != '\0')
         (void)snprintf(text, sizeof text, "%s on the ledger; only the rest posts", what);
     else if (choice->fee_minor > 0)
@@ -272,7 +288,9 @@ static struct tl_choice choice_of(struct tl_items *all, const struct tl_item *it
             recorded++;
         }
     /* A payment without a name could not be told from a share that is to be posted. */
-    if ((recorded == 0 && (!nameless || fit->count == 1)) || (unnamed && rest.count > 0))
+    if ((recorded == 0 &&
+         (!nameless || (fit->count == 1 && fit->minor <= tl_bank_line_gross(&item->line)))) ||
+        (unnamed && rest.count > 0))
         return tl_choice_new(all, 0, "", false);
     for (size_t i = 0; i < rest.count; i++)
         choice.share[choice.count++] = rest.share[i];

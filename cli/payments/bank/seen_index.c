@@ -135,7 +135,17 @@ static bool may_be_reissued(const struct tl_bank_debts *d, const struct tl_bank_
     return false;
 }
 
-/* A first list has all that ever came, and a decrease that was moved is another payment's. */
+static bool is_replaced(const struct tl_bank_debts *d, const struct tl_bank_debt *debt, size_t fall)
+{
+    for (size_t i = 0; debt->fall[fall].gone && i < d->party[debt->party].count && i < SCAN_MOST;
+         i++)
+        if (tl_bank_debt_replaces(tl_bank_party_debt(d, debt->party, i), debt))
+            return true;
+    return false;
+}
+
+/* A first list has all that ever came, a decrease that was moved is another payment's, and a new
+ * number is no payment. */
 static void add_decrease(struct tl_items *all, uint32_t place, size_t fall)
 {
     struct tl_bank_debts *d = &all->debts;
@@ -146,7 +156,7 @@ static void add_decrease(struct tl_items *all, uint32_t place, size_t fall)
 
     if (debt->fall[fall].minor == 0 || debt->rose || debt->disputed ||
         (on == debt->known_on && on <= d->first_list_on) ||
-        tl_bank_fall_source(d, debt, fall) != NULL)
+        tl_bank_fall_source(d, debt, fall) != NULL || is_replaced(d, debt, fall))
         return;
     share = tl_pool_new(&d->pool, 1, sizeof *share);
     applied = applied_to(d, debt, fall);
@@ -301,6 +311,7 @@ void tl_seen_index(struct tl_items *all)
     seen->keys = 0;
     for (struct tl_seen_payment *p = seen->payment; p < seen->payment + seen->count; p++) {
         p->known.host = p;
+        p->known.payer = p->party;
         if (p->known.kind == TL_KNOWN_RECORDED)
             note_routes(p);
         seen->recorded = seen->recorded || (is_open(p) && p->known.kind != TL_KNOWN_DECREASE);

@@ -1,8 +1,6 @@
 /* Sets aside a processor's transfer to the bank, when the processor's export has the payments. */
 #include "run.h"
 
-#include "tokens.h"
-
 #include <string.h>
 
 /* A transfer takes up to five business days, and is of payments of the days before it. */
@@ -16,21 +14,6 @@ static const char is_payout[] = "a processor's transfer of payments that its exp
 static bool is_processors(const struct tl_item *item)
 {
     return strcmp(item->format, TL_BANK_PROCESSOR) == 0;
-}
-
-/* The amount alone is not enough: a customer may have sent the same. */
-static bool names_processor(const struct tl_bank_line *line)
-{
-    struct tl_tokens t;
-
-    tl_tokens_read(&t, line->payer);
-    tl_tokens_add(&t, line->text);
-    for (size_t i = 0; i < t.count; i++)
-        if (tl_token_is_among(&t, i,
-                              " PAYPAL STRIPE SQUARE SQUAREUP SQ VENMO CASHOUT SUMUP ZETTLE MOLLIE "
-                              "ADYEN GOCARDLESS BRAINTREE SHOPIFY PAYOUT "))
-            return true;
-    return false;
 }
 
 /* An instant transfer arrives less its fee, whichever amount the export calls its own. */
@@ -92,7 +75,7 @@ void tl_bank_run_transfers(struct tl_bank_run *run)
                all->item[last + 1u]->line.booked_on <= item->line.booked_on)
             last++;
         if (item->state != TL_ITEM_WAITING || item->manual || item->line.amount_minor <= 0 ||
-            is_processors(item) || !names_processor(&item->line) ||
+            is_processors(item) || !tl_clues_processor(&item->line) ||
             !is_explained(all, &item->line, last))
             continue;
         item->candidates = 0;
