@@ -410,7 +410,7 @@ static void an_old_payment_stays_while_a_newer_one_waits(void **state)
 
         customers();
         all.first_on = TODAY - 40;
-        (void)world_line(&all, "WIRE ALDER CAFE INV-1001", 30000, 20);
+        (void)world_line(&all, "ACH ALDER CAFE INV-1001", 30000, 20);
         (void)world_line(&all, "MOBILE DEPOSIT", waits ? 30000 : 29999, 4);
         item = world_line(&all, "RETURNED CHECK ALDER CAFE", -30000, 1);
         world_match(&all);
