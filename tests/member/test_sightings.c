@@ -475,6 +475,15 @@ static void a_list_of_yesterday_shows_a_part_that_was_typed_without_a_date(void 
     same_number(net("INV-1"), 85000);
 }
 
+static void a_list_of_yesterday_shows_such_a_part_with_another_one(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    tally("pay INV-1 150");
+    listed("INV-1 C1 700; INV-2 C2 482.50; INV-3 C3 309.75; INV-4 C4 660", 1, "--yes");
+    same_number(net("INV-1"), 70000);
+}
+
 static void a_payment_on_the_customer_makes_room_for_one_that_names_the_invoice(void **state)
 {
     (void)state;
@@ -637,6 +646,7 @@ int main(void)
         MEMBER_TEST(a_round_wire_for_a_part_waits_until_its_gross_amount_is_known),
         MEMBER_TEST(a_wire_that_lacks_a_flat_fee_is_the_payment_that_closed_the_invoice),
         MEMBER_TEST(a_stranger_may_bring_a_recorded_payment_of_an_odd_amount),
+        MEMBER_TEST(a_list_of_yesterday_shows_such_a_part_with_another_one),
         MEMBER_TEST(a_tariff_explains_a_terminals_payout),
         MEMBER_TEST(a_deposit_explains_each_customers_oldest_decrease),
         MEMBER_TEST(a_check_of_a_deposit_explains_a_lists_credit_row),

@@ -252,10 +252,16 @@ static int32_t days_to_payment(const struct tl_reconcile *r, const struct tl_cas
     tl_listing_read(&listing, c);
     for (uint32_t i = 0; i < listing.movements; i++) {
         const struct tl_movement paid = listing.movement[i];
+        int64_t rest;
 
-        if (paid.on > on && paid.loss == 0 && tl_list_may_show(on, paid.on, false) &&
-            tl_listing_plan(c, paid.on, row).change_minor >= 0 &&
-            (closed || (paid.amount_minor == change && has_day_of_entry(r, c, paid))))
+        if (paid.on <= on || paid.loss != 0 || paid.amount_minor >= 0 ||
+            !tl_list_may_show(on, paid.on, false))
+            continue;
+        rest = tl_listing_plan(c, paid.on, row).change_minor;
+        /* The decrease may also be several installments, of which this is one. */
+        if ((closed && rest >= 0) ||
+            (rest > change && (rest == 0 || change % paid.amount_minor == 0) &&
+             has_day_of_entry(r, c, paid)))
             return paid.on - on;
     }
     return 0;
