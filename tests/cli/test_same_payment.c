@@ -174,6 +174,31 @@ static void round_amounts_that_fit_twice_ask(void **state)
     assert_int_equal(near.fit[0].minor, 60000);
 }
 
+static void round_amounts_that_others_may_have_paid_ask(void **state)
+{
+    const struct tl_known_payment listed[] = {
+        {TYPED, .minor = 32713, .on = DAY - 1},
+        {.kind = TL_KNOWN_DECREASE, .minor = 50000, .on = DAY + 2}};
+    const struct tl_known_payment old[] = {{TYPED, .minor = 32713, .on = DAY - 1},
+                                           {TYPED, .minor = 50000, .on = DAY - 20}};
+    const struct tl_known_payment equal[] = {{TYPED, .minor = 45000, .on = DAY - 2, .payer = 1},
+                                             {TYPED, .minor = 45000, .on = DAY - 1, .payer = 2},
+                                             {TYPED, .minor = 45000, .on = DAY - 1, .payer = 2}};
+    struct tl_known_payment card = {TYPED, .minor = 50000, .on = DAY - 2};
+    struct tl_payment_report report = deposit_of(82713);
+
+    (void)state;
+    report.listed = true;
+    assert_int_equal(judged(report, listed, 2).kind, TL_PAYMENT_ASK);
+    assert_int_equal(judged(report, old, 2).kind, TL_PAYMENT_ASK);
+    assert_int_equal(judged(deposit_of(90000), equal, 3).kind, TL_PAYMENT_ASK);
+    report = (struct tl_payment_report){
+        .minor = 48690, .on = DAY, .nameless = true, .processor = true}; /* 2.6% and 0.10 */
+    assert_int_equal(judged(report, &card, 1).kind, TL_PAYMENT_ASK);
+    card.method = TL_PAY_CARD;
+    assert_int_equal(judged(report, &card, 1).kind, TL_PAYMENT_SAME);
+}
+
 static void a_payout_has_whole_days_of_card_payments(void **state)
 {
     const unsigned card = 1u << TL_ROUTE_CARD;
@@ -196,12 +221,14 @@ static void a_payout_has_whole_days_of_card_payments(void **state)
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(one_known_payment_links_asks_or_is_another),
-                                       cmocka_unit_test(a_reference_may_have_a_check_number),
-                                       cmocka_unit_test(a_deposit_finds_its_checks),
-                                       cmocka_unit_test(a_payout_has_whole_days_of_card_payments),
-                                       cmocka_unit_test(a_large_lockbox_finds_its_days),
-                                       cmocka_unit_test(round_amounts_that_fit_twice_ask)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(one_known_payment_links_asks_or_is_another),
+        cmocka_unit_test(a_reference_may_have_a_check_number),
+        cmocka_unit_test(a_deposit_finds_its_checks),
+        cmocka_unit_test(a_payout_has_whole_days_of_card_payments),
+        cmocka_unit_test(a_large_lockbox_finds_its_days),
+        cmocka_unit_test(round_amounts_that_others_may_have_paid_ask),
+        cmocka_unit_test(round_amounts_that_fit_twice_ask)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

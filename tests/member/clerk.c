@@ -425,6 +425,9 @@ static bool answer_credit(struct telling *t, const struct line *l, const struct 
             append(taken, "%s", why->text);
             d = (struct division){.request = {.entry = d.request.entry}};
             divide(t, l, taken, &d);
+        } else if (is_field(why, "fee") && d.request.fee.minor == 0) {
+            for (int k = 0; k < l->payments; k++)
+                d.request.fee.minor += t->s.payment[l->payment[k]].fee_minor;
         } else if (is_field(why, "same_as") && d.request.target_count > 0 && !d.request.again) {
             d.request.again = true;
         } else {

@@ -561,12 +561,14 @@ static void a_mistyped_check_is_pointed_out_and_keeps_its_number(void **state)
     same_number(collected(), 43300);
 }
 
-static void a_round_wire_for_a_part_waits_until_its_gross_amount_is_known(void **state)
+static void a_wire_for_more_or_less_waits_until_its_gross_amount_is_known(void **state)
 {
     (void)state;
     open_books(BOOKS);
-    bank("24 400 WIRE IN ALDER CAFE INV-1; 24 300 WIRE IN DOGWOOD PRINT INV-4");
-    same_number(count(inbox()), 2);
+    bank("24 400 WIRE IN ALDER CAFE INV-1; 24 300 WIRE IN DOGWOOD PRINT INV-4; 24 500 WIRE IN "
+         "BIRCH TOOLS INV-2");
+    same_number(count(inbox()), 3);
+    tally("bank aside %s", waiting_entry("WIRE IN BIRCH TOOLS INV-2"));
     pay(24, "INV-4 300");
     tally("bank assign %s INV-1 --fee 25", text(only(inbox()), "entry"));
     same_number(collected(), 72500);
@@ -640,13 +642,26 @@ static void a_check_of_a_deposit_explains_a_lists_credit_row(void **state)
     same_number(collected(), 185000);
 }
 
+static void a_person_states_a_fee_that_is_most_of_a_wire(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(24, "INV-1 47.81 --ref W-1");
+    bank("24 22.81 WIRE IN ALDER CAFE");
+    tally_exits(2, "bank assign %s --same-as W-1", text(only(inbox()), "entry"));
+    tally("bank assign %s --same-as W-1 --fee 25", text(only(inbox()), "entry"));
+    same_number(stored("SELECT sum(fee_minor) FROM sighting"), 2500);
+    same_number(collected(), 4781);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        MEMBER_TEST(a_round_wire_for_a_part_waits_until_its_gross_amount_is_known),
+        MEMBER_TEST(a_wire_for_more_or_less_waits_until_its_gross_amount_is_known),
         MEMBER_TEST(a_wire_that_lacks_a_flat_fee_is_the_payment_that_closed_the_invoice),
         MEMBER_TEST(a_stranger_may_bring_a_recorded_payment_of_an_odd_amount),
         MEMBER_TEST(a_list_of_yesterday_shows_such_a_part_with_another_one),
+        MEMBER_TEST(a_person_states_a_fee_that_is_most_of_a_wire),
         MEMBER_TEST(a_tariff_explains_a_terminals_payout),
         MEMBER_TEST(a_deposit_explains_each_customers_oldest_decrease),
         MEMBER_TEST(a_check_of_a_deposit_explains_a_lists_credit_row),

@@ -6,15 +6,14 @@
 
 #include <stdlib.h>
 
-#define FEW         8u  /* so few pieces fit by chance too rarely to matter */
-#define WINDOW      16u /* the most pieces that are tried in all combinations */
-#define STEPS_MAX   200000u
-#define ODDS        20.0  /* against chance, for a fit to be certain */
-#define LONG_ODDS   500.0 /* for one that no later report would mend */
-#define ROUND_MINOR 2500  /* of which prices and installments are often multiples */
-#define EVEN_MINOR  500   /* and of which anybody's transfer may be one */
-#define FEE_USUAL   3000  /* which banks take even of a small wire */
-#define FEE_FLAT    6000  /* the most that banks take of a wire, in hundredths */
+#define FEW        8u  /* so few pieces fit by chance too rarely to matter */
+#define WINDOW     16u /* the most pieces that are tried in all combinations */
+#define STEPS_MAX  200000u
+#define ODDS       20.0  /* against chance, for a fit to be certain */
+#define LONG_ODDS  500.0 /* for one that no later report would mend */
+#define EVEN_MINOR 500   /* and of which anybody's transfer may be one */
+#define FEE_USUAL  3000  /* which banks take even of a small wire */
+#define FEE_FLAT   6000  /* the most that banks take of a wire, in hundredths */
 
 struct piece {
     const struct tl_known_payment *known;
@@ -181,14 +180,16 @@ static bool are_alike(const struct search *s, const struct tl_payment_fit *a,
     return true;
 }
 
-/* Transfers reach the bank one by one, so in a plain deposit's sum one fits only by chance. */
+/* Transfers and cards reach the bank by themselves, and fit a plain deposit's sum only by chance.
+ */
 static bool mixes_in_transfer(const struct search *s, const struct tl_payment_fit *fit)
 {
     const struct tl_payment_report *r = s->report;
 
     for (size_t i = 0; i < s->pieces && r->plain && r->method != TL_PAY_TRANSFER; i++)
         if (tl_payment_fit_has(fit, s->piece[i].place) &&
-            s->piece[i].known->method == TL_PAY_TRANSFER)
+            (s->piece[i].known->method == TL_PAY_TRANSFER ||
+             s->piece[i].known->method == TL_PAY_CARD))
             return r->nameless && fit->count > 1;
     return false;
 }
@@ -286,7 +287,7 @@ static bool is_unlikely_chance(const struct search *s)
  * far more often than others, so each kind of them that the fit has is weighed by itself. */
 static double chance_of_stranger(const struct search *s, const struct tl_payment_fit *fit)
 {
-    static const int64_t units[] = {1, 100, ROUND_MINOR};
+    static const int64_t units[] = {1, 100, TL_ROUND_MINOR};
     double most = 0;
 
     for (size_t u = 0; u < sizeof units / sizeof units[0]; u++) {
@@ -348,6 +349,34 @@ static bool is_in_time(const struct tl_payment_report *r, const struct tl_known_
     return !r->nameless || k->on < r->on + TL_LAG_DAYS / 2;
 }
 
+/* Lists hide a check that bounced, or came with another, and a round amount makes up for it easily.
+ * A recorded one may take another's place, because the link can be taken back. */
+static bool has_round_ones(const struct search *s, const struct tl_payment_fit *fit,
+                           size_t recorded_most)
+{
+    size_t recorded = 0;
+
+    for (size_t i = 0; i < s->pieces; i++) {
+        const struct tl_known_payment *k = s->piece[i].known;
+
+        if (tl_payment_fit_has(fit, s->piece[i].place) && k->minor % TL_ROUND_MINOR == 0 &&
+            (k->kind == TL_KNOWN_DECREASE || ++recorded > recorded_most))
+            return true;
+    }
+    return false;
+}
+
+/* Two customers' equal payments are in it, and may as well be the parts of one customer's check. */
+static bool mixes_equals(const struct search *s, const struct tl_payment_fit *fit)
+{
+    for (const struct piece *a = s->piece; a < s->piece + s->pieces; a++)
+        for (const struct piece *b = s->piece; b < a && tl_payment_fit_has(fit, a->place); b++)
+            if (tl_payment_fit_has(fit, b->place) && a->known->minor == b->known->minor &&
+                a->known->payer != b->known->payer)
+                return true;
+    return false;
+}
+
 static bool is_certain(const struct search *s, bool far)
 {
     const struct tl_payment_report *r = s->report;
@@ -356,6 +385,8 @@ static bool is_certain(const struct search *s, bool far)
 
     if (s->others || !is_unlikely_chance(s) || (far && fit->count == 1) ||
         !has_all(s, fit, is_of_another_route) || !has_all(s, fit, is_in_time))
+        return false;
+    if (r->nameless && ((far && has_round_ones(s, fit, 0)) || (s->twins && mixes_equals(s, fit))))
         return false;
     for (size_t i = 0; i < s->pieces; i++)
         if (s->piece[i].known->reissued && tl_payment_fit_has(fit, s->piece[i].place))
@@ -389,17 +420,6 @@ static bool is_one_check(const struct search *s, const struct tl_payment_fit *fi
     return s->whole_days;
 }
 
-/* Lists hide a check that bounced, or came with another, and such amounts make up for it easily. */
-static size_t round_ones_of(const struct search *s, const struct tl_payment_fit *fit)
-{
-    size_t count = 0;
-
-    for (size_t i = 0; i < s->pieces; i++)
-        count += tl_payment_fit_has(fit, s->piece[i].place) &&
-                 s->piece[i].known->minor % ROUND_MINOR == 0;
-    return count;
-}
-
 /* A deposit posts what only lists have shown, for good.  That only one sum fits says little, unless
  * the lists have all of its checks and all sums were tried. */
 static bool may_post_by_chance(const struct search *s)
@@ -426,9 +446,9 @@ static void try_exact(struct search *s, int32_t days)
         return;
     certain = is_certain(s, days > TL_LAG_DAYS);
     if (certain && may_post_by_chance(s)) {
-        s->out->early = !s->report->listed && round_ones_of(s, &s->out->fit[0]) < 2;
+        s->out->early = !s->report->listed && !has_round_ones(s, &s->out->fit[0], 1);
         certain = s->report->listed && (s->pieces <= WINDOW || s->whole_days) &&
-                  round_ones_of(s, &s->out->fit[0]) < 2;
+                  !has_round_ones(s, &s->out->fit[0], 1);
     }
     s->out->kind = certain ? TL_PAYMENT_SAME : TL_PAYMENT_ASK;
     s->out->loose =

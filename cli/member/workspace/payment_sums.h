@@ -4,6 +4,8 @@
 
 #include "same_payment.h"
 
+#define TL_ROUND_MINOR 2500 /* of which prices and installments are often multiples */
+
 /* A bank or processor may have kept the difference. */
 bool tl_payment_is_fee(int64_t gross_minor, int64_t net_minor);
 bool tl_payment_methods_agree(enum tl_pay_method a, enum tl_pay_method b);

@@ -172,7 +172,9 @@ static void judge(struct search *s)
         if (!has(s, &out->fit[0], i))
             continue;
         posts = posts || s->piece[i]->kind == TL_KNOWN_DECREASE;
-        certain = certain && !s->piece[i]->reissued;
+        /* Somebody else may have paid the same price in another way. */
+        certain = certain && !s->piece[i]->reissued &&
+                  (s->piece[i]->method == TL_PAY_CARD || s->piece[i]->minor % TL_ROUND_MINOR != 0);
     }
     out->early = certain && posts && !s->report->listed;
     out->kind = certain && !out->early ? TL_PAYMENT_SAME : TL_PAYMENT_ASK;

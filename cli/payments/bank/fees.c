@@ -15,7 +15,7 @@
 
 __extension__ typedef unsigned __int128 product;
 
-const char tl_item_short_wire[] = "the wire is short, and a bank may have kept a fee";
+const char tl_item_short_wire[] = "the wire is not what is owed, and a bank may have kept a fee";
 
 static int64_t ten_to(uint32_t exponent)
 {
@@ -116,8 +116,8 @@ bool tl_fee_is_likely(const struct tl_items *all, const struct tl_item *item,
             return false;
     }
     owed = owed_on(all, choice, line->booked_on);
-    /* Of a wire that pays a part, only the payer knows how much was sent. */
-    return line->fee_minor == 0 && owed > line->amount_minor && is_wire(line);
+    /* Of a wire that pays a part or too much, only the payer knows how much was sent. */
+    return line->fee_minor == 0 && owed > 0 && owed != line->amount_minor && is_wire(line);
 }
 
 static struct tl_choice in_full(struct tl_items *all, const struct tl_item *item,

@@ -11,6 +11,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define FLAT_MOST 6000 /* a bank's flat fee may be most of a small wire */
+
 bool tl_terms_given(const struct tl_bank_assign_request *request)
 {
     return request->fee.text != NULL || request->fee.minor != 0 || request->rate != NULL ||
@@ -48,7 +50,8 @@ int64_t tl_terms_fee(struct tl_deciding *d, const struct tl_amount *fee)
         tl_deciding_fail(d, TL_ERR_USAGE, "fee",
                          "the fee '%.40s' is not an amount of %s like 25.00", fee->text,
                          currency->code);
-    else if (minor < 0 || minor > llabs(line->amount_minor) ||
+    else if (minor < 0 ||
+             (minor > llabs(line->amount_minor) && (line->amount_minor < 0 || minor > FLAT_MOST)) ||
              minor > TL_AMOUNT_MAX - line->amount_minor)
         tl_deciding_fail(d, TL_ERR_USAGE, "fee", "a fee is not more than the entry");
     return d->status == TL_OK ? minor : 0;
