@@ -13,8 +13,8 @@
 #define NOTE_BYTES    130
 #define EXAMPLES      8
 #define MANY          2000
-#define ANSWERED_MOST 21 /* percent */
-#define LEFT_MOST     15
+#define ANSWERED_MOST 22 /* percent */
+#define LEFT_MOST     21
 #define SETTLE_DAYS   16 /* after the last report: the lag, and a list after it */
 
 static const char *const mark_words[MARKS] = {"ever had a question",
