@@ -654,6 +654,19 @@ static void a_person_states_a_fee_that_is_most_of_a_wire(void **state)
     same_number(collected(), 4781);
 }
 
+static void an_assigned_deposit_asks_before_it_takes_anothers_payment(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(21, "INV-1 50");
+    bank("25 50 DEPOSIT 1; 20 50 DEPOSIT 2");
+    has(text(tally_exits(6, "bank assign %s INV-1", waiting_entry("DEPOSIT 2")), ""),
+        "another entry");
+    tally("bank assign %s INV-1 --again", waiting_entry("DEPOSIT 2"));
+    none(inbox());
+    same_number(collected(), 10000);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -662,6 +675,7 @@ int main(void)
         MEMBER_TEST(a_stranger_may_bring_a_recorded_payment_of_an_odd_amount),
         MEMBER_TEST(a_list_of_yesterday_shows_such_a_part_with_another_one),
         MEMBER_TEST(a_person_states_a_fee_that_is_most_of_a_wire),
+        MEMBER_TEST(an_assigned_deposit_asks_before_it_takes_anothers_payment),
         MEMBER_TEST(a_tariff_explains_a_terminals_payout),
         MEMBER_TEST(a_deposit_explains_each_customers_oldest_decrease),
         MEMBER_TEST(a_check_of_a_deposit_explains_a_lists_credit_row),

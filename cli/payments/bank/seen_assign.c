@@ -149,10 +149,10 @@ static void doubt(struct tl_deciding *d, const struct tl_seen_payment *p)
 
     tl_date_text(day, p->known.on);
     tl_deciding_fail(d, TL_ERR_CONFLICT, "same_as",
-                     "'%s' has the payment '%s' of %s on %s, without a bank entry; is it in this "
-                     "one?",
+                     "'%s' has the payment '%s' of %s on %s, %s; is it in this one?",
                      d->b.all.debts.debt[p->share[0].debt].number, p->share[0].payment,
-                     tl_money_text(money, p->known.minor, p->currency, TL_MONEY_FULL), day);
+                     tl_money_text(money, p->known.minor, p->currency, TL_MONEY_FULL), day,
+                     p->known.loose ? "which another entry was taken for" : "without a bank entry");
 }
 
 /* True: the part is known, and `known` has it now.  A doubt counts only if it is the `last` try. */
@@ -166,9 +166,11 @@ static bool is_known(struct tl_deciding *d, const struct tl_bank_line *worth,
 
     ask(d, worth, part, known, invoices);
     same = seen->verdict.kind == TL_PAYMENT_SAME && fit->minor == tl_choice_sum(part);
-    /* What is dated after the entry may have replaced it, or be the next installment. */
+    /* What is dated after the entry may have replaced it, or be the next installment.  What another
+     * entry holds may be that one's. */
     for (size_t i = 0; i < seen->knowns && same; i++)
-        same = !tl_payment_fit_has(fit, i) || seen->known[i].on <= d->item->line.booked_on;
+        same = !tl_payment_fit_has(fit, i) ||
+               (seen->known[i].on <= d->item->line.booked_on && !seen->known[i].loose);
     for (size_t i = 0; i < seen->knowns && seen->verdict.kind != TL_PAYMENT_NEW; i++) {
         const struct tl_seen_payment *p = seen->known[i].host;
 
