@@ -6,8 +6,8 @@
 
 #include <stdlib.h>
 
-#define ODDS       20.0 /* against chance, for a fit to be certain */
-#define PAIRS_MOST 64u  /* among more pieces, pairs would fit by chance */
+#define ODDS       20u /* against chance, for a fit to be certain */
+#define PAIRS_MOST 64u /* among more pieces, pairs would fit by chance */
 
 /* Flat rates for each payment, in hundredths of a percent and of the currency. */
 static const struct tariff {
@@ -47,7 +47,7 @@ static bool is_piece(const struct tl_payment_report *r, const struct tl_known_pa
 
     return k->kind <= TL_KNOWN_DECREASE && !k->divided && (k->routes & taken) == 0 &&
            k->returned_on == 0 && k->check == 0 && abs(k->on - r->on) <= TL_LAG_DAYS &&
-           tl_payment_methods_agree(k->method, TL_PAY_CARD) && k->minor > 100 &&
+           (k->method == TL_PAY_CARD || k->method == TL_PAY_OTHER) && k->minor > 100 &&
            k->minor <= r->minor + r->minor / 20 + 100;
 }
 
@@ -158,7 +158,7 @@ static bool is_unlikely_chance(const struct search *s)
         days += begins_day(s, i);
     if (s->out->fit[0].count > 1)
         sums = s->whole_days ? days * days : s->pieces * s->pieces;
-    return (double)(sums * TRIALS) * ODDS <= (double)s->report->minor;
+    return (int64_t)(sums * TRIALS * ODDS) <= s->report->minor;
 }
 
 /* What only a list has shown is posted for good, so the lists must have all that could fit. */
