@@ -312,6 +312,7 @@ static void an_own_email_obeys_the_rules_and_is_proven(void **state)
     has(text(tally("send show %.20s", text(sent, "id") + 1), ""), "[Attachment: delivery.pdf]");
     same(outbox("state"), "blocked; changed");
     none(pass(0, ""));
+    has(text(tally_exits(ANY_EXIT, "send status"), ""), "1 message waits in the outbox");
 
     /* A customer who has paid can be written to. */
     tally("outbox edit %s Thanks.", text(find(tally("outbox"), "state", "changed"), "id"));

@@ -1,4 +1,5 @@
 /* Says how sending stands, and what needs a person. */
+#include "drafts.h"
 #include "faults.h"
 #include "reply_intents.h"
 
@@ -216,6 +217,24 @@ static void add_guesses(struct telling *t)
             count, count == 1 ? "reply" : "replies");
 }
 
+/* A message that no step asks for has no row in `message_wait`. */
+static void add_own_messages(struct telling *t)
+{
+    const struct tl_cell cells[] = {tl_cell_int(TL_DRAFT_OWN),
+                                    tl_cell_text(tl_verdict_reason(TL_VERDICT_CHANGED)),
+                                    tl_cell_text(tl_verdict_reason(TL_VERDICT_UNAPPROVED))};
+    const int64_t count = !tl_db_has(t->records->db, "draft")
+                              ? 0
+                              : tl_db_number(t->records->db,
+                                             "SELECT count(*) FROM draft d WHERE d.kind = ? AND "
+                                             "d.waits IN (?, ?) AND" TL_DRAFT_PENDING,
+                                             cells, 3, 0);
+
+    if (count > 0)
+        add(t, "outbox", count, "%" PRId64 " %s in the outbox until a person looks again.", count,
+            count == 1 ? "message waits" : "messages wait");
+}
+
 static void add_needs(struct telling *t)
 {
     static const struct counted needs[] = {
@@ -240,6 +259,7 @@ static void add_needs(struct telling *t)
         add_count(t, &needs[i], tl_today() - RECENT_DAYS);
     add_deadlines(t, replies);
     add_guesses(t);
+    add_own_messages(t);
     tl_db_each(t->records->db, BATCHES, NULL, 0, &(struct tl_db_visitor){add_batch, t});
     add_waits(t);
     t->needs_person = false;

@@ -35,6 +35,7 @@ static const struct tl_hint commands[] = {{"stopped", "tally send start"},
                                           {"overdue", "tally send replies"},
                                           {"due_today", "tally send replies"},
                                           {"guesses", "tally send guesses"},
+                                          {"outbox", "tally outbox"},
                                           {"fault", "tally send start"},
                                           {"refused", "tally send check"},
                                           {NULL, NULL}};

@@ -281,7 +281,7 @@ void tl_backup_make(const struct tl_round *round, bool prune, char file[TL_PATH_
         tl_run_word(&words, "--keep=%u", plan->backup.keep);
     result = tl_round_call(round, &words, TL_RUN_NO_ROWS);
     (void)snprintf(file, TL_PATH_MAX, "%s", tl_json_get_str(result->child.result, "file"));
-    tl_run_append(text, "backup '%s'", file);
+    tl_run_append(text, "backup %s", strrchr(file, '/') != NULL ? strrchr(file, '/') + 1 : file);
     if (tl_json_get_int(result->child.result, "kept_damaged") > 0)
         tl_run_append(text, "; an earlier backup in that folder is damaged");
     if (tl_result_is_whole(result) && result->child.code != 0)

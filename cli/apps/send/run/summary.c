@@ -30,6 +30,7 @@ struct writing {
     const struct tl_round *round;
     struct tl_json *lines[SECTIONS]; /* arrays of {text, page} */
     bool node_up;
+    int64_t steps_waiting; /* for their day or hour, which needs nobody */
 };
 
 static void add(struct writing *w, enum section section, const char *text, const char *page)
@@ -254,10 +255,14 @@ static void work_add(struct writing *w)
 
 static const char *page_of(const char *topic)
 {
-    static const char *const pages[][2] = {
-        {"safety", "/replies"},           {"protected", "/replies"}, {"replies", "/replies"},
-        {"overdue", "/replies"},          {"due_today", "/replies"}, {"guesses", "/guesses"},
-        {"not_live", "/settings/sending"}};
+    static const char *const pages[][2] = {{"safety", "/replies"},
+                                           {"protected", "/replies"},
+                                           {"replies", "/replies"},
+                                           {"overdue", "/replies"},
+                                           {"due_today", "/replies"},
+                                           {"guesses", "/guesses"},
+                                           {"not_live", "/settings/sending"},
+                                           {"outbox", "/outbox"}};
 
     for (size_t i = 0; i < sizeof pages / sizeof pages[0]; i++)
         if (strcmp(topic, pages[i][0]) == 0)
@@ -290,6 +295,10 @@ static void see_sending(void *host, const char *list, const struct tl_json *row)
     if (strcmp(topic, "emails") == 0 || strcmp(topic, "texts") == 0 ||
         strcmp(topic, "calls") == 0 || strcmp(topic, "letters_written") == 0)
         return;
+    if (strcmp(topic, "waiting") == 0) {
+        ((struct writing *)host)->steps_waiting += tl_json_get_int(row, "count");
+        return;
+    }
     add(host,
         strcmp(topic, "safety") == 0  ? SAFETY
         : strcmp(topic, "fault") == 0 ? FAILED
@@ -302,12 +311,17 @@ static void see_sending(void *host, const char *list, const struct tl_json *row)
 
 static void sending_add(struct writing *w)
 {
+    char text[TL_ROUTINE_TEXT] = "";
+
     if (!tl_job_send_is_set_up(w->round)) {
         add(w, WENT_OUT, "no messages: your business's name is not entered yet",
             "/settings/sending");
         return;
     }
     tl_json_free(ask(w, tl_run_words_of("send status"), (struct tl_rows_visitor){see_sending, w}));
+    tl_run_append(text, "steps that go out later: %" PRId64, w->steps_waiting);
+    if (w->steps_waiting > 0)
+        add(w, WENT_OUT, text, "/outbox");
 }
 
 static void node_add(struct writing *w)
