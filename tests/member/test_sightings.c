@@ -372,6 +372,51 @@ static void a_reissued_invoice_is_no_sure_part_of_a_deposit(void **state)
     same_number(collected(), 0);
 }
 
+static void an_invoice_is_reissued_and_partly_paid_between_two_lists(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 1000; INV-2 C2 482.50");
+    listed("INV-7 C1 20; INV-8 C2 82.50", 20, "--yes --allow-closing");
+    bank("22 980 ALDER CAFE INV-7");
+    tally("bank assign %s INV-7 --in-list", text(only(inbox()), "entry"));
+    has(text(tally_exits(6, "pay INV-8 400 --date %s", ago(22)), ""), "was that this payment");
+    pay(22, "INV-8 400 --in-list");
+    same(balances(), "INV-7 20; INV-8 82.50");
+    same_number(collected(), 138000);
+}
+
+static void a_part_that_the_payer_never_meant_is_no_sure_link(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 173.59; INV-2 C1 581");
+    pay(20, "C1 581");
+    assert_int_equal(by_api(request("INV-1", 17359, 20, ""), NULL), TL_ERR_CONFLICT);
+    assert_int_equal(by_api(request("INV-1", 17359, 20, ", \"again\": true"), NULL), TL_OK);
+    assert_int_equal(by_api(request("INV-2", 58100, 18, ""), NULL), TL_OK);
+    same(balances(), "");
+    same_number(collected(), 75459);
+}
+
+static void a_late_report_beside_an_equal_invoice_may_be_a_second_payment(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 875; INV-2 C1 875");
+    bank("30 875 ALDER CAFE INV-1");
+    assert_int_equal(by_api(request("INV-1", 87500, 22, ""), NULL), TL_ERR_CONFLICT);
+    assert_int_equal(by_api(request("INV-1", 87500, 28, ""), NULL), TL_OK);
+    same_number(collected(), 87500);
+}
+
+static void a_round_installment_is_not_known_by_its_amount(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 1500; INV-2 C2 1750");
+    listed("INV-1 C1 1250; INV-2 C2 1250", 20, "--yes");
+    bank("26 250 DEPOSIT");
+    same_number(count(inbox()), 1);
+    same_number(collected(), 0);
+}
+
 static void records_without_sightings_migrate(void **state)
 {
     (void)state;
@@ -709,6 +754,10 @@ int main(void)
         MEMBER_TEST(a_payment_on_the_customer_makes_room_for_one_that_names_the_invoice),
         MEMBER_TEST(a_person_takes_a_payment_that_was_linked_out_of_turn),
         MEMBER_TEST(a_reissued_invoice_is_no_sure_part_of_a_deposit),
+        MEMBER_TEST(an_invoice_is_reissued_and_partly_paid_between_two_lists),
+        MEMBER_TEST(a_part_that_the_payer_never_meant_is_no_sure_link),
+        MEMBER_TEST(a_late_report_beside_an_equal_invoice_may_be_a_second_payment),
+        MEMBER_TEST(a_round_installment_is_not_known_by_its_amount),
         MEMBER_TEST(records_without_sightings_migrate)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -74,20 +74,27 @@ int32_t tl_act_billed_on(const struct tl_action_session *a, const struct tl_case
     return listed_on;
 }
 
-/* The list that dropped it brought the customer an invoice of the same date and amount. */
-static bool is_renumbered(const struct tl_action_session *a, const struct tl_act_debt *old)
+/* The list that dropped it brought the customer an invoice of the same date, which has all of its
+ * amount but `paid`. */
+static bool is_carried_over(const struct tl_action_session *a, const struct tl_act_debt *old,
+                            int64_t paid)
 {
     const struct fall fall = fall_of(old, TL_DATE_MIN);
 
-    for (size_t i = 0; i < a->debts && fall.minor > 0 && tl_case_net(&old->c) == 0; i++) {
+    for (size_t i = 0; i < a->debts && fall.minor > paid && tl_case_net(&old->c) == 0; i++) {
         const struct tl_case *c = &a->debt[i].c;
 
-        if (c->opened_on == old->c.opened_on && c->principal_charged_minor == fall.minor &&
+        if (c->opened_on == old->c.opened_on && c->principal_charged_minor == fall.minor - paid &&
             c->currency == old->c.currency && c->owner == old->c.owner &&
             tl_act_billed_on(a, c) == fall.on && tl_act_billed_on(a, &old->c) < fall.on)
             return true;
     }
     return false;
+}
+
+static bool is_renumbered(const struct tl_action_session *a, const struct tl_act_debt *old)
+{
+    return is_carried_over(a, old, 0);
 }
 
 /* How well a debt's decrease fits the step. */
@@ -104,7 +111,8 @@ static enum fit fit_of(const struct tl_action_session *a, const struct tl_act_de
         return FIT_REF;
     if (fall == 0)
         return FIT_NONE;
-    if (fall == step->amount_minor || has_row_of(debt, step->amount_minor, from))
+    if (fall == step->amount_minor || has_row_of(debt, step->amount_minor, from) ||
+        is_carried_over(a, debt, step->amount_minor))
         return FIT_AMOUNT;
     if (is_credit && (step->type != TL_ENTRY_PAYMENT || strncmp(debt->number, "payment-", 8) != 0))
         return FIT_NONE;
@@ -232,8 +240,9 @@ static bool look_elsewhere(struct tl_action_session *a, const struct tl_act_step
         others.debt[kept++] = one;
     }
     suspect = suspect_of(
-        &(struct tl_action_session){.target = a->target, .debt = others.debt, .debts = kept}, step,
-        a->on - TL_FAR_DAYS);
+        &(struct tl_action_session){
+            .book = a->book, .target = a->target, .debt = others.debt, .debts = kept},
+        step, a->on - TL_FAR_DAYS);
     found = suspect.fit >= FIT_AMOUNT;
     if (listed == TL_PAY_LISTED_YES && (found || fall_of(&a->debt[0], TL_DATE_MIN).minor == 0))
         check_not_moved(&others, step);

@@ -2,6 +2,7 @@
 #include "sighted.h"
 
 #include "move_payment.h"
+#include "weak_link.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -141,6 +142,11 @@ static void ask(const struct tl_act_sighted *s, struct asking *q)
                 add_known(s, q, (struct span){i, i + 1u}, false);
     }
     tl_same_payment(&q->verdict, &s->report, q->known, q->count);
+    for (size_t i = 0; i < q->count && q->verdict.kind == TL_PAYMENT_SAME; i++)
+        if (tl_payment_fit_has(&q->verdict.fit[0], i) && q->known[i].kind == TL_KNOWN_RECORDED &&
+            q->known[i].tie != TL_TIED_BY_REFERENCE &&
+            tl_act_link_is_weak(s, q->span[i].from, q->span[i].to))
+            q->verdict.kind = TL_PAYMENT_ASK;
 }
 
 /* ---- the answer ---- */

@@ -90,7 +90,7 @@ static int32_t sure_lag_of(const struct weighing *w, const struct tl_known_payme
 
     if (r->owed &&
         (r->route == TL_ROUTE_BANK ? k->on > r->on : is_of(k, TL_ROUTE_BANK) && r->on > k->on))
-        return ENTRY_DAYS + 2; /* and a weekend */
+        return TL_ENTERED_DAYS;
     if (!r->unchecked || is_of(k, TL_ROUTE_BANK) || is_of(k, TL_ROUTE_CARD) ||
         is_of(k, TL_ROUTE_DEBIT))
         return lag_of(r, k);

@@ -11,6 +11,8 @@
 
 /* Two routes, or a route and a list, usually date one payment within so many days. */
 #define TL_LAG_DAYS 14
+/* People enter most payments within three days and a weekend. */
+#define TL_ENTERED_DAYS 5
 /* Beyond these days nothing is taken for the same payment. */
 #define TL_FAR_DAYS  45
 #define TL_KNOWN_MAX 1024u

@@ -3,6 +3,8 @@
 
 #include "fees.h"
 
+#include "workspace/payment_sums.h"
+
 #include <string.h>
 
 /* A customer with more live debts is matched only by number. */
@@ -602,10 +604,17 @@ static bool has_rival(const struct climb *c)
     return span.to - span.from > 1;
 }
 
+/* Many customers pay such installments, and a list that has two of them shows neither. */
+static bool is_round_part(const struct climb *c, const struct tl_bank_debt *debt)
+{
+    return c->minor % TL_ROUND_MINOR == 0 && debt->billed_minor > c->minor;
+}
+
 /* A list before the booking day has the amount, and the later ones have no other payment of it. */
 static bool take_listed(struct climb *c, struct tl_choice listed, bool silent)
 {
     if (!silent || !is_rare(c) || has_rival(c) || !tl_bank_lists_cover(c->d, c->on) ||
+        is_round_part(c, &c->d->debt[listed.share[0].debt]) ||
         c->d->debt[listed.share[0].debt].rose || objection_to_entry(c, &listed) != NULL) {
         tl_item_suggest(c->item, listed);
         return false;
@@ -634,7 +643,7 @@ static void by_amount(struct climb *c)
             return;
         if (debt->opened_on > c->on || (!fell && debt->open_minor != c->minor))
             continue;
-        if (fell && is_rare(c) && !has_rival(c) && silent) {
+        if (fell && is_rare(c) && !has_rival(c) && silent && !is_round_part(c, debt)) {
             (void)settle(c, choice);
             return;
         }

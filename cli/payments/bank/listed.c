@@ -81,10 +81,27 @@ static bool is_old_credit(const struct search *s, const struct tl_bank_debt *deb
     return source != NULL && source->used.since_on < s->from_on;
 }
 
+/* If the choice pays the invoice's new number, which came with less, only the difference was paid.
+ */
+static int64_t paid_of(const struct search *s, const struct tl_bank_debt *old, size_t place)
+{
+    const int64_t minor = old->fall[place].minor;
+
+    for (size_t i = 0; i < s->choice->count && old->fall[place].gone; i++) {
+        const struct tl_bank_debt *debt = debt_of(s, i);
+
+        if (debt != old && debt->opened_on == old->opened_on &&
+            debt->known_on == old->fall[place].on &&
+            minor - debt->billed_minor == s->choice->share[i].minor)
+            return s->choice->share[i].minor;
+    }
+    return minor;
+}
+
 static void gather_from(struct search *s, const struct tl_bank_debt *debt, bool own)
 {
     for (size_t i = TL_FALLS; i-- > 0 && s->falls < FALLS_MOST;) {
-        const struct fall fall = {debt, debt->fall[i].on, debt->fall[i].minor, own,
+        const struct fall fall = {debt, debt->fall[i].on, paid_of(s, debt, i), own,
                                   debt->fall[i].gone};
 
         if (debt->currency == debt_of(s, 0)->currency && is_in_doubt(s, &fall) &&
