@@ -392,6 +392,10 @@ static void divide(struct telling *t, const struct line *l, const char *taken, s
             names = format("%.*s", (int)strcspn(names, ","), names);
         if (strstr(taken, format("'%s:%.*s'", customer, (int)strcspn(names, ","), names)) != NULL)
             names = "";
+        /* The reports of two equal checks may have been linked to one payment, which is only one.
+         */
+        if (strstr(format("%s,", known), format(",%s:%s,", customer, names)) != NULL)
+            names = "";
         for (const char *rest = names; *rest != '\0'; rest += *rest == ',') {
             append(known, ",%s:%.*s", customer, (int)strcspn(rest, ","), rest);
             rest += strcspn(rest, ",");

@@ -417,6 +417,18 @@ static void a_round_installment_is_not_known_by_its_amount(void **state)
     same_number(collected(), 0);
 }
 
+static void a_later_credit_does_not_take_the_payment_that_an_earlier_one_asks_about(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(24, "INV-1 250 --ref A");
+    bank("30 250 ALDER CAFE INV-1; 22 250 ACH ALDER CAFE INV-1");
+    same_number(count(inbox()), 2);
+    tally("bank assign %s --same-as A", waiting_entry("ALDER CAFE INV-1"));
+    none(inbox());
+    same_number(collected(), 50000);
+}
+
 static void records_without_sightings_migrate(void **state)
 {
     (void)state;
@@ -758,6 +770,7 @@ int main(void)
         MEMBER_TEST(a_part_that_the_payer_never_meant_is_no_sure_link),
         MEMBER_TEST(a_late_report_beside_an_equal_invoice_may_be_a_second_payment),
         MEMBER_TEST(a_round_installment_is_not_known_by_its_amount),
+        MEMBER_TEST(a_later_credit_does_not_take_the_payment_that_an_earlier_one_asks_about),
         MEMBER_TEST(records_without_sightings_migrate)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -171,6 +171,30 @@ static void gather_named(struct asking *a)
     a->unsure = a->unsure || (!clues->strong && clues->payers > 1);
 }
 
+/* An earlier credit waits because it may be this payment.  If a later one took it by its amount,
+ * the earlier one would post as new money, and its question would never be answered. */
+static void keep_turns(const struct asking *a)
+{
+    struct tl_seen *seen = a->all->seen;
+    struct tl_payment_verdict *verdict = &seen->verdict;
+
+    for (size_t i = 0; i < seen->knowns && !a->report.nameless; i++) {
+        const struct tl_known_payment *known = &seen->known[i];
+        struct tl_seen_payment *p = known->host;
+        const bool asked = p->asker != NULL && p->asker->state == TL_ITEM_WAITING;
+
+        if (known->kind != TL_KNOWN_RECORDED || verdict->fits == 0 ||
+            !tl_payment_fit_has(&verdict->fit[0], i))
+            continue;
+        if (verdict->kind == TL_PAYMENT_ASK && !asked && known->minor == a->report.minor)
+            p->asker = a->item;
+        else if (verdict->kind == TL_PAYMENT_SAME && asked &&
+                 p->asker->line.booked_on < a->report.on && known->tie != TL_TIED_BY_REFERENCE &&
+                 (known->check == 0 || known->check != a->report.check))
+            verdict->kind = TL_PAYMENT_ASK;
+    }
+}
+
 static void ask(struct asking *a, bool named_only)
 {
     const struct tl_bank_line *line = &a->item->line;
@@ -477,6 +501,7 @@ bool tl_seen_check(struct tl_items *all, struct tl_item *item, const struct tl_c
     a.clues = clues;
     a.has_text = false;
     ask(&a, named_only);
+    keep_turns(&a);
     if (verdict->kind == TL_PAYMENT_SAME && take_payout(&a)) {
         verdict->fits = 0;
         return !item->manual;
