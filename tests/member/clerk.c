@@ -390,6 +390,9 @@ static void divide(struct telling *t, const struct line *l, const char *taken, s
         /* Its reports may have been linked to two equal payments, but the line holds only one. */
         if (p->parts == 1)
             names = format("%.*s", (int)strcspn(names, ","), names);
+        if (p->parts == 1 &&
+            strstr(format("%s,", known), format(",%s:%s,", customer, names)) != NULL)
+            names = ""; /* two of its checks were taken for one */
         if (strstr(taken, format("'%s:%.*s'", customer, (int)strcspn(names, ","), names)) != NULL)
             names = "";
         /* The reports of two equal checks may have been linked to one payment, which is only one.
@@ -460,6 +463,29 @@ static bool name_returned(struct telling *t, const struct line *l, const char *e
     return names[0] != '\0' && assign(t, l, &d.request, why);
 }
 
+/* The payment's deposit has posted it together with another check for the same invoice. */
+static bool name_bundle(struct telling *t, const struct line *l, const char *entry,
+                        struct tl_why *why)
+{
+    const struct payment *p = &t->s.payment[l->payment[0]];
+    const struct tl_bank_target invoice = {.name = t->known_as[p->part[0].invoice]};
+    struct tl_bank_assign_request request = {
+        .entry = entry, .targets = &invoice, .target_count = 1, .fee.minor = p->return_fee_minor};
+
+    EACH (deposit, where(entries(true), "date", date_of_day(p->banked_on)))
+        EACH (share, at(deposit, "shares")) {
+            request.same_as = text(share, "payment");
+            if (line_of(t, deposit)->kind == LINE_DEPOSIT && p->parts == 1 &&
+                strncmp(request.same_as, "bank1-", 6) == 0 &&
+                part_on(t, p, text(share, "number")) == 0 &&
+                (number(share, "amount_minor") > p->minor ||
+                 strchr(request.same_as + 6, '-') != NULL) &&
+                assign(t, l, &request, why))
+                return true;
+        }
+    return false;
+}
+
 static bool answer_money_out(struct telling *t, const struct line *l, const struct tl_json *entry,
                              struct tl_why *why)
 {
@@ -480,6 +506,8 @@ static bool answer_money_out(struct telling *t, const struct line *l, const stru
         tally("bank aside %s --as recorded", request.entry); /* a list has taken the credit */
         return true;
     }
+    if (request.candidate == 0 && name_bundle(t, l, request.entry, why))
+        return true;
     if (request.candidate == 0) {
         request.targets = &customer;
         request.target_count = 1;

@@ -255,6 +255,92 @@ static void a_later_deposit_may_hold_the_payment_that_came_back(void **state)
     same_number(collected(), 10000);
 }
 
+static void one_of_two_checks_for_an_invoice_comes_back(void **state)
+{
+    (void)state;
+    begin();
+    bank("30 200 DEPOSIT; 23 500 DEPOSIT");
+    tally("bank assign %s INV-2", text(find(inbox(), "amount_minor", "20000"), "entry"));
+    tally("bank assign %s INV-1=400 INV-5=100", text(only(inbox()), "entry"));
+    bank("20 -200 RETURNED DEPOSITED ITEM");
+    same(list(at(only(inbox()), "candidates"), "shares.0.number shares.0.amount_minor"),
+         "INV-2 20000; INV-1 20000");
+    tally("bank assign %s --candidate 2", text(only(inbox()), "entry"));
+    same(balances(), "INV-1 844; INV-2 530; INV-3 250; INV-4 90; INV-5 511");
+    same_number(collected(), 50000);
+    /* The other check is a payment of its own now, and the files change nothing. */
+    bank("23 500 DEPOSIT; 20 -200 RETURNED DEPOSITED ITEM; 19 -200 RETURNED ITEM ALDER CAFE");
+    none(inbox());
+    same_number(collected(), 30000);
+    tally("bank undo %s", entry_of("RETURNED ITEM ALDER CAFE"));
+    tally("bank undo %s", entry_of("RETURNED DEPOSITED ITEM"));
+    same_number(collected(), 70000);
+    tally("bank undo %s", text(find(tally("bank list"), "amount_minor", "50000"), "entry"));
+    same_number(collected(), 20000);
+}
+
+static void unequal_checks_come_back_out_of_a_share_that_a_list_showed(void **state)
+{
+    (void)state;
+    begin();
+    bank("23 600 DEPOSIT");
+    tally("bank assign %s INV-1", text(only(inbox()), "entry"));
+    listed("INV-1 C1 444; INV-2 C2 730; INV-3 C3 250; INV-4 C3 90; INV-5 C4 611", 22, "--yes");
+    bank("20 -162 RETURNED ITEM; 19 -130 RETURNED ITEM ALDER CAFE");
+    tally("bank assign %s --same-as %s --fee 12",
+          text(find(inbox(), "amount_minor", "-16200"), "entry"),
+          text(find(tally("bank list"), "text", "DEPOSIT"), "shares.0.payment"));
+    tally("bank assign %s --candidate 1", text(only(inbox()), "entry"));
+    listed("INV-1 C1 724; INV-2 C2 730; INV-3 C3 250; INV-4 C3 90; INV-5 C4 611", 5, "--yes");
+    same(balances(), "INV-1 724; INV-2 730; INV-3 250; INV-4 90; INV-5 611");
+    same_number(collected(), 32000);
+    same_number(return_fees(), 1200);
+}
+
+static void an_amount_does_not_return_a_check_that_was_never_deposited(void **state)
+{
+    (void)state;
+    begin();
+    tally("pay INV-2 150 --ref 4827 --date %s", ago(24));
+    bank("23 150 DEPOSIT");
+    tally("pay INV-1 162 --ref 2628 --date %s", ago(21));
+    bank("20 -162 RETURNED DEPOSITED ITEM");
+    same_number(collected(), 31200);
+    tally("bank assign %s --same-as 4827", text(only(inbox()), "entry"));
+    same_number(collected(), 16200);
+}
+
+static void a_fresh_reversal_with_a_fee_rivals_a_payment_of_the_amount(void **state)
+{
+    (void)state;
+    begin();
+    tally("pay INV-2 150 --ref 4829 --date %s", ago(24));
+    bank("23 150 BIRCH TOOLS INV-2; 23 162 ALDER CAFE INV-1");
+    tally("pay reverse INV-2 --ref 4829 --reason bounced --date %s", ago(19));
+    bank("20 -162 RETURNED DEPOSITED ITEM");
+    has(text(only(inbox()), "candidates.1.reason"), "with a fee of 12.00");
+    tally("bank assign %s --candidate 2", text(only(inbox()), "entry"));
+    same_number(collected(), 16200);
+    same_number(return_fees(), 1200);
+}
+
+static void a_replacement_may_be_dated_on_the_day_of_a_list(void **state)
+{
+    static const char others[] = "INV-1 C1 1044; INV-3 C3 250; INV-4 C3 90; INV-5 C4 611";
+
+    (void)state;
+    begin();
+    listed(others, 30, "--yes");
+    tally("pay INV-2 730 --ref 4193 --method check --date %s", ago(30));
+    bank("29 730 MOBILE DEPOSIT");
+    listed(format("%s; INV-2 C2 730", others), 23, "--yes");
+    listed(others, 16, "--yes");
+    tally("pay INV-2 730 --date %s --again", ago(16));
+    bank("23 -730 RETURNED DEPOSITED ITEM");
+    same(balances(), "INV-1 1044; INV-3 250; INV-4 90; INV-5 611");
+    same_number(collected(), 73000);
+}
+
 static void a_check_is_deposited_again(void **state)
 {
     (void)state;
@@ -372,6 +458,11 @@ int main(void)
         MEMBER_TEST(a_customer_means_the_payment_that_staff_have_reversed),
         MEMBER_TEST(two_routes_may_name_one_return_differently),
         MEMBER_TEST(a_later_deposit_may_hold_the_payment_that_came_back),
+        MEMBER_TEST(one_of_two_checks_for_an_invoice_comes_back),
+        MEMBER_TEST(unequal_checks_come_back_out_of_a_share_that_a_list_showed),
+        MEMBER_TEST(a_replacement_may_be_dated_on_the_day_of_a_list),
+        MEMBER_TEST(an_amount_does_not_return_a_check_that_was_never_deposited),
+        MEMBER_TEST(a_fresh_reversal_with_a_fee_rivals_a_payment_of_the_amount),
         MEMBER_TEST(a_check_is_deposited_again),
         MEMBER_TEST(a_refund_counts_once),
         MEMBER_TEST(a_refund_by_check_names_nobody_and_waits),

@@ -532,6 +532,18 @@ static void a_list_of_yesterday_shows_a_part_that_was_typed_without_a_date(void 
     same_number(net("INV-1"), 85000);
 }
 
+static void a_list_of_yesterday_shows_such_an_overpayment_as_a_credit_row(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 400; INV-2 C2 500");
+    pay(20, "INV-1 400");
+    listed("INV-2 C2 500", 15, "--yes");
+    tally("pay INV-1 400");
+    for (int twice = 0; twice < 2; twice++)
+        listed("PMT-1 C1 -400; INV-2 C2 500", 1, "--yes");
+    same(balances(), "INV-1 -400; INV-2 500");
+}
+
 static void a_list_of_yesterday_shows_such_a_part_with_another_one(void **state)
 {
     (void)state;
@@ -699,6 +711,17 @@ static void a_check_of_a_deposit_explains_a_lists_credit_row(void **state)
     same_number(collected(), 185000);
 }
 
+static void a_share_of_a_deposit_may_hold_an_entered_check_and_its_like(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(24, "INV-1 100 --ref CHK-7");
+    bank("22 275 DEPOSIT");
+    tally_exits(6, "bank assign %s INV-1=200 INV-2=75", waiting_entry("DEPOSIT"));
+    tally("bank assign %s INV-1=100 INV-2=75 --same-as CHK-7", waiting_entry("DEPOSIT"));
+    same_number(collected(), 27500);
+}
+
 static void a_person_states_a_fee_that_is_most_of_a_wire(void **state)
 {
     (void)state;
@@ -731,6 +754,8 @@ int main(void)
         MEMBER_TEST(a_wire_that_lacks_a_flat_fee_is_the_payment_that_closed_the_invoice),
         MEMBER_TEST(a_stranger_may_bring_a_recorded_payment_of_an_odd_amount),
         MEMBER_TEST(a_list_of_yesterday_shows_such_a_part_with_another_one),
+        MEMBER_TEST(a_list_of_yesterday_shows_such_an_overpayment_as_a_credit_row),
+        MEMBER_TEST(a_share_of_a_deposit_may_hold_an_entered_check_and_its_like),
         MEMBER_TEST(a_person_states_a_fee_that_is_most_of_a_wire),
         MEMBER_TEST(an_assigned_deposit_asks_before_it_takes_anothers_payment),
         MEMBER_TEST(a_tariff_explains_a_terminals_payout),

@@ -16,6 +16,18 @@ struct fall {
     int32_t on; /* of the last such list */
 };
 
+/* The books may have a bounce that no route has reported yet. */
+static bool may_be_bounce(const struct tl_act_debt *debt, const struct tl_list_row *row)
+{
+    struct tl_list movements = debt->c.movements;
+    struct tl_movement paid;
+
+    while (tl_list_next(&movements, &tl_movement_record, &paid))
+        if (paid.amount_minor == -row->unexplained_minor && paid.loss == 0 && paid.on < row->on)
+            return true;
+    return false;
+}
+
 static struct fall fall_of(const struct tl_act_debt *debt, int32_t from)
 {
     const struct fall none = {0, TL_DATE_NONE};
@@ -23,6 +35,7 @@ static struct fall fall_of(const struct tl_act_debt *debt, int32_t from)
     struct tl_list rows = debt->c.list_rows;
     struct tl_list_row row;
     int64_t in_all = debt->c.unexplained_minor;
+    int64_t bounced = 0;
 
     while (tl_list_next(&rows, &tl_list_row_record, &row)) {
         if (row.on >= from && row.unexplained_minor < 0)
@@ -30,6 +43,13 @@ static struct fall fall_of(const struct tl_act_debt *debt, int32_t from)
         /* This rise took back a movement of ours, not a decrease. */
         if (row.unexplained_minor > 0 && row.complete_on != TL_DATE_NONE)
             in_all -= row.unexplained_minor;
+        else if (row.unexplained_minor > 0 && may_be_bounce(debt, &row))
+            bounced += row.unexplained_minor;
+        /* What follows a bounce is its replacement, and corrects nothing. */
+        if (row.unexplained_minor < 0) {
+            in_all -= bounced;
+            bounced = 0;
+        }
     }
     return in_all < 0 ? fall : none;
 }

@@ -100,6 +100,18 @@ void tl_sightings_drop_payment(struct tl_db *db, const struct tl_id *case_id, co
               (const struct tl_cell[]){tl_cell_case(hex, case_id), text_cell(payment)}, 2);
 }
 
+void tl_sightings_rename(struct tl_db *db, const struct tl_id *case_id, const char *payment,
+                         const char *name)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_db_put(
+        db,
+        "UPDATE sighting SET payment = ? WHERE case_id = ? AND payment = ? AND kind = 'payment'",
+        (const struct tl_cell[]){text_cell(name), tl_cell_case(hex, case_id), text_cell(payment)},
+        3);
+}
+
 static size_t place_of(const char *const *names, size_t count, const struct tl_cell *cell)
 {
     size_t at = 0;

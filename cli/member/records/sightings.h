@@ -65,6 +65,9 @@ void tl_sighting_put(struct tl_db *db, const struct tl_sighting *sighting);
 void tl_sighting_drop(struct tl_db *db, enum tl_route route, const char *id);
 /* Removes the rows of a payment on a case. */
 void tl_sightings_drop_payment(struct tl_db *db, const struct tl_id *case_id, const char *payment);
+/* What the routes have seen of a payment goes to the one that replaces it on its case. */
+void tl_sightings_rename(struct tl_db *db, const struct tl_id *case_id, const char *payment,
+                         const char *name);
 
 /* A sighting lives until the visitor returns. */
 struct tl_sighting_visitor {

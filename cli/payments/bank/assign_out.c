@@ -1,11 +1,13 @@
 /* Takes a person's word for what an entry of money out takes back. */
 #include "decide.h"
 
+#include "bundles.h"
 #include "money_out.h"
 
 #include "base/mem.h"
 #include "base/money_text.h"
 #include "base/tell.h"
+#include "records/sightings.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -235,10 +237,12 @@ static bool candidate_named(const struct meaning *m, struct tl_inflow *out)
         if (out->credit->state == TL_ITEM_WAITING || choice->count == 0 || choice->listed_on != 0 ||
             tl_inflow_same(out, &part))
             return true;
+        if (!tl_choices_overlap(&out->paid, choice))
+            tl_deciding_fail(m->d, TL_ERR_CONFLICT, "inbox", "that payment has changed");
         part.credit = out->credit;
     }
     *out = part;
-    return true;
+    return m->d->status == TL_OK;
 }
 
 static bool targets_named(const struct meaning *m, const struct tl_bank_debtor *target,
@@ -303,6 +307,37 @@ static void post_if_listed(const struct meaning *m, struct tl_inflow *receipt)
     }
 }
 
+/* A person has chosen a deposit's share that is more than the return: it was several checks. */
+static void take_from_bundle(const struct meaning *m, struct tl_inflow *receipt, int64_t fee)
+{
+    struct tl_deciding *d = m->d;
+    const int64_t minor = fee != 0 ? out_of(d) - fee : -tl_bank_line_gross(&d->item->line);
+    const struct tl_share *bundle =
+        receipt->paid.count == 1 ? tl_bundle_of(&d->b.all, receipt->credit, receipt->paid.share)
+                                 : NULL;
+    struct tl_share *part = NULL;
+    char money[2][TL_MONEY_TEXT];
+
+    if (bundle == NULL || minor <= 0 || bundle->minor <= out_of(d) ||
+        (m->candidate == NULL && m->request->same_as == NULL))
+        return;
+    if (receipt->credit->state == TL_ITEM_POSTED &&
+        tl_inflow_state(&d->b.all, receipt, d->item, NULL) == TL_INFLOW_STANDS)
+        part = tl_bundle_divide(&d->b.all, receipt->credit, bundle, minor);
+    if (part == NULL) {
+        tl_deciding_fail(d, TL_ERR_CONFLICT, "inbox", "that payment cannot be divided now");
+        return;
+    }
+    tl_sightings_rename(d->b.records->db, &bundle->id, bundle->payment, part[1].payment);
+    tl_inform(tl_workspace_listener(d->b.ws), NULL,
+              "the payment '%s' was several checks: %s comes back, and %s stays", bundle->payment,
+              tl_money_text(money[0], part[0].minor, receipt->currency, TL_MONEY_FULL),
+              tl_money_text(money[1], part[1].minor, receipt->currency, TL_MONEY_FULL));
+    *receipt = (struct tl_inflow){receipt->credit, {.share = part, .count = 1, .named = true},
+                                  minor,           receipt->currency,
+                                  receipt->on,     TL_EXTENT_PAYMENT};
+}
+
 static void check(const struct meaning *m, const struct tl_inflow *receipt)
 {
     struct tl_deciding *d = m->d;
@@ -365,6 +400,7 @@ void tl_deciding_take_back(struct tl_deciding *d, const struct tl_bank_assign_re
     }
     if (!(candidate != NULL ? candidate_named(&m, &receipt) : targets_named(&m, targets, &receipt)))
         return;
+    take_from_bundle(&m, &receipt, fee_minor);
     check(&m, &receipt);
     if (d->status == TL_OK && receipt.credit != NULL && receipt.credit->state == TL_ITEM_WAITING)
         post_if_listed(&m, &receipt);

@@ -3,6 +3,7 @@
  * Either may have been restored from an older backup, and people record payments by hand. */
 #include "bank_session.h"
 
+#include "bundles.h"
 #include "money_out.h"
 
 #include "base/mem.h"
@@ -169,8 +170,22 @@ static bool is_recorded(struct joining *j, struct tl_item *item)
     return whole;
 }
 
+/* A payment that was divided is still the item's, though it has only the parts. */
+static void claim_divided(struct joining *j, const struct tl_item *item)
+{
+    for (size_t i = 0; i < item->chosen.count; i++)
+        for (struct tl_share share = item->chosen.share[i];
+             tl_bundle_step_back(&j->b->all, &share);) {
+            struct paid *paid = paid_of(j, &share);
+
+            if (paid != NULL)
+                paid->claimed = true;
+        }
+}
+
 static void item_check(struct joining *j, struct tl_item *item)
 {
+    claim_divided(j, item);
     if (item->line.amount_minor > 0 && item->chosen.other[0] != '\0')
         item->returned_by = tl_bank_session_item(j->b, item->chosen.other);
     if (!tl_item_is_refund(item) && !is_recorded(j, item) && item->state == TL_ITEM_POSTED) {
@@ -190,11 +205,13 @@ static struct tl_choice choice_of(struct joining *j, size_t from, size_t to)
     return choice;
 }
 
+/* A part that the register does not know of stands by itself, like a typed payment. */
 static struct tl_item *owner_of(const struct joining *j, const char *name)
 {
     const size_t prefix = strlen(TL_ITEM_PREFIX);
 
-    return strncmp(name, TL_ITEM_PREFIX, prefix) == 0 && strlen(name) >= prefix + TL_ITEM_ID
+    return strncmp(name, TL_ITEM_PREFIX, prefix) == 0 && strlen(name) >= prefix + TL_ITEM_ID &&
+                   !tl_bundle_is_part(name)
                ? tl_bank_session_item(j->b, name + prefix)
                : NULL;
 }

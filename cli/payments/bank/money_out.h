@@ -104,6 +104,10 @@ struct tl_return_fits {
     enum tl_sign sign;
     bool with_fee;  /* the line is more, and the file does not say why */
     uint64_t check; /* the line's check number, or 0 */
+    /* Larger shares of deposits that may have the check among others (bundles.h). */
+    struct tl_inflow bundle[TL_RETURNS_BEST];
+    size_t bundles;
+    bool bundle_named; /* the line names their customer or invoice */
 };
 /* Receipts that are gathered for tl_same_return.  Zeroed at first. */
 struct tl_returnables {

@@ -3,6 +3,7 @@
  * Each entry's reference follows from its item, so sending one again has no effect. */
 #include "bank_session.h"
 
+#include "bundles.h"
 #include "money_out.h"
 
 #include "base/tell.h"
@@ -81,10 +82,24 @@ static void add_undo(struct sending *s, const struct tl_item *item, const struct
                                .payment = name});
 }
 
+/* The parts of a divided payment take its place, on its own day. */
+static void add_divisions(struct sending *s, const struct tl_item *item, struct tl_share share)
+{
+    while (tl_bundle_step_back(&s->b->all, &share))
+        add(s, &share,
+            (struct tl_entry){.type = TL_ENTRY_PAYMENT_REVERSAL,
+                              .value_date = tl_item_paid_on(item),
+                              .ext_ref = tl_bytes_str(share.payment)},
+            &(struct tl_body_reversal){.payment = tl_bytes_str(share.payment),
+                                       .reason = TL_REVERSAL_ERROR});
+}
+
 static void add_share(struct sending *s, const struct tl_item *item, const struct tl_share *share)
 {
     if (item->line.amount_minor > 0 && !tl_item_owns(item, share))
         return;
+    if (item->line.amount_minor > 0 && item->state == TL_ITEM_POSTING)
+        add_divisions(s, item, *share);
     if (item->state == TL_ITEM_UNDOING)
         add_undo(s, item, share);
     else if (tl_item_is_refund(item))

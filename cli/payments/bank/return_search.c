@@ -1,12 +1,14 @@
 /* Looks for the receipts that a line of money out may take back. */
 #include "money_out.h"
 
+#include "bundles.h"
 #include "tokens.h"
 
 #include "base/mem.h"
 
 #include "tl/return_codes.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 /* The most credits whose words are compared. */
@@ -17,6 +19,8 @@
 #define FEE_STEP_MINOR 50
 /* The most equally likely payments that are weighed. */
 #define EQUALS_MOST 256u
+/* The most equal checks of a customer that a deposit is taken to have, if only amounts tell. */
+#define BUNDLED_MOST 4
 
 struct search {
     struct tl_items *all;
@@ -343,7 +347,84 @@ static void look_for_debits(struct search *s)
     try_few(s, &d);
 }
 
+/* ---- one of several checks ---- */
+
+/* Against a payment of just the amount, it must look like several of that kind. */
+static bool is_rival_bundle(const struct search *s, const struct tl_inflow *r)
+{
+    const struct tl_return_fits *fits = s->fits;
+
+    if (fits->sign <= TL_SIGN_AMOUNT || r->minor % s->minor == 0)
+        return true;
+    for (size_t i = 0; i < fits->best->paid.count; i++)
+        if (fits->best->paid.share[i].debt == r->paid.share->debt)
+            return true;
+    return false;
+}
+
+static void consider_bundle(void *host, const struct tl_inflow *r)
+{
+    struct search *s = host;
+    struct tl_return_fits *fits = s->fits;
+    enum tl_sign sign;
+
+    if (r->paid.count != 1 || r->paid.share->minor != r->minor ||
+        fits->bundles == TL_RETURNS_BEST || !is_rival_bundle(s, r) ||
+        (fits->count > 0 && tl_inflow_same(fits->best, r)) ||
+        tl_inflow_state(s->all, r, s->item, NULL) != TL_INFLOW_STANDS)
+        return;
+    sign = sign_of_words(s, r);
+    if (sign < (fits->bundle_named ? TL_SIGN_NAME : TL_SIGN_AMOUNT) ||
+        tl_clues_check_number(&r->credit->line) != 0 ||
+        tl_bundle_of(s->all, r->credit, r->paid.share) == NULL)
+        return;
+    fits->bundle[fits->bundles++] = *r;
+}
+
+static void look_for_bundles(struct search *s)
+{
+    const struct tl_bank_line *line = &s->item->line;
+    struct tl_inflow_query query = {line->currency,
+                                    s->minor + 1,
+                                    TL_AMOUNT_MAX,
+                                    line->booked_on - TL_SOON_DAYS,
+                                    line->booked_on,
+                                    consider_bundle,
+                                    s};
+
+    /* Only debits come back with a code. */
+    if (tl_item_may_be_spending(s->item) || s->fits->sign == TL_SIGN_ID || s->minor <= 0 ||
+        line->code[0] != '\0' || line->method == TL_PAY_CARD)
+        return;
+    s->compared = s->read = 0;
+    s->fits->bundle_named = s->clues->payers > 0 || s->clues->strong;
+    if (s->fits->bundle_named)
+        tl_inflows_each(s->all, &query);
+    for (int64_t checks = 2; checks <= BUNDLED_MOST && !s->fits->bundle_named; checks++) {
+        query.least_minor = query.most_minor = checks * s->minor;
+        tl_inflows_each(s->all, &query);
+    }
+}
+
 /* ---- the best reading ---- */
+
+/* The line may as well be a fresh reversal with the bank's fee, if only its amount says otherwise.
+ */
+static void add_reversed(const struct search *s, struct tl_return_fits *out)
+{
+    const struct tl_return_fits *less = s->fits;
+
+    if (out->sign != TL_SIGN_AMOUNT || less->sign != TL_SIGN_AMOUNT || !less->with_fee ||
+        tl_inflow_state(s->all, out->best, s->item, NULL) == TL_INFLOW_REPORTED)
+        return;
+    for (size_t i = 0; i < less->count && out->count < TL_RETURNS_BEST; i++) {
+        int32_t on = TL_DATE_NONE;
+
+        if (tl_inflow_state(s->all, &less->best[i], s->item, &on) == TL_INFLOW_REPORTED &&
+            abs(on - s->item->line.booked_on) <= TL_AGREED_DAYS)
+            out->best[out->count++] = less->best[i];
+    }
+}
 
 /* A later way of looking wins only by a stronger sign. */
 void tl_return_search(struct tl_items *all, const struct tl_item *item,
@@ -371,7 +452,11 @@ void tl_return_search(struct tl_items *all, const struct tl_item *item,
         tl_returnables_weigh(&s.found, &report, &fits);
         if (fits.sign > out->sign)
             *out = fits;
+        else
+            add_reversed(&s, out);
     }
+    s.fits = out;
+    look_for_bundles(&s);
 }
 
 /* ---- a second try ---- */

@@ -74,6 +74,13 @@ static bool may_be_waiting(const struct judging *j)
     return j->holder != NULL && j->fits.sign != TL_SIGN_ID;
 }
 
+/* A check that has yet to be deposited cannot come back. */
+static bool is_unbanked(const struct judging *j, const struct tl_inflow *r)
+{
+    return r->credit != NULL && r->credit->state == TL_ITEM_FOREIGN &&
+           !tl_inflow_is_awaited(j->all, r);
+}
+
 /* Why the one receipt that fits is not certain; or NULL. */
 static const char *doubt_of(const struct judging *j, const struct tl_inflow *r)
 {
@@ -86,6 +93,8 @@ static const char *doubt_of(const struct judging *j, const struct tl_inflow *r)
     if (sign == TL_SIGN_AMOUNT && (r->extent == TL_EXTENT_SEVERAL || age_of(j, r) > TL_SOON_DAYS ||
                                    j->item->line.booked_on - j->all->first_on < TL_SOON_DAYS))
         return "only the amount ties this return to a payment";
+    if (sign == TL_SIGN_AMOUNT && is_unbanked(j, r))
+        return "only the amount ties it to a payment that no entry of the bank has";
     if (r->credit != NULL && tl_item_is_by_amount(r->credit) && r->paid.count > 0 &&
         !names_debt(j, r->paid.share))
         return "only the amount ties its payment to that invoice";
@@ -142,6 +151,8 @@ static const char *objection_to(const struct judging *j)
         return plain_objection(j);
     if (may_be_waiting(j))
         return may_wait;
+    if (j->fits.bundles > 0)
+        return "it may be one of several checks that a deposit has for one invoice";
     if (j->fits.count == 0)
         return "no payment fits this return";
     objection = rival_of(j, r);
@@ -192,7 +203,8 @@ static struct tl_choice choice_for(const struct judging *j, const struct tl_infl
     char day[11];
 
     tl_date_text(day, r->on);
-    if (j->fits.with_fee)
+    if (j->fits.with_fee ||
+        (j->item->line.original_minor == 0 && -tl_bank_line_gross(&j->item->line) > r->minor))
         (void)tl_money_text(money, -j->item->line.amount_minor - r->minor, r->currency,
                             TL_MONEY_GROUPED);
     (void)snprintf(text, sizeof text, "%s%s of %s%s%s%s", reversed ? "" : "takes back ",
@@ -226,6 +238,23 @@ static void suggest_payment(const struct judging *j, const struct tl_inflow *r)
     tl_item_suggest(j->item, choice_for(j, r, ", which no list shows; the balance stays"));
 }
 
+static void suggest_bundle(const struct judging *j, const struct tl_inflow *r)
+{
+    struct tl_choice choice = tl_choice_new(j->all, 1, "", j->fits.bundle_named);
+    char money[TL_MONEY_TEXT];
+    char text[80u + TL_MONEY_TEXT];
+    char day[11];
+
+    tl_date_text(day, r->on);
+    (void)snprintf(text, sizeof text, "takes back one check out of the %s in the deposit of %s",
+                   tl_money_text(money, r->minor, r->currency, TL_MONEY_GROUPED), day);
+    choice.reason = tl_pool_text(&j->all->debts.pool, tl_bytes_str(text));
+    choice.other = r->credit->id;
+    choice.share[choice.count++] = *r->paid.share;
+    choice.share->minor = -tl_bank_line_gross(&j->item->line);
+    tl_item_suggest(j->item, choice);
+}
+
 static bool is_before_lists(const struct judging *j)
 {
     const struct tl_bank_debts *d = &j->all->debts;
@@ -239,10 +268,12 @@ static bool is_before_lists(const struct judging *j)
 static void leave(const struct judging *j, const char *objection)
 {
     struct tl_item *item = j->item;
-    const bool fits = j->fits.count + item->candidates > 0;
+    const bool fits = j->fits.count + j->fits.bundles + item->candidates > 0;
 
     for (size_t i = 0; i < j->fits.count; i++)
         suggest_payment(j, &j->fits.best[i]);
+    for (size_t i = 0; i < j->fits.bundles; i++)
+        suggest_bundle(j, &j->fits.bundle[i]);
     if (item->candidates == 0 || (j->fits.count > 0 && j->fits.best[0].paid.count == 0))
         suggest_customers(j);
     if (item->manual)

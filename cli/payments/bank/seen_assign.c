@@ -155,6 +155,24 @@ static void doubt(struct tl_deciding *d, const struct tl_seen_payment *p)
                      p->known.loose ? "which another entry was taken for" : "without a bank entry");
 }
 
+/* A deposit's share may be several equal checks, of which only one was entered. */
+static void doubt_equal_checks(struct tl_deciding *d, const struct tl_choice *part)
+{
+    const struct tl_seen *seen = d->b.all.seen;
+    const struct tl_bank_line *line = &d->item->line;
+
+    for (size_t i = 0; i < seen->knowns && line->method != TL_PAY_TRANSFER; i++) {
+        const struct tl_known_payment *k = &seen->known[i];
+        const struct tl_seen_payment *p = k->host;
+
+        if (k->kind == TL_KNOWN_RECORDED && (k->routes >> TL_ROUTE_BANK & 1u) == 0 &&
+            k->returned_on == 0 && tl_payment_methods_agree(TL_PAY_CHECK, k->method) &&
+            k->on <= line->booked_on && k->on >= line->booked_on - TL_LAG_DAYS &&
+            k->minor < tl_choice_sum(part) && tl_choice_sum(part) % k->minor == 0 && is_on(p, part))
+            doubt(d, p);
+    }
+}
+
 /* True: the part is known, and `known` has it now.  A doubt counts only if it is the `last` try. */
 static bool is_known(struct tl_deciding *d, const struct tl_bank_line *worth,
                      const struct tl_choice *part, struct tl_choice *known, bool invoices,
@@ -165,6 +183,8 @@ static bool is_known(struct tl_deciding *d, const struct tl_bank_line *worth,
     bool same;
 
     ask(d, worth, part, known, invoices);
+    if (last && seen->verdict.kind == TL_PAYMENT_NEW)
+        doubt_equal_checks(d, part);
     same = seen->verdict.kind == TL_PAYMENT_SAME && fit->minor == tl_choice_sum(part);
     /* What is dated after the entry may have replaced it, or be the next installment.  What another
      * entry holds may be that one's. */

@@ -5,7 +5,6 @@
 #include "book/table.h"
 #include "records/labels.h"
 #include "records/payers.h"
-#include "workspace/same_payment.h"
 
 #include "tl/loss.h"
 
@@ -214,59 +213,6 @@ static int64_t unbooked_after(const struct tl_case *c, const struct tl_listing_p
     return unbooked < -plan->after.ahead_minor ? unbooked : -plan->after.ahead_minor;
 }
 
-/* Staff have entered it on the day that it is dated, so it may have come earlier. */
-static bool has_day_of_entry(const struct tl_reconcile *r, const struct tl_case *c,
-                             struct tl_movement paid)
-{
-    char hex[2u * TL_ID_BYTES + 1u];
-    char day[11];
-
-    tl_date_text(day, paid.on);
-    return tl_sightings_exist(r->records->db) &&
-           tl_db_number(
-               r->records->db,
-               "SELECT 1 FROM sighting WHERE case_id = ? AND day = ? AND gross_minor = ? AND"
-               " route = 'staff' AND kind = 'payment' AND linked = 0",
-               (const struct tl_cell[]){tl_cell_case(hex, &c->id), tl_cell_int(paid.on),
-                                        tl_cell_int(-paid.amount_minor)},
-               3, 0) != 0 &&
-           tl_db_number(r->book->db,
-                        "SELECT 1 FROM leaf WHERE case_id = ? AND type = 'PAYMENT' AND date = ? AND"
-                        " substr(recorded, 1, 10) <= date",
-                        (const struct tl_cell[]){tl_cell_case(hex, &c->id), tl_cell_text(day)}, 2,
-                        0) != 0;
-}
-
-/* A payment that is entered late often has the day of its entry, which may follow the list that
- * shows it.  The row takes that day, or the money would count again. */
-static int32_t days_to_payment(const struct tl_reconcile *r, const struct tl_case *c,
-                               struct tl_body_listed row)
-{
-    const int32_t on = r->run.list_on;
-    const int64_t change = tl_listing_plan(c, on, row).change_minor;
-    const bool closed = row.open_minor == 0 && tl_case_net(c) <= 0;
-    struct tl_listing listing;
-
-    if (change >= 0)
-        return 0;
-    tl_listing_read(&listing, c);
-    for (uint32_t i = 0; i < listing.movements; i++) {
-        const struct tl_movement paid = listing.movement[i];
-        int64_t rest;
-
-        if (paid.on <= on || paid.loss != 0 || paid.amount_minor >= 0 ||
-            !tl_list_may_show(on, paid.on, false))
-            continue;
-        rest = tl_listing_plan(c, paid.on, row).change_minor;
-        /* The decrease may also be several installments, of which this is one. */
-        if ((closed && rest >= 0) ||
-            (rest > change && (rest == 0 || change % paid.amount_minor == 0) &&
-             has_day_of_entry(r, c, paid)))
-            return paid.on - on;
-    }
-    return 0;
-}
-
 static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
     struct tl_difference *d = &debt->difference;
@@ -278,7 +224,7 @@ static void by_listing(struct tl_reconcile *r, struct tl_list_debt *debt, const 
         strcmp(debt->number, debt->item->key) != 0)
         d->later_by = c->opened_on - r->run.list_on;
     else
-        d->later_by = days_to_payment(r, c, row);
+        d->later_by = tl_list_days_to_payment(r, c, row);
     if (d->later_by == 0 && !is_other_invoice(r, debt, c))
         mark(r, debt, c);
     plan = tl_listing_plan(c, r->run.list_on + d->later_by, row);

@@ -29,10 +29,10 @@ static void keep(struct tl_reconcile *r, struct tl_list_credit credit)
 
 static bool explains(const struct tl_reconcile *r, const struct tl_case *c, int64_t open_minor)
 {
-    const struct tl_listing_plan plan = tl_listing_plan(
-        c, r->run.list_on,
-        (struct tl_body_listed){
-            .open_minor = open_minor, .due_on = TL_DATE_NONE, .complete_on = TL_DATE_NONE});
+    const struct tl_body_listed row = {
+        .open_minor = open_minor, .due_on = TL_DATE_NONE, .complete_on = TL_DATE_NONE};
+    const struct tl_listing_plan plan =
+        tl_listing_plan(c, r->run.list_on + tl_list_days_to_payment(r, c, row), row);
 
     return plan.what != TL_LISTING_TOO_OLD && plan.change_minor == 0;
 }

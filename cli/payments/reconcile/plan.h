@@ -366,6 +366,10 @@ bool tl_list_debt_is_newer(const struct tl_reconcile *r, const struct tl_list_de
 /* The list speaks for it, and shows no open amount. */
 bool tl_list_debt_is_gone(const struct tl_reconcile *r, const struct tl_list_debt *debt,
                           const struct tl_case *c);
+/* A payment that is entered late often has the day of its entry, which may follow the list that
+ * shows it.  The row takes that day, or the money would count again.  Gives the days until then. */
+int32_t tl_list_days_to_payment(const struct tl_reconcile *r, const struct tl_case *c,
+                                struct tl_body_listed row);
 
 /* overpaid.c */
 /* It sets `kept` and `kept_minor` of every debt. */

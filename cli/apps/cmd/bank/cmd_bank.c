@@ -22,7 +22,8 @@ static const struct tl_hint hints[] = {
     {"listed", "name the invoice or customer with --in-list if it was, or else with --not-in-list"},
     {"new_account", "if customers pay into that account, add --accept this once"},
     {"no_payment", "correct the balance with your next list, then run: tally bank aside ENTRY"},
-    {"partial", "for a part, undo the payment's entry, and assign what stays with --rest-aside"},
+    {"partial", ("for one check of a deposit, name the payment with --same-as; for another part, "
+                 "undo the payment's entry, and assign what stays with --rest-aside")},
     {"payer", "to remember one, undo the entry and assign it with --payer 'WORDS'"},
     {"rate", "for a debt in another currency, add --rate, or give its amount: INV-1001=542.10USD"},
     {"records", "run it on the node's machine, or see docs/operate/databases.md"},
