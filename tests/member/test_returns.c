@@ -297,6 +297,19 @@ static void unequal_checks_come_back_out_of_a_share_that_a_list_showed(void **st
     same_number(return_fees(), 1200);
 }
 
+static void a_check_in_a_share_with_a_fee_rivals_a_payment_of_the_amount(void **state)
+{
+    (void)state;
+    begin();
+    bank("45 90 DEPOSIT; 24 162 DEPOSIT; 23 300 DEPOSIT");
+    tally("bank assign %s INV-2", text(find(inbox(), "amount_minor", "16200"), "entry"));
+    tally("bank assign %s INV-1", text(find(inbox(), "amount_minor", "30000"), "entry"));
+    bank("20 -162 RETURNED DEPOSITED ITEM");
+    has(text(find(inbox(), "amount_minor", "-16200"), ""), "smaller check out of a deposit");
+    same_number(return_fees(), 0);
+    has(balances(), "INV-1 744; INV-2 568");
+}
+
 static void an_amount_does_not_return_a_check_that_was_never_deposited(void **state)
 {
     (void)state;
@@ -461,6 +474,7 @@ int main(void)
         MEMBER_TEST(one_of_two_checks_for_an_invoice_comes_back),
         MEMBER_TEST(unequal_checks_come_back_out_of_a_share_that_a_list_showed),
         MEMBER_TEST(a_replacement_may_be_dated_on_the_day_of_a_list),
+        MEMBER_TEST(a_check_in_a_share_with_a_fee_rivals_a_payment_of_the_amount),
         MEMBER_TEST(an_amount_does_not_return_a_check_that_was_never_deposited),
         MEMBER_TEST(a_fresh_reversal_with_a_fee_rivals_a_payment_of_the_amount),
         MEMBER_TEST(a_check_is_deposited_again),

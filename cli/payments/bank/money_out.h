@@ -107,7 +107,8 @@ struct tl_return_fits {
     /* Larger shares of deposits that may have the check among others (bundles.h). */
     struct tl_inflow bundle[TL_RETURNS_BEST];
     size_t bundles;
-    bool bundle_named; /* the line names their customer or invoice */
+    bool bundle_named;    /* the line names their customer or invoice */
+    bool bundle_less_fee; /* such a share fits if the line includes the bank's fee */
 };
 /* Receipts that are gathered for tl_same_return.  Zeroed at first. */
 struct tl_returnables {

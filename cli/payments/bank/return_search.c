@@ -381,6 +381,22 @@ static void consider_bundle(void *host, const struct tl_inflow *r)
     fits->bundle[fits->bundles++] = *r;
 }
 
+static void consider_bundle_with_fee(void *host, const struct tl_inflow *r)
+{
+    struct search *s = host;
+
+    for (int64_t checks = 2; checks <= BUNDLED_MOST && !s->fits->bundle_less_fee; checks++) {
+        const int64_t fee_minor = s->minor - r->minor / checks;
+
+        s->fits->bundle_less_fee =
+            r->minor % checks == 0 && fee_minor > 0 && fee_minor <= TL_RETURN_FEE_MINOR &&
+            fee_minor % FEE_STEP_MINOR == 0 && r->paid.count == 1 &&
+            r->paid.share->minor == r->minor && !tl_inflow_same(s->fits->best, r) &&
+            tl_inflow_state(s->all, r, s->item, NULL) == TL_INFLOW_STANDS &&
+            tl_bundle_of(s->all, r->credit, r->paid.share) != NULL;
+    }
+}
+
 static void look_for_bundles(struct search *s)
 {
     const struct tl_bank_line *line = &s->item->line;
@@ -402,6 +418,13 @@ static void look_for_bundles(struct search *s)
         tl_inflows_each(s->all, &query);
     for (int64_t checks = 2; checks <= BUNDLED_MOST && !s->fits->bundle_named; checks++) {
         query.least_minor = query.most_minor = checks * s->minor;
+        tl_inflows_each(s->all, &query);
+    }
+    if (s->fits->sign == TL_SIGN_AMOUNT && s->fits->count == 1 && line->fee_minor == 0) {
+        query.least_minor =
+            s->minor > TL_RETURN_FEE_MINOR ? 2 * (s->minor - TL_RETURN_FEE_MINOR) : 1;
+        query.most_minor = BUNDLED_MOST * s->minor;
+        query.visit = consider_bundle_with_fee;
         tl_inflows_each(s->all, &query);
     }
 }

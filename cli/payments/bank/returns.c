@@ -93,6 +93,8 @@ static const char *doubt_of(const struct judging *j, const struct tl_inflow *r)
     if (sign == TL_SIGN_AMOUNT && (r->extent == TL_EXTENT_SEVERAL || age_of(j, r) > TL_SOON_DAYS ||
                                    j->item->line.booked_on - j->all->first_on < TL_SOON_DAYS))
         return "only the amount ties this return to a payment";
+    if (j->fits.bundle_less_fee)
+        return "it may also be a smaller check out of a deposit, with the bank's fee";
     if (sign == TL_SIGN_AMOUNT && is_unbanked(j, r))
         return "only the amount ties it to a payment that no entry of the bank has";
     if (r->credit != NULL && tl_item_is_by_amount(r->credit) && r->paid.count > 0 &&
