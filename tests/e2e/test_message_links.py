@@ -5,7 +5,10 @@ import shutil
 import sqlite3
 import subprocess
 
-from consortium import expect
+import paging
+import portaling
+from carding import Processor, hosted
+from consortium import expect, wait_until
 from sending import invoice, sender, text_of
 
 PORTAL = "https://pay.example.com"
@@ -69,6 +72,24 @@ def letter_has_its_code(acme):
     return secret
 
 
+def a_parent_pays_its_jobs(acme):
+    jobs = [invoice(21 + n, 21 + n, amount, Customer=name, Email="ridge@example.com", ZIP="78701")
+            for n, (name, amount) in enumerate((("Ridge", "5.00"), ("North Office", "10.00"), ("South Office", "20.00")))]
+    acme.load(jobs)
+    for job in ("K22", "K23"):
+        acme.tally("customer", "change", job, "--parent", "K21")
+    acme.set(f"portal: {PORTAL}")
+    email, = acme.send()
+    with Processor(acme.home) as processor, portaling.Portal(acme.node, processor.settings()) as portal:
+        processor.now = lambda: acme.now.timestamp()
+        processor.endpoint = portal.url + "/events/stripe"
+        visitor = paging.Visitor(portal)
+        portaling.answer(visitor.get("/l/" + re.search(LINK, text_of(email))[1])).has("Hello, Ridge.", "$35.00", "North Office")
+        amounts = {"amount-" + portal.case(job["Invoice"]): job["Balance"] for job in jobs}
+        processor.pay(hosted(visitor.get("/pay").submit("Review payment", **amounts), "Continue to pay"))
+        wait_until(lambda: all(acme.ask("case", "show", job["Invoice"])["principal_minor"] == 0 for job in jobs), 30, "the jobs are paid")
+
+
 def old_templates_get_the_link(acme):
     """These are a member's from before the portal, and its letters go to a print vendor."""
     (acme.dir / "own/en").mkdir(parents=True)
@@ -103,3 +124,5 @@ def message_links(build, rng):
             shown = acme.tally("send", "show", row["id"], "--json").replace("-", "")
             expect(NONE in shown and not any(secret in shown for secret in secrets), shown)
         old_templates_get_the_link(acme)
+    with sender(build) as acme:
+        a_parent_pays_its_jobs(acme)

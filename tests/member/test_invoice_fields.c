@@ -38,6 +38,43 @@ static void a_list_gives_them_and_names_the_other_columns(void **state)
     same(details("1001"), "79 Shelves | *oak* -");
 }
 
+static const struct tl_json *take_xero_files(const char *debt_class)
+{
+    sending_start(NULL);
+    write_file("list.csv", format("Customer,Due Date,Invoice Number,Invoice Reference,Balance\n"
+                                  "Birch,%s,1001,PO 77,100.00\nCedar,%s,1002,Banners,50.00\n",
+                                  ago(8), ago(8)));
+    write_file("customers.csv",
+               "*ContactName,EmailAddress,FirstName,LastName,Person1FirstName,Person1LastName,"
+               "Person1Email,Person1IncludeInEmail,Person2Email,Person2IncludeInEmail\n"
+               "Birch,ap1@example.com,Ruth,Moss,Gus,Ray,gus@example.com,Yes,jim@example.com,No\n"
+               "Cedar,,,,Al,Fox,al@example.com,TRUE,bo@example.com,Yes\n");
+    return tally("reconcile list.csv --customers customers.csv --yes --class %s --as-of %s",
+                 debt_class, today());
+}
+
+static const char *contacts(const char *customer)
+{
+    return list(at(tally("customer record %s", customer), "contacts"), "name email role");
+}
+
+static void xero_files_give_references_and_contacts(void **state)
+{
+    (void)state;
+    same(fields(take_xero_files("commercial"), "unused_columns unused_customer_columns"), "- -");
+    same(details("1001"), "- PO 77 -");
+    same(contacts("Birch"), "Ruth Moss ap1@example.com to; Gus Ray gus@example.com copy");
+    same(contacts("Cedar"), "Al Fox al@example.com to; - bo@example.com copy");
+}
+
+static void a_consumer_gets_no_contacts_from_xero(void **state)
+{
+    (void)state;
+    has(text(take_xero_files("consumer"), "unused_customer_columns"), "Person1Email");
+    same(details("1001"), "- - -");
+    same(contacts("Birch"), "- ap1@example.com to");
+}
+
 static void the_reminder_shows_them_and_has_the_newest_pdf(void **state)
 {
     const struct tl_json *emails;
@@ -120,6 +157,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_list_gives_them_and_names_the_other_columns),
+        MEMBER_TEST(xero_files_give_references_and_contacts),
+        MEMBER_TEST(a_consumer_gets_no_contacts_from_xero),
         MEMBER_TEST(the_reminder_shows_them_and_has_the_newest_pdf),
         MEMBER_TEST(a_consumer_gets_no_pdf_and_a_list_no_description),
         MEMBER_TEST(a_file_name_leads_to_one_invoice_or_none),

@@ -189,8 +189,9 @@ static void a_parents_total_has_all_jobs_at_its_address(void **state)
     words = flat(tally_prints(0, "send preview INV-1 --by letter"));
     lacks(words, "INV-2"); /* each has its own street */
     words = email_on(0);
-    has(words, "Dear Capital,", "$123.00 is past due for the items below", "INV-2", "INV-3");
-    lacks(words, "INV-4", "INV-5", "Saratoga");
+    has(words, "Dear Capital,", "$123.00 is past due for the items below", "INV-2", "INV-3",
+        "Saratoga", "Troy");
+    lacks(words, "INV-4", "INV-5", "Capital:");
 }
 
 static void a_statement_of_several_jobs_has_no_jobs_number(void **state)

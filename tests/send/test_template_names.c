@@ -88,6 +88,7 @@ static void add_fees(struct tl_json *facts, const struct tl_sample *sample)
         struct tl_json *debt = tl_json_keep(tl_json_at(debts, i));
 
         tl_json_set_int(debt, "fee_minor", 2500);
+        tl_json_set_str(debt, "job", "Warehouse");
         if (sample->form == TL_FORM_DEMAND && tl_json_get_bool(debt, "coming"))
             tl_json_set_int(debt, "days_past_due", 2);
         tl_json_free(debt);

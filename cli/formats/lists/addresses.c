@@ -6,6 +6,7 @@
 #include "base/words.h"
 #include "intake/column.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define SEVERAL SIZE_MAX
@@ -27,6 +28,9 @@ static const char *const languages[] = {"language", "preferred language", "idiom
 static const char *const contacts[] = {
     "contact", "contact name", "contact person", "primary contact", "attention", "attn", NULL};
 static const char *const groups[] = {"group", "customer group", "customer type", NULL};
+
+static const char *const first_names[] = {"firstname", "first name", NULL};
+static const char *const last_names[] = {"lastname", "last name", NULL};
 
 static size_t column_headed(const struct tl_cells *cells, const char *const *headings)
 {
@@ -79,11 +83,71 @@ void tl_addresses_take(const struct tl_cells *cells, size_t row, struct tl_open_
     customer->country = cell(cells, row, TL_LIST_COUNTRY);
 }
 
-/* "Contact" may also be the heading of the customer's own name, or of its phone or email. */
-static void take_from_file(const struct tl_cells *cells, size_t row,
-                           struct tl_open_customer *customer)
+/* ---- the people at a business ---- */
+
+enum { PERSON_EMAIL, PERSON_INCLUDED, PERSON_FIRST, PERSON_LAST, PERSON_COLUMNS };
+
+/* Xero has "Person1Email" and so on.  False: the file has no such person, or does not say whether
+ * that person gets emails. */
+static bool person_columns(size_t out[PERSON_COLUMNS], const struct tl_cells *cells, size_t person)
+{
+    static const char *const parts[] = {"email", "includeinemail", "firstname", "lastname"};
+    char heading[48];
+
+    for (size_t i = 0; i < PERSON_COLUMNS; i++) {
+        (void)snprintf(heading, sizeof heading, "person%zu%s", person, parts[i]);
+        out[i] = column_headed(cells, (const char *const[]){heading, NULL});
+        if (i <= PERSON_INCLUDED && out[i] == TL_NO_COLUMN)
+            return false;
+    }
+    return true;
+}
+
+/* "" if a greeting could not use it. */
+static const char *person_name(const struct tl_cells *cells, const char *first, const char *last)
+{
+    if (first[0] == '\0' || strpbrk(first, "@<>;#") != NULL || strpbrk(last, "@<>;#") != NULL)
+        return "";
+    return last[0] != '\0' ? tl_texts_print(cells->texts, "%s %s", first, last) : first;
+}
+
+/* They join the cell of the email address, where several addresses become contacts. */
+static void add_persons(const struct tl_cells *cells, size_t row, struct tl_open_customer *customer)
+{
+    const struct tl_cells_row *from = &cells->rows[row];
+    size_t of[PERSON_COLUMNS];
+
+    for (size_t person = 1; person_columns(of, cells, person); person++) {
+        const char *email = tl_cell(from, of[PERSON_EMAIL]);
+
+        if (strchr(email, '@') != NULL &&
+            tl_says(tl_cell(from, of[PERSON_INCLUDED]), "yes|y|true|1"))
+            customer->email = tl_texts_print(
+                cells->texts, "%s%s%s <%s>", customer->email,
+                customer->email[0] != '\0' ? "; " : "",
+                person_name(cells, tl_cell(from, of[PERSON_FIRST]), tl_cell(from, of[PERSON_LAST])),
+                email);
+    }
+}
+
+/* A first and last name beside the customer's whole name are its contact's. */
+static const char *contact_of(const struct tl_cells *cells, size_t row)
 {
     const char *contact = cell_headed(cells, row, contacts);
+
+    if (contact[0] != '\0' || tl_cell(&cells->rows[row], cells->name.whole)[0] == '\0')
+        return contact;
+    return person_name(cells, cell_headed(cells, row, first_names),
+                       cell_headed(cells, row, last_names));
+}
+
+/* ---- the file of customers ---- */
+
+/* "Contact" may also be the heading of the customer's own name, or of its phone or email. */
+static void take_from_file(const struct tl_cells *cells, size_t row, bool business,
+                           struct tl_open_customer *customer)
+{
+    const char *contact = contact_of(cells, row);
     const char *group = cell_headed(cells, row, groups);
     const char *email = cell(cells, row, TL_LIST_EMAIL);
 
@@ -94,6 +158,8 @@ static void take_from_file(const struct tl_cells *cells, size_t row,
     if (tl_cell_error(tl_bytes_str(group)) == NULL)
         customer->group = group;
     tl_addresses_take(cells, row, customer);
+    if (business) /* a consumer's debt must not reach anybody else */
+        add_persons(cells, row, customer);
 }
 
 static bool same_contact(const struct tl_cells *cells, size_t a, size_t b)
@@ -145,7 +211,7 @@ static struct tl_digest key_of(const struct tl_open_customer *customer)
 
 /* A customer who owes nothing today needs the address with the next invoice. */
 static void add_unlisted(struct tl_open_list *list, const struct tl_cells *cells,
-                         const struct tl_index *index)
+                         const struct tl_index *index, bool business)
 {
     struct tl_index known = {0};
     bool numbered = list->customer_count == 0;
@@ -165,7 +231,7 @@ static void add_unlisted(struct tl_open_list *list, const struct tl_cells *cells
         if (*seen != 0 || (number[0] | one.name[0]) == 0 || row_of(index, cells, &one) == SEVERAL)
             continue;
         *seen = 1;
-        take_from_file(cells, i, &one);
+        take_from_file(cells, i, business, &one);
         /* A total or a footer has no address. */
         if ((one.street[0] | one.email[0] | one.phone[0]) == 0)
             continue;
@@ -194,9 +260,9 @@ static void join(struct tl_open_reader *r, const struct tl_cells *cells)
         if (at == 0 ? missing++ == 0 : at == SEVERAL && doubtful++ == 0)
             first[at != 0] = customer->name[0] != '\0' ? customer->name : customer->number;
         if (at != 0 && at != SEVERAL)
-            take_from_file(cells, at - 1u, &r->list->customers[i]);
+            take_from_file(cells, at - 1u, !r->request->of_consumers, &r->list->customers[i]);
     }
-    add_unlisted(r->list, cells, &index);
+    add_unlisted(r->list, cells, &index, !r->request->of_consumers);
     tl_index_free(&index);
     if (missing > 0)
         tl_warn(r->request->listener, "customers_path",
@@ -223,7 +289,7 @@ static enum tl_status columns_check(const struct tl_cells *cells, struct tl_why 
 }
 
 /* The columns of balances and dates get roles too, but nothing reads them here. */
-static const char *unused_of(const struct tl_cells *cells)
+static const char *unused_of(const struct tl_cells *cells, bool business)
 {
     const size_t *of = cells->of;
     const size_t read[] = {of[TL_LIST_CUSTOMER_NUMBER],
@@ -238,14 +304,21 @@ static const char *unused_of(const struct tl_cells *cells)
                            of[TL_LIST_COUNTRY],
                            column_headed(cells, languages),
                            column_headed(cells, contacts),
+                           column_headed(cells, first_names),
+                           column_headed(cells, last_names),
                            column_headed(cells, groups)};
     bool *used = tl_texts_room(cells->texts, (cells->columns + 1u) * sizeof *used);
+    size_t person[PERSON_COLUMNS];
 
     for (size_t c = 0; c < cells->columns; c++)
         used[c] = tl_name_columns_have(&cells->name, c);
     for (size_t i = 0; i < sizeof read / sizeof read[0]; i++)
         if (read[i] != TL_NO_COLUMN)
             used[read[i]] = true;
+    for (size_t n = 1; business && person_columns(person, cells, n); n++)
+        for (size_t i = 0; i < PERSON_COLUMNS; i++)
+            if (person[i] != TL_NO_COLUMN)
+                used[person[i]] = true;
     return tl_columns_left(cells, used);
 }
 
@@ -266,7 +339,7 @@ enum tl_status tl_addresses_read(struct tl_open_reader *r)
     }
     if (status == TL_OK) {
         join(r, &cells);
-        r->list->unused_of_customers = unused_of(&cells);
+        r->list->unused_of_customers = unused_of(&cells, !r->request->of_consumers);
     }
     tl_cells_free(&cells);
     return tl_why_wrap(r->why, status, "the file of customers \"%s\"", r->request->customers_path);

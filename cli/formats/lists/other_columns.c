@@ -25,6 +25,12 @@ static bool heads_description(const char *name)
                               "invoice|statement|line|item|service");
 }
 
+static bool heads_reference(const char *name)
+{
+    return tl_says(name, "invoice") && tl_says(name, "reference") &&
+           tl_name_only_words(tl_bytes_str(name), "invoice|reference");
+}
+
 static size_t column_choose(struct tl_open_reader *r, const char *key, bool (*heads)(const char *))
 {
     const char *named = tl_layout_get(r, key);
@@ -38,6 +44,21 @@ static size_t column_choose(struct tl_open_reader *r, const char *key, bool (*he
         return c;
     }
     return TL_NO_COLUMN;
+}
+
+/* Beside "Invoice Number", an "Invoice Reference" is a free text that the invoice shows: a PO
+ * number in one row and a subject in the next.  Beside "Document Number" it names another document.
+ */
+static size_t description_choose(struct tl_open_reader *r)
+{
+    const size_t number = r->cells.of[TL_LIST_REFERENCE];
+    const bool business = !r->request->of_consumers;
+    const size_t column = column_choose(r, TL_KEY_DESCRIPTION, business ? heads_description : NULL);
+
+    if (column != TL_NO_COLUMN || !business || number == TL_NO_COLUMN ||
+        !tl_says(r->cells.column[number].name, "invoice"))
+        return column;
+    return column_choose(r, TL_KEY_DESCRIPTION, heads_reference);
 }
 
 /* It cuts at a whole character. */
@@ -93,8 +114,7 @@ void tl_other_columns_read(struct tl_open_reader *r)
 {
     const struct tl_cells *cells = &r->cells;
     const size_t po_number = column_choose(r, TL_KEY_PO_NUMBER, heads_po_number);
-    const size_t description =
-        column_choose(r, TL_KEY_DESCRIPTION, r->request->of_consumers ? NULL : heads_description);
+    const size_t description = description_choose(r);
     bool *used = tl_texts_room(cells->texts, (cells->columns + 1u) * sizeof *used);
 
     if (po_number != TL_NO_COLUMN || description != TL_NO_COLUMN)

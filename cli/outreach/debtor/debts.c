@@ -11,6 +11,7 @@
 #include "records/wording.h"
 #include "report/report.h"
 #include "work/disclosures.h"
+#include "work/jobs.h"
 #include "workspace/creditor.h"
 
 #include "tl/case.h"
@@ -26,6 +27,7 @@ struct telling {
     struct tl_json *wording;
     uint32_t self;
     uint8_t debtor;
+    const char *name;        /* the visitor's */
     struct tl_due_list list; /* its last is the debt that is being told */
     struct tl_json *rows;
 };
@@ -197,6 +199,7 @@ static struct tl_json *row_of(const struct telling *t, const struct tl_case *c,
     tl_json_set(row, "case", tl_json_hex(tl_bytes(c->id.b, TL_ID_BYTES)));
     tl_json_set_str(row, "number", due->number);
     set_creditor(t, row, c);
+    tl_json_set(row, "job", tl_job_name(t->records, due, t->name));
     tl_json_set_int(row, "currency", c->currency);
     set_flag(row, "consumer", due->consumer);
     set_flag(row, "collector",
@@ -237,7 +240,8 @@ static bool take_debt(void *host, const struct tl_db_row *row)
 enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_visitor *who,
                                struct tl_json **out, struct tl_why *why)
 {
-    struct telling t = {.ws = ws, .debtor = who->debtor, .rows = tl_json_array()};
+    struct telling t = {
+        .ws = ws, .debtor = who->debtor, .name = who->name, .rows = tl_json_array()};
     char hex[2u * TL_ID_BYTES + 1u];
     enum tl_status status = tl_workspace_book(ws, &t.book, why);
 

@@ -7,6 +7,7 @@
 #include "base/date_read.h"
 #include "base/mem.h"
 #include "wording/draft.h"
+#include "work/jobs.h"
 
 #include "tl/outbox.h"
 
@@ -52,7 +53,7 @@ static void describe(struct tl_row_draft *out, struct tl_outgoing *o,
     char all[sizeof hex + TL_ADDRESS_TEXT + 40u];
 
     if (own)
-        tl_customer_debts(&open, o->book, &first->case_id);
+        tl_jobs_debts(&open, o, &first->case_id);
     for (size_t i = 0; i < (own ? open.count : row->tolds); i++)
         mix(&debts, own ? &open.item[i] : &row->told[i].due);
     tl_due_free(&open);

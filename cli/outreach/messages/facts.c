@@ -7,6 +7,7 @@
 #include "base/mem.h"
 #include "client/names.h"
 #include "vault/invoice_fields.h"
+#include "work/jobs.h"
 
 #include "tl/file.h"
 
@@ -246,13 +247,15 @@ static void set_creditor(struct tl_outgoing *o, struct tl_json *debt, const stru
         tl_json_set(debt, "creditor", tl_json_text(owner.id));
 }
 
-static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt *told)
+static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt *told,
+                               const char *greeted)
 {
     const struct tl_due *due = &told->due;
     struct tl_json *debt = tl_json_object();
 
     set_text(debt, "number", due->number);
     set_creditor(o, debt, due);
+    tl_json_set(debt, "job", tl_job_name(o->records, due, greeted));
     set_text(debt, "po_number", tl_json_get_chars(told->fields, "po_number"));
     set_text(debt, "description", tl_json_get_chars(told->fields, "description"));
     if (due->business && o->request.way == TL_WAY_EMAIL &&
@@ -271,14 +274,15 @@ static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt 
     return debt;
 }
 
-static struct tl_json *debts_of(struct tl_outgoing *o, const struct tl_outgoing_row *row)
+static struct tl_json *debts_of(struct tl_outgoing *o, const struct tl_outgoing_row *row,
+                                const char *greeted)
 {
     struct tl_json *debts = tl_json_array();
 
     for (int coming = 0; coming < 2; coming++)
         for (size_t i = 0; i < row->tolds; i++)
             if (row->told[i].coming == (coming != 0))
-                tl_json_add(debts, debt_of(o, &row->told[i]));
+                tl_json_add(debts, debt_of(o, &row->told[i], greeted));
     return debts;
 }
 
@@ -395,12 +399,12 @@ static void set_addressee(struct tl_json *facts, const struct tl_outgoing *o,
                           const struct tl_outgoing_row *row)
 {
     const struct tl_work_person *first = &tl_outgoing_to(o, row->place[0].step)->person;
-    const char *name =
-        row->of_jobs && row->parent != NULL ? tl_json_chars(row->parent) : first->name;
-    const size_t len = row->of_jobs ? strcspn(name, ":") : strlen(name);
+    struct tl_json *name = row->of_jobs ? tl_json_keep(row->parent) : tl_json_str(first->name);
 
-    if (len > 0)
-        tl_json_set(facts, "name", tl_json_text(tl_bytes(name, len)));
+    if (name == NULL)
+        name = tl_jobs_parent_name(o->records, &o->due.item[row->place[0].step].case_id, first);
+    set_text(facts, "name", tl_json_chars(name));
+    tl_json_free(name);
     if (!row->of_jobs || tl_hash_eq(&first->called, &first->family))
         set_text(facts, "customer", o->due.item[row->place[0].step].customer);
 }
@@ -411,7 +415,7 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     const struct tl_work_person *person = &tl_outgoing_to(o, row->place[0].step)->person;
     const char *step = step_of(&row->told[0]);
     struct tl_json *facts = tl_json_object();
-    struct tl_json *debts = debts_of(o, row);
+    struct tl_json *debts;
 
     set_text(facts, "channel", tl_ways[o->request.way].word);
     set_text(facts, "step", step);
@@ -425,6 +429,8 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     set_addressee(facts, o, row);
     if (due->business)
         set_text(facts, "contact", person->contact);
+    debts =
+        debts_of(o, row, tl_json_get_str(facts, person->contact[0] != '\0' ? "contact" : "name"));
     if (!row->told[0].coming) /* else they are not those of the debt that it asks for */
         set_text(facts, "joint_debtors", person->joint);
     set_text(facts, "creditor", tl_json_get_chars(tl_json_at(debts, 0), "creditor"));

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "journal.h"
+#include "pass.h"
 #include "report/report.h"
 #include "work/ways.h"
 
@@ -54,6 +55,16 @@ static bool is_addressed_to(const struct tl_json *words, const char *name)
     return strcasecmp(tl_json_get_str(words, "address"), name) == 0;
 }
 
+/* A business's email may greet a contact, or one of its jobs.  The journal knows whose it was. */
+static bool is_filed_under(const struct choosing *c, const struct tl_journal_row *m)
+{
+    const struct tl_work_person visitor = {.family = tl_work_person_called(c->who->name)};
+    const struct tl_alias alias =
+        tl_person_alias(c->records, &visitor, tl_json_get_str(c->words, "address"));
+
+    return m->way == TL_WAY_EMAIL && strcmp(alias.text, m->person.text) == 0;
+}
+
 /* NULL: it is not for this visitor. */
 static struct tl_json *message_of(struct choosing *c, const struct tl_journal_row *m)
 {
@@ -68,7 +79,7 @@ static struct tl_json *message_of(struct choosing *c, const struct tl_journal_ro
     if (!c->foreign)
         tl_db_few(c->records->db, "SELECT sealed FROM message WHERE id = ?", &id, 1,
                   &(struct tl_db_visitor){take_words, c});
-    if (c->words != NULL && is_addressed_to(c->words, c->who->name)) {
+    if (c->words != NULL && (is_addressed_to(c->words, c->who->name) || is_filed_under(c, m))) {
         row = tl_json_object();
         tl_json_set_str(row, "id", m->id);
         tl_json_set_str(row, "channel", tl_ways[m->way].word);

@@ -5,6 +5,7 @@
 
 #include "base/mem.h"
 #include "work/contacts.h"
+#include "work/jobs.h"
 
 #include <string.h>
 
@@ -74,7 +75,7 @@ static enum tl_status open_email(struct tl_outgoing *o, const struct tl_pass *p,
     return status;
 }
 
-/* The row of the same person as `like`. */
+/* The row of the same person as `like`, or else the row that its jobs share. */
 static const struct tl_outgoing_row *row_like(const struct tl_outgoing *o,
                                               const struct tl_work_person *like)
 {
@@ -82,6 +83,13 @@ static const struct tl_outgoing_row *row_like(const struct tl_outgoing *o,
         if (o->row[i].json != NULL &&
             tl_hash_eq(&tl_outgoing_to(o, o->row[i].place[0].step)->person.called, &like->called))
             return &o->row[i];
+    for (size_t i = 0; i < o->rows; i++) {
+        const size_t step = o->row[i].place[0].step;
+
+        if (o->row[i].json != NULL && o->due.item[step].business &&
+            tl_hash_eq(&tl_outgoing_to(o, step)->person.family, &like->family))
+            return &o->row[i];
+    }
     return NULL;
 }
 
@@ -103,7 +111,7 @@ static enum tl_status make_statement(struct tl_own_row *own, const struct tl_pas
     o.request.again = true;
     o.has_stops = false;
     if (status == TL_OK)
-        tl_customer_debts(&open, o.book, &about->case_id);
+        tl_jobs_debts(&open, &o, &about->case_id);
     for (size_t i = 0; i < open.count; i++)
         (void)tl_planned_add(&o,
                              &(struct tl_step_name){open.item[i].case_id, TL_DUE_REMINDER, o.day});
@@ -265,7 +273,7 @@ static enum tl_status make_standard(struct tl_own_row *own, const struct tl_stor
     struct tl_due_list open = {.outlook = o->due.outlook};
     enum tl_status status;
 
-    tl_customer_debts(&open, o->book, &draft->case_id);
+    tl_jobs_debts(&open, o, &draft->case_id);
     for (size_t i = 0; i < open.count; i++) {
         const struct tl_due *due = &open.item[i];
 

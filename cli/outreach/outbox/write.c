@@ -2,12 +2,14 @@
 #include "survey.h"
 
 #include "actions/act.h"
+#include "actions/booked.h"
 #include "base/mem.h"
 #include "base/today.h"
 #include "messages/reply_intents.h"
 #include "records/message_files.h"
 #include "result/emit.h"
 #include "wording/draft.h"
+#include "work/jobs.h"
 #include "workspace/find_case.h"
 
 #include "tl/attachments.h"
@@ -33,18 +35,24 @@ struct writing {
 /* ---- whom it is for ---- */
 
 /* A message is recorded on one debt: the oldest that is open, if possible an undisputed one. */
-static enum tl_status find_customer(struct writing *w, struct tl_why *why)
+static enum tl_status find_debt(struct writing *w, bool of_jobs, struct tl_why *why)
 {
     struct tl_action_session a;
     int best = -1;
 
-    tl_act_begin(&a, w->ws, &w->asked->target, TL_TARGET_EITHER, why);
+    tl_act_open(&a, w->ws, &w->asked->target, why);
+    if (of_jobs)
+        tl_act_find_payer(&a);
+    else
+        tl_act_find(&a, TL_TARGET_EITHER);
     for (size_t i = 0; i < a.debts && a.status == TL_OK; i++) {
         const struct tl_case *c = &a.debt[i].c;
         const int fit = c->holder != a.self        ? 0
                         : !tl_act_owes(&a.debt[i]) ? 1
                                                    : 2 + (c->disputes.count == 0);
 
+        if (of_jobs && !tl_job_is_at_parent(&w->ws->records, &c->id))
+            continue;
         if (fit > best || (fit == 1 && best == 1)) {
             best = fit;
             w->draft.case_id = c->id;
@@ -53,6 +61,17 @@ static enum tl_status find_customer(struct writing *w, struct tl_why *why)
     if (best < 0)
         tl_act_fail(&a, TL_ERR_NOT_FOUND, "name", "the customer has no invoice to write about");
     return tl_act_free(&a);
+}
+
+/* A parent without an invoice of its own is reached through a job at its address. */
+static enum tl_status find_customer(struct writing *w, struct tl_why *why)
+{
+    const enum tl_status status = find_debt(w, false, why);
+
+    if (status != TL_ERR_NOT_FOUND)
+        return status;
+    *why = (struct tl_why){0};
+    return find_debt(w, true, why);
 }
 
 static void set_thread(struct tl_json *body, const struct tl_json *words)

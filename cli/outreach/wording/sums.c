@@ -168,6 +168,7 @@ static size_t set_list(struct summing *s, enum list which)
         set_debt(s, item, debt, true);
         set_fee(s, item, debt);
         tl_json_set(item, "creditor", tl_typed_line(creditor_of(s, debt)));
+        tl_json_set(item, "job", tl_typed_line(tl_fact_text(debt, "job")));
         tl_json_set(item, "po_number", tl_typed_line(tl_fact_text(debt, "po_number")));
         tl_json_set(item, "description", tl_typed_line(tl_fact_text(debt, "description")));
         tl_json_add(list, item);

@@ -297,8 +297,9 @@ static void load_others(struct tl_outgoing *o, struct tl_outgoing_row *row,
 static void load_jobs(struct tl_outgoing *o, struct tl_outgoing_row *row,
                       const struct tl_row_index *index)
 {
-    struct tl_json *all =
-        o->automatic ? tl_jobs_customers(o, tl_outgoing_due(o, row->place[0].step)) : NULL;
+    struct tl_json *all = o->automatic ? tl_jobs_customers(o->records, o->book,
+                                                           tl_outgoing_due(o, row->place[0].step))
+                                       : NULL;
 
     tl_json_free(row->jobs);
     row->jobs = all != NULL ? tl_json_array() : NULL;

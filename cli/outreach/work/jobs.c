@@ -1,6 +1,9 @@
 /* Finds the other jobs of a business in the customers' records. */
 #include "jobs.h"
 
+#include "customer_debts.h"
+
+#include "people/contacts.h"
 #include "records/customers.h"
 
 #include <string.h>
@@ -34,27 +37,33 @@ static bool take_case(void *host, const struct tl_db_row *row)
     return true;
 }
 
-struct tl_json *tl_jobs_customers(struct tl_outgoing *o, const struct tl_due *due)
+static bool has_jobs(struct tl_records *records)
 {
-    struct finding f = {.book = o->book};
+    return tl_customer_tables_exist(records) &&
+           tl_db_number(records->db, "SELECT 1 FROM customer_record WHERE parent <> '' LIMIT 1",
+                        NULL, 0, 0) != 0;
+}
+
+struct tl_json *tl_jobs_customers(struct tl_records *records, struct tl_casebook *book,
+                                  const struct tl_due *due)
+{
+    struct finding f = {.book = book};
     struct tl_customer_id head;
     struct tl_cell cell;
 
-    if (!due->business || !tl_customer_tables_exist(o->records) ||
-        tl_db_number(o->records->db, "SELECT 1 FROM customer_record WHERE parent <> '' LIMIT 1",
-                     NULL, 0, 0) == 0)
+    if (!due->business || !has_jobs(records))
         return NULL;
-    head = tl_customer_id_of_case(o->records, &due->case_id);
-    if (tl_customer_care(o->records, &head).parent.text[0] != '\0')
-        head = tl_customer_care(o->records, &head).parent;
+    head = tl_customer_id_of_case(records, &due->case_id);
+    if (tl_customer_care(records, &head).parent.text[0] != '\0')
+        head = tl_customer_care(records, &head).parent;
     cell = tl_cell_text(head.text);
-    if (tl_db_number(o->records->db,
+    if (tl_db_number(records->db,
                      "SELECT 1 FROM customer_record WHERE parent <> '' AND parent = ? LIMIT 1",
                      &cell, 1, 0) == 0)
         return NULL;
     f.customers = tl_json_array();
     f.seen = tl_json_object();
-    tl_db_few(o->records->db,
+    tl_db_few(records->db,
               "SELECT min(case_id) FROM customer_debt WHERE customer IN (SELECT CAST(? AS TEXT)"
               " UNION SELECT id FROM customer_record WHERE parent <> '' AND parent = ?)"
               " GROUP BY customer ORDER BY customer",
@@ -62,6 +71,136 @@ struct tl_json *tl_jobs_customers(struct tl_outgoing *o, const struct tl_due *du
     tl_json_free(f.seen);
     return f.customers;
 }
+
+/* ---- debts at one address ---- */
+
+static bool has_email_of(struct tl_records *records, const struct tl_customer_id *id,
+                         const struct tl_customer_record *like)
+{
+    const char *email = tl_json_get_str(like->details, "email");
+    struct tl_customer_record record;
+    bool same;
+
+    tl_customer_record_get(records, id, &record);
+    same = email[0] != '\0' && strcasecmp(tl_json_get_str(record.details, "email"), email) == 0;
+    tl_customer_record_free(&record);
+    return same;
+}
+
+struct gathering {
+    struct tl_outgoing *o;
+    const struct tl_due *first;
+    struct tl_customer_record record; /* of the first debt */
+    struct tl_due_list seen;
+    struct tl_due_list *list;
+};
+
+static bool take_debt(void *host, const struct tl_db_row *row)
+{
+    struct gathering *g = host;
+    struct tl_customer_id customer;
+    const struct tl_due *due;
+    struct tl_id id;
+
+    if (!tl_cell_to_case(&id, &row->cell[0]))
+        return true;
+    due = tl_due_add_case(&g->seen, g->o->book, &id);
+    customer = tl_customer_id_of_case(g->o->records, &id);
+    if (due != NULL && tl_jobs_one_creditor(g->first, due) &&
+        has_email_of(g->o->records, &customer, &g->record))
+        (void)tl_due_add_case(g->list, g->o->book, &id);
+    return true;
+}
+
+static void add_others(struct gathering *g, const struct tl_json *customers)
+{
+    tl_customer_record_of_case(g->o->records, &g->first->case_id, &g->record);
+    for (size_t i = 0; i < tl_json_count(customers); i++) {
+        const char *customer = tl_json_chars(tl_json_at(customers, i));
+
+        if (g->first->customer == NULL || strcmp(customer, g->first->customer) != 0)
+            tl_db_few(g->o->book->db,
+                      "SELECT c.case_id FROM name n JOIN case_now c ON c.case_id = n.case_id CROSS"
+                      " JOIN progress p WHERE n.customer = ? AND c.party <> 0 AND c.ended = 0 AND"
+                      " c.holder = p.member AND c.owed_minor > 0 ORDER BY c.due_on, c.case_id",
+                      (const struct tl_cell[]){tl_cell_text(customer)}, 1,
+                      &(struct tl_db_visitor){take_debt, g});
+    }
+    tl_customer_record_free(&g->record);
+    tl_due_free(&g->seen);
+}
+
+void tl_jobs_debts(struct tl_due_list *list, struct tl_outgoing *o, const struct tl_id *case_id)
+{
+    struct tl_due_list own = {.outlook = NULL};
+    struct gathering g = {.o = o, .list = list};
+    struct tl_json *customers;
+
+    tl_customer_debts(list, o->book, case_id);
+    if (!has_jobs(o->records))
+        return;
+    g.first = tl_due_add_case(&own, o->book, case_id);
+    customers = g.first != NULL ? tl_jobs_customers(o->records, o->book, g.first) : NULL;
+    if (customers != NULL)
+        add_others(&g, customers);
+    tl_json_free(customers);
+    tl_due_free(&own);
+}
+
+bool tl_job_is_at_parent(struct tl_records *records, const struct tl_id *case_id)
+{
+    struct tl_customer_record job;
+    bool same;
+
+    tl_customer_record_of_case(records, case_id, &job);
+    same = job.care.parent.text[0] != '\0' && has_email_of(records, &job.care.parent, &job);
+    tl_customer_record_free(&job);
+    return same;
+}
+
+/* ---- names ---- */
+
+struct tl_json *tl_job_name(struct tl_records *records, const struct tl_due *due,
+                            const char *greeted)
+{
+    struct tl_customer_record record;
+    struct tl_json *job = NULL;
+    const char *name;
+    const char *colon;
+
+    if (!due->business || !has_jobs(records))
+        return NULL;
+    tl_customer_record_of_case(records, &due->case_id, &record);
+    name = tl_json_get_str(record.details, "name");
+    colon =
+        tl_json_get_str(record.details, TL_FIELD_PARENT_NAME)[0] == '\0' ? strchr(name, ':') : NULL;
+    if (record.care.parent.text[0] != '\0' && name[0] != '\0' && strcmp(name, greeted) != 0)
+        job = tl_json_str(colon != NULL && colon[1] != '\0' ? colon + 1 : name);
+    tl_customer_record_free(&record);
+    return job;
+}
+
+struct tl_json *tl_jobs_parent_name(struct tl_records *records, const struct tl_id *case_id,
+                                    const struct tl_work_person *person)
+{
+    struct tl_customer_record record;
+    struct tl_json *name = NULL;
+
+    if (!tl_hash_eq(&person->called, &person->family) && tl_customer_tables_exist(records)) {
+        const char *parent;
+        struct tl_hash called;
+
+        tl_customer_record_of_case(records, case_id, &record);
+        parent = tl_json_get_str(record.details, TL_FIELD_PARENT_NAME);
+        called = tl_work_person_called(parent);
+        if (tl_hash_eq(&called, &person->family))
+            name = tl_json_str(parent);
+        tl_customer_record_free(&record);
+    }
+    return name != NULL ? name : tl_json_text(tl_bytes(person->name, strcspn(person->name, ":")));
+}
+
+/* ---- whom a message reaches ---- */
 
 bool tl_jobs_one_creditor(const struct tl_due *first, const struct tl_due *other)
 {
