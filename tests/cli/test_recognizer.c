@@ -278,6 +278,36 @@ static void a_request_beside_a_routine_clause_is_handed_over(void **state)
     assert_true(read_text("Could you send me the balance?").understood);
 }
 
+static void a_stop_that_is_taken_back_disputes_and_stops_nothing(void **state)
+{
+    static const char *const taken_back[] = {
+        "Sorry, that STOP was a mistake by our temp. Please keep emailing invoices.",
+        "The unsubscribe was an error, please keep sending us reminders",
+        "My opt out was a mistake", "El STOP fue un error"};
+    static const struct {
+        const char *text;
+        uint32_t said;
+    } meant[] = {{"That STOP was a mistake. This invoice is wrong, we dispute it.", BIT(DISPUTE)},
+                 {"The bill was a mistake, stop emailing me", BIT(DISPUTE) | BIT(STOP)},
+                 {"Stop. This is a mistake", BIT(STOP)},
+                 {"My stop was not a mistake. Stop emailing me.", BIT(STOP)},
+                 {"The last stop was a mistake, but now stop emailing me", BIT(STOP)}};
+
+    (void)state;
+    for (size_t i = 0; i < COUNT(taken_back); i++) {
+        const struct tl_intents read = read_text(taken_back[i]);
+
+        if ((read.found & BIT(DISPUTE)) != 0 || (read.found & ~read.guessed & BIT(STOP)) != 0)
+            fail_msg("'%s' is misread", taken_back[i]);
+    }
+    for (size_t i = 0; i < COUNT(meant); i++) {
+        const struct tl_intents read = read_text(meant[i].text);
+
+        if ((read.found & ~read.guessed & meant[i].said) != meant[i].said)
+            fail_msg("'%s' is not heeded", meant[i].text);
+    }
+}
+
 /* Whatever the weights say, they take no flag away. */
 static void no_score_clears_a_phrase(void **state)
 {
@@ -484,6 +514,7 @@ int main(void)
         cmocka_unit_test(only_the_debtors_own_words_count),
         cmocka_unit_test(slots_are_simple_or_absent),
         cmocka_unit_test(language_and_urgency_are_told),
+        cmocka_unit_test(a_stop_that_is_taken_back_disputes_and_stops_nothing),
         cmocka_unit_test(a_text_past_the_limit_is_handed_over),
         cmocka_unit_test(a_fault_in_a_table_is_named)};
 

@@ -19,6 +19,10 @@ MONEY = ("$", "pay", "debt", "balance", "account", "STOP", "/l/")
 
 
 class Desk(Sender):
+    def set(self, *more, **options):
+        super().set(*more, **options)
+        self.settings.write_text(self.settings.read_text().replace("contact: Pat Lane", "contact: Pat Lane, pay: Mail a check."))
+
     def write(self, number, text, sender=None, **headers):
         """Answers that customer's first reminder, and gives the Message-ID."""
         to, answer = self.first[number], email.message.EmailMessage()

@@ -45,7 +45,8 @@ def assistant_collector(build, rng):
     with routines(build, ("US-TX",)) as ledger:
         office = ledger.offices[AGENCY]
         settings = office.dir / "send.yaml"
-        settings.write_text(settings.read_text() + "portal: https://pay.example.com\n")
+        with_pay = settings.read_text().replace("contact: Pat Lane", "contact: Pat Lane, pay: Mail a check.")
+        settings.write_text(with_pay + "portal: https://pay.example.com\n")
         place(ledger)
         first = first_messages(ledger, office)
         same(len(first), EMAIL + 1, "the first messages")
@@ -56,7 +57,7 @@ def assistant_collector(build, rng):
         ledger.wait(5)
         same(ledger.round(AGENCY), [], "the agency's problems")
         sent = {one.to: one.text for one in office.news()}
-        has(sent[f"p{EMAIL}@example.com"], "automated answer", "is a debt collector", "/l/", "/stop/")
+        has(sent[f"p{EMAIL}@example.com"], "automated answer", "Mail a check.", "is a debt collector", "/l/", "/stop/")
         has(sent[phone(0)], "North Star Partners", "automated answer", "is a debt collector", "/l/", "Reply STOP")
         has(sent[phone(1)], "respuesta automática", "es un cobrador de deudas", "Responda STOP")
         has(sent[phone(2)], "paused collection", "is a debt collector")

@@ -327,6 +327,7 @@ static void an_answer_joins_the_thread_and_is_erased_with_the_person(void **stat
     const struct tl_json *sent;
     struct tl_bytes file;
     const char *first;
+    const char *stale;
     const char *id;
 
     (void)state;
@@ -350,7 +351,12 @@ static void an_answer_joins_the_thread_and_is_erased_with_the_person(void **stat
     has(text(tally_exits(ANY_EXIT, "outbox answer %s Hello --documents INV-1", id), ""),
         "INV-1001:2");
     tally("outbox skip %s", text(tally("outbox answer %s Hello --statement", id), "id"));
+    stale = text(tally("outbox answer %s 'It is not disputed.'", id), "id");
+    same(text(only(tally("send replies")), "unsent"), "it is in the outbox");
     tally("dispute INV-1 --reason amount");
+    none(pass(0, ""));
+    has(text(only(tally("send replies")), "unsent"), "out of date");
+    tally("outbox skip %s", stale);
     perform(&tl_op_reply_answer,
             "{'reply': '%s', 'text': 'Sorry, Lou.', 'purpose': 'test', 'files': [{'name': "
             "'credit.txt', 'base64': 'b2s='}]}",

@@ -273,6 +273,89 @@ static void earlier_acts_on_a_guess_are_undone_together(void **state)
     assert_int_equal(count(where(tally_exits(ANY_EXIT, "send status"), "topic", "guesses")), 0);
 }
 
+static const char *answer_to(const struct tl_json *sent, int customer)
+{
+    return text(only(where(sent, "to", format("ap%d", customer))), "text");
+}
+
+static void pays_by(const char *ways)
+{
+    write_file(SETTINGS,
+               format("live: true\ntime_zone: America/Chicago\nportal: https://pay.example.com\n"
+                      "sender: {name: Acme Supply, address: 12 Mill Road, %s}\n"
+                      "email: {from: billing@example.com, smtp: \"maildir:sent\", "
+                      "mailbox: \"maildir:replies\"}\n",
+                      ways));
+}
+
+static void how_to_pay_is_told_in_the_members_words_or_by_a_person(void **state)
+{
+    const struct tl_json *sent;
+
+    (void)state;
+    start(5);
+    writes(1, "How do I pay?", NULL);
+    has(answer_to(pass(0, ""), 1), "A person will read");
+    (void)waiting(1);
+
+    pays_by("pay: Mail a check to Acme.");
+    writes(2, "How do I pay?", NULL);
+    writes(3, "Who should the check be made out to?", NULL);
+    writes(4, "Do you take credit cards?", NULL);
+    sent = pass(0, "");
+    has(answer_to(sent, 2), "Mail a check to Acme.");
+    lacks(answer_to(sent, 2), "online", "no fee", "A person will read");
+    has(answer_to(sent, 3), "Mail a check to Acme.", "A person will read");
+
+    pays_by("pay_url: \"https://example.com/checkout\"");
+    writes(5, "How do I pay?", NULL);
+    has(answer_to(pass(0, ""), 5), "pay online: https://example.com/checkout");
+    same(sorted(tally("send replies"), "customer"), "K1; K3; K4");
+}
+
+static void a_request_for_time_is_no_promise(void **state)
+{
+    static const char *const asked[] = {"Can we pay after the holidays?", "could we pay friday",
+                                        "can i pay $100 on friday", "I need more time"};
+    const struct tl_json *sent;
+
+    (void)state;
+    start(5);
+    for (int n = 2; n <= 5; n++)
+        writes(n, asked[n - 2], NULL);
+    sent = pass(0, "");
+    for (int n = 2; n <= 5; n++) {
+        has(answer_to(sent, n), "A person will read");
+        lacks(answer_to(sent, n), "plan to pay", "will pay");
+        same(text(waiting(n), "about"), "asks for time");
+        assert_int_equal(entries(n, "PROMISE_TO_PAY"), 0);
+    }
+}
+
+static void no_answer_is_promised_for_a_day_off(void **state)
+{
+    (void)state;
+    start(2);
+    tally("days-off set 2070-06-03 2070-06-10");
+    writes(2, "Zebulon quux", NULL);
+    has(answer_to(pass(0, ""), 2), "answer by June 11, 2070");
+    same(text(waiting(2), "due_on"), "2070-06-11");
+}
+
+static void a_business_is_no_consumer_in_its_history(void **state)
+{
+    const char *all = "";
+
+    (void)state;
+    start(1);
+    writes(1, "STOP", NULL);
+    (void)pass(0, "");
+    for (int n = 5017; n <= 5019; n++)
+        append(all, "%s\n", list(at(tally("case timeline INV-%d", n), "events"), "detail"));
+    has(all, "customer refused a way");
+    lacks(all, "consumer");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -282,6 +365,10 @@ int main(void)
         MEMBER_TEST(a_broken_promise_says_why_reminders_wait),
         MEMBER_TEST(an_unclear_promise_stays_with_staff),
         MEMBER_TEST(a_day_that_nobody_promised_is_no_promise),
+        MEMBER_TEST(how_to_pay_is_told_in_the_members_words_or_by_a_person),
+        MEMBER_TEST(a_request_for_time_is_no_promise),
+        MEMBER_TEST(no_answer_is_promised_for_a_day_off),
+        MEMBER_TEST(a_business_is_no_consumer_in_its_history),
         MEMBER_TEST(an_offer_reaches_staff_and_reminders_wait),
         MEMBER_TEST(a_stop_for_one_invoice_leaves_the_address_open),
         MEMBER_TEST(a_suggestion_acts_only_when_staff_accept_it),

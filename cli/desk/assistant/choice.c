@@ -3,6 +3,7 @@
 
 #include "base/date_read.h"
 #include "base/mem.h"
+#include "records/wording.h"
 
 #include "tl/offers.h"
 #include "tl/requests.h"
@@ -218,6 +219,35 @@ static bool stays_with_staff(const struct tl_reply_analysis *h)
            (asks_for_terms(h) && !any_debt(h->debts, "consumer"));
 }
 
+/* False: the member has given nothing that tells how to pay.  An answer names no debt, so it cannot
+ * fill in a link's reference.  The page has a button to its own ways. */
+static bool set_ways_to_pay(const struct tl_reply_analysis *h, struct tl_json *answer)
+{
+    struct tl_json *sender = tl_wording_as_sent(h->records);
+    const char *url = tl_json_get_str(sender, "pay_url");
+    const bool online = url[0] != '\0' && strstr(url, "{reference}") == NULL;
+    const bool told = online || h->page || tl_json_get_str(sender, "pay")[0] != '\0';
+
+    if (online)
+        tl_json_set_str(answer, "pay_url", url);
+    tl_json_free(sender);
+    return told;
+}
+
+/* Nothing shows whether the member's instructions answer a question about one way of paying. */
+static bool asks_about_one_way(const struct tl_reply_analysis *h)
+{
+    if (!TL_HAS(&h->reply.intents, PAY) || TL_HAS(&h->reply.intents, PROMISE))
+        return false;
+    return tl_heard_cue(h, "check|cheque|echeck|payable|wire|ach |eft |transfer|bank|routing|remit|"
+                           "address|mail|cash|money order|moneygram|western|zelle|venmo|paypal|"
+                           "chime|bitcoin|crypto|hsa |fsa |phone|in person|deposit|fee|efectivo|"
+                           "giro|banc|direccion|telefono") ||
+           (!h->page && tl_heard_cue(h, "card|credit|debit|visa|master|amex|discover|apple|google|"
+                                        "auto|link|online|site|website|portal|tarjeta|enlace|"
+                                        "linea"));
+}
+
 static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *answer)
 {
     static const struct {
@@ -241,7 +271,8 @@ static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *an
     }
     if (!tl_answer_is_routine(h) || (makes_offer(h) && !any_debt(h->debts, "consumer")) ||
         (TL_HAS(intents, PAYMENT_SENT) && !tl_acts_hold(h->reply.ask.notes, TL_DID_SAYS_PAID)) ||
-        (TL_HAS(intents, PROMISE) && !tl_promise_is_taken(h)) || !set_debts(h, answer))
+        (TL_HAS(intents, PROMISE) && !tl_promise_is_taken(h)) ||
+        (TL_HAS(intents, PAY) && !set_ways_to_pay(h, answer)) || !set_debts(h, answer))
         return false;
     for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
         set_flag(answer, parts[i].part, (intents->found & parts[i].intents) != 0);
@@ -253,7 +284,10 @@ static bool answer_routine(const struct tl_reply_analysis *h, struct tl_json *an
     if (arranged)
         (void)add_link(h, answer, "arranged");
     add_links(h, answer, intents->found);
-    set_flag(answer, "closes", !stays_with_staff(h));
+    if (asks_about_one_way(h))
+        set_day(answer, "answer_by", h->reply.ask.due_on);
+    else
+        set_flag(answer, "closes", !stays_with_staff(h));
     return true;
 }
 

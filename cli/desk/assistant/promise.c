@@ -55,13 +55,28 @@ static bool speaks_of_paying(const struct tl_reply_analysis *h)
                            "deposit|abon|liquid|dinero");
 }
 
-/* Under a plan or settlement, the debtor would think that the day is accepted. */
+bool tl_reply_asks_for_time(const struct tl_reply_analysis *h)
+{
+    return TL_HAS(&h->reply.intents, PROMISE) &&
+           tl_heard_cue(h, "can i |can we |could i |could we |may i |may we |can you |could you |"
+                           "can it |could it |would it |would you |would that |will you |is it |"
+                           "is that |is this |does that |if that |if it |ok if |okay if |ok to |"
+                           "okay to |mind if |what if |how about |what about |possible to |"
+                           "if possible |wondering |more time |more day|more week|another week|"
+                           "extension|give me |give us |need until |have until |wait |mas tiempo |"
+                           "prorroga|podria|se puede |me pueden |me puede |es posible |esperar|"
+                           "denme |deme ");
+}
+
+/* One who asks has promised nothing yet, and only a person can say yes.  Under a plan or
+ * settlement, the debtor would think that the day is accepted. */
 bool tl_promise_is_taken(const struct tl_reply_analysis *h)
 {
     const int32_t day = tl_promised_on(h);
     struct tl_arranged *debt = tl_mem_new(1, sizeof *debt);
     /* A day on a line of its own may be from a signature, or from the heading of a quote. */
-    bool takes = tl_json_count(h->meant) > 0 &&
+    bool takes = tl_json_count(h->meant) > 0 && !tl_heard_words(h, "?") &&
+                 !tl_reply_asks_for_time(h) &&
                  (h->page || speaks_of_paying(h) || strchr(h->own, '\n') == NULL);
 
     for (size_t i = 0; takes && i < tl_json_count(h->meant); i++) {
@@ -97,9 +112,9 @@ static bool has_clear_amount(const struct tl_reply_analysis *h)
 
 bool tl_promise_is_plain(const struct tl_reply_analysis *h)
 {
-    static const char *const hedges[] = {"try",     "hope",    "hoping", "maybe",  "might",
-                                         "probabl", "should",  "?",      "intent", "espero",
-                                         "quiz",    "tal vez", "trat",   NULL};
+    static const char *const hedges[] = {"try",     "hope",   "hoping", "maybe",  "might",
+                                         "probabl", "should", "intent", "espero", "quiz",
+                                         "tal vez", "trat",   NULL};
 
     return !h->page && (h->reply.intents.found & ~TL_INTENTS_OF(PAY)) == TL_INTENTS_OF(PROMISE) &&
            tl_promised_on(h) != TL_DATE_NONE && speaks_of_paying(h) && !has_any(h, hedges) &&

@@ -92,7 +92,7 @@ static void set_deadline(struct tl_reply_analysis *h)
     if (tl_json_get(reply->ask.notes, "urgency") != NULL)
         return;
     tl_json_set_str(reply->ask.notes, "urgency", tl_urgency_words[urgency]);
-    reply->ask.due_on = tl_answer_deadline(reply->time_s, urgency);
+    reply->ask.due_on = tl_answer_deadline(h->records, reply->time_s, urgency);
 }
 
 static void raise_alarm(struct tl_reply_analysis *h)
@@ -169,7 +169,7 @@ static void note_copy(struct tl_reply_analysis *h)
         return;
     tl_json_set(ask->notes, TL_NOTE_COPY, tl_json_bool(true));
     tl_json_set_str(ask->notes, "urgency", tl_urgency_words[TL_URGENCY_NEXT_DAY]);
-    ask->due_on = tl_answer_deadline(h->reply.time_s, TL_URGENCY_NEXT_DAY);
+    ask->due_on = tl_answer_deadline(h->records, h->reply.time_s, TL_URGENCY_NEXT_DAY);
 }
 
 /* The words of a stranger or a machine only make suggestions. */
@@ -184,6 +184,8 @@ static enum tl_status protect(struct tl_reply_analysis *h, const struct tl_reply
         return status;
     note_suggestions(h);
     note_copy(h);
+    if (h->known && tl_reply_asks_for_time(h))
+        tl_json_set(h->reply.ask.notes, TL_NOTE_TIME, tl_json_bool(true));
     if (!h->known || h->off)
         return TL_OK;
     status = tl_acts_plan(h, h->ruling.acts | (h->ruling.said & ~TL_INTENTS_PROTECTED), why);
@@ -202,6 +204,7 @@ static enum tl_status word_for_page(const struct tl_reply_analysis *h, struct tl
         .name = q->name != NULL ? q->name : tl_json_get_str(letterhead, "name"),
         .phone = q->phone != NULL ? q->phone : tl_json_chars(tl_json_get(letterhead, "phone")),
         .hours = q->hours,
+        .pay = tl_json_chars(tl_json_get(letterhead, "pay")),
         .language = q->language};
     struct tl_json *texts = NULL;
     struct tl_composed composed;

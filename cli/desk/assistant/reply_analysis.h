@@ -124,6 +124,8 @@ bool tl_answer_is_routine(const struct tl_reply_analysis *h);
 int32_t tl_received_on(const struct tl_reply_analysis *h);
 int32_t tl_promised_on(const struct tl_reply_analysis *h);
 int64_t tl_promised_cents(const struct tl_reply_analysis *h);
+/* Whether it asks for leave to pay later, which the recognizer labels as a promise. */
+bool tl_reply_asks_for_time(const struct tl_reply_analysis *h);
 /* Whether the policy takes it for each debt that is meant; and whether it is also to be recorded.
  */
 bool tl_promise_is_taken(const struct tl_reply_analysis *h);

@@ -181,6 +181,18 @@ static void name_joint_debtor(struct tl_line *title, int64_t debtor)
     tl_line_add(title, at != NULL ? at - 1 + strlen(first) : ")");
 }
 
+/* The ledger's findings call every debtor a consumer. */
+static void name_business(const struct tl_timeline *t, struct tl_line *detail)
+{
+    static const char consumer[] = "he consumer";
+    static const char customer[sizeof consumer] = "he customer";
+
+    if (t->c.debt_class == TL_DEBT_CONSUMER)
+        return;
+    for (char *at = strstr(detail->text, consumer); at != NULL; at = strstr(at, consumer))
+        (void)memcpy(at, customer, sizeof customer - 1u);
+}
+
 struct tl_json *tl_event_of(const struct tl_timeline *t, const struct tl_db_row *row,
                             enum tl_topic *topic)
 {
@@ -211,6 +223,8 @@ struct tl_json *tl_event_of(const struct tl_timeline *t, const struct tl_db_row 
         name_joint_debtor(&line, tl_json_get_int(body, "debtor"));
         tl_line_set(&line, event, "title");
         tl_line_fill(&line, sentence->detail, body);
+        if (sentence->topic == TL_TOPIC_PROBLEM)
+            name_business(t, &line);
         tl_line_set(&line, event, "detail");
     } else {
         say_unknown(&line, event, body);

@@ -29,12 +29,6 @@ struct tl_ask {
 TL_MUST_USE enum tl_status tl_debtor_asks(struct tl_workspace *ws, const struct tl_ask *ask,
                                           int32_t *answer_by, struct tl_why *why);
 
-/* tl_answer_deadline is the day by which a person must deal with what came at that Unix time:
- * TODAY on the same business day, NEXT_DAY on the next, and ROUTINE on the one after.  Business
- * days are the member's weekdays until 5 pm, without US federal holidays.  NOW does not wait for
- * one. */
-int32_t tl_answer_deadline(int64_t time_s, enum tl_urgency urgency);
-
 /* tl_ask_answer stores a person's answer, which the debtor reads on the portal, and marks the
  * request done.  The sender then tells the debtor by email that an answer waits, where it may.
  * `id` is as in tl_reply_done.  The same text again adds nothing.  TL_ERR_REFUSED: the reply did

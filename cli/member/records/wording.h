@@ -14,8 +14,8 @@ TL_MUST_USE enum tl_status tl_wording_keep(struct tl_records *records, const str
                                            struct tl_why *why);
 
 /* The portal cannot read send.yaml, and must still call the member what its messages do.  So the
- * sender notes its "name", "address" and "phone", in an object as above; that writes only after a
- * change.  tl_wording_as_sent is tl_wording_read with those in their places. */
+ * sender notes its "name", "address", "phone", "pay" and "pay_url", in an object as above; that
+ * writes only after a change.  tl_wording_as_sent is tl_wording_read with those in their places. */
 TL_MUST_USE enum tl_status tl_wording_note_sender(struct tl_records *records,
                                                   const struct tl_json *texts, struct tl_why *why);
 struct tl_json *tl_wording_as_sent(struct tl_records *records);

@@ -133,7 +133,10 @@ static uint32_t with_evidence(const struct tl_reading *reading, const struct tl_
 {
     const uint32_t hinted =
         reading->about_debt || reading->about_bill ? reading->hinted : reading->firmly_hinted;
-    const uint32_t strong = reading->lexemes.count <= HUNCH_MAX ? above(scores, SHOW_ALONE) : 0;
+    /* One who takes back a stop calls it a mistake, which are also the words of a dispute. */
+    const uint32_t misleading = (reading->found & BIT(RESUME)) != 0 ? BIT(DISPUTE) : 0;
+    const uint32_t strong =
+        reading->lexemes.count <= HUNCH_MAX ? above(scores, SHOW_ALONE) & ~misleading : 0;
 
     return flags & ~BIT(SELF_HARM) & (~TL_INTENTS_GRAVE | hinted | strong);
 }

@@ -83,7 +83,7 @@ static void add_request(struct tl_records *records, const struct tl_ask *ask,
 
     tl_db_put(records->db, "INSERT INTO inbound VALUES (?, ?, ?, '', ?, ?, ?, NULL, 1, ?)", cells,
               sizeof cells / sizeof cells[0]);
-    row->due_on = tl_answer_deadline(now_s, ask->urgency);
+    row->due_on = tl_answer_deadline(records, now_s, ask->urgency);
     row->notes = tl_json_object();
     tl_json_set_int(row->notes, "time_ms", (int64_t)tl_clock_wall_ms());
     if (ask->topic != NULL) {

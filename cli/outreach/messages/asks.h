@@ -17,4 +17,10 @@ void tl_reply_close(struct tl_records *records, const char *id);
 /* After that, warns of each dispute of the reply's debts that is still open. */
 void tl_reply_tell_disputes(struct tl_workspace *ws, struct tl_records *records, const char *id);
 
+/* tl_answer_deadline is the day by which a person must deal with what came at that Unix time:
+ * TODAY on the same business day, NEXT_DAY on the next, and ROUTINE on the one after.  Business
+ * days are the member's weekdays until 5 pm, without US federal holidays and its days off.  NOW
+ * does not wait for one. */
+int32_t tl_answer_deadline(struct tl_records *records, int64_t time_s, enum tl_urgency urgency);
+
 #endif

@@ -8,6 +8,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "intents/layout.h"
+#include "records/drafts.h"
 #include "result/emit.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
@@ -57,6 +58,7 @@ static const struct tl_column reply_columns[] = {
     TL_COLUMN("overdue", "overdue", FLAG, .in = TL_IN_DATA),
     TL_COLUMN("assistant", "the assistant", TEXT, .rank = 3, .sparse = true, .personal = true),
     TL_COLUMN("suggested", "suggests", TEXT, .rank = 3, .sparse = true, .personal = true),
+    TL_COLUMN("unsent", "your answer waits", TEXT, .rank = 3, .sparse = true, .personal = true),
     TL_COLUMN_END};
 const struct tl_shape tl_replies_shape = {
     "send.replies",
@@ -296,6 +298,20 @@ struct ranking {
     struct tl_json *rows[TL_URGENCY_COUNT];
 };
 
+/* Staff who have written an answer take the reply for answered, unless the list says otherwise. */
+static void set_unsent(struct tl_json *row, struct tl_records *records, const char *reply)
+{
+    const struct tl_cell id = tl_cell_text(reply);
+    struct tl_stored_drafts all = tl_drafts_read(
+        records, TL_DRAFT_SELECT "d.reply = ? AND" TL_DRAFT_PENDING " ORDER BY d.changed_s", &id,
+        1);
+
+    if (all.count > 0)
+        tl_json_set_str(row, "unsent",
+                        all.item[0].waits[0] != '\0' ? all.item[0].waits : "it is in the outbox");
+    tl_drafts_free(&all);
+}
+
 static bool take_reply(void *host, const struct tl_db_row *found)
 {
     struct ranking *r = host;
@@ -319,6 +335,7 @@ static bool take_reply(void *host, const struct tl_db_row *found)
     tl_json_set(row, "assistant", tl_acts_in_brief(reply.ask.notes));
     if (tl_intents_words(words, tl_suggested_intents(reply.ask.notes))[0] != '\0')
         tl_json_set_str(row, "suggested", words);
+    set_unsent(row, r->reader.records, reply.id);
     if (r->rows[reply.intents.urgency] == NULL)
         r->rows[reply.intents.urgency] = tl_json_array();
     tl_json_add(r->rows[reply.intents.urgency], row);

@@ -94,11 +94,14 @@ static struct tl_json *answers_of(struct tl_records *records, const char *id)
         struct tl_json *message = message_of(records, d->message);
         struct tl_json *answer = tl_json_object();
         const bool waits = message == NULL || tl_json_has_str(message, "state", TL_UNSENT);
+        char stuck[TL_DRAFT_WAITS + 32u] = "It is in the outbox.";
 
+        if (d->waits[0] != '\0')
+            (void)snprintf(stuck, sizeof stuck, "It has not gone out: %s.", d->waits);
         set_time(answer, "at", d->changed_s);
         tl_json_set_str(answer, "by", "staff");
         tl_json_set_str(answer, "text", tl_json_get_str(waits ? d->body : message, "text"));
-        tl_json_set_str(answer, "delivery", waits ? "It is in the outbox." : delivery_of(message));
+        tl_json_set_str(answer, "delivery", waits ? stuck : delivery_of(message));
         if (waits)
             tl_json_set_str(answer, "draft", d->id);
         tl_json_add(answers, answer);

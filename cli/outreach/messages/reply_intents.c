@@ -65,6 +65,8 @@ static void heed_notes(struct tl_stored_reply *reply)
         reply->about = "asks for a copy";
         intents->urgency = TL_URGENCY_NEXT_DAY;
     }
+    if (tl_json_get_bool(reply->ask.notes, TL_NOTE_TIME) && intents->first == TL_INTENT_PROMISE)
+        reply->about = "asks for time";
     for (unsigned i = 0; urgency != NULL && i < TL_URGENCY_COUNT; i++)
         if (strcmp(urgency, tl_urgency_words[i]) == 0 &&
             (i < (unsigned)intents->urgency || (topic != NULL && !intents->is_protected)))
@@ -94,7 +96,7 @@ void tl_stored_reply_read(struct tl_stored_reply *out, struct tl_reply_reader *r
     }
     out->ask.has_case = tl_cell_to_case(&out->ask.case_id, &cell[8]);
     out->ask.debtor = (uint8_t)cell[9].number;
-    out->ask.due_on = tl_answer_deadline(out->time_s, out->intents.urgency);
+    out->ask.due_on = tl_answer_deadline(reader->records, out->time_s, out->intents.urgency);
 }
 
 struct finding {

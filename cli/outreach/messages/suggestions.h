@@ -17,6 +17,7 @@ uint32_t tl_noted_intents(const struct tl_json *notes, const char *key);
 void tl_note_intents(struct tl_json *notes, const char *key, uint32_t intents);
 /* A flag: what reads as a request for proof is one for a copy. */
 #define TL_NOTE_COPY "copy"
+#define TL_NOTE_TIME "asks_time" /* a flag: what reads as a promise asks for time */
 /* The open debts that a suggested dispute can be about: a list of {case, number, likely}. */
 #define TL_NOTE_INVOICES "invoices"
 

@@ -153,6 +153,7 @@ static void set_parts(const struct filling *f)
     tl_json_set(f->view, "promise_day", day_of(f, facts, "day"));
     tl_json_set(f->view, "promised_on", day_of(f, facts, "promised_on"));
     tl_json_set(f->view, "promise_amount", money_of(facts, "amount_minor", facts));
+    tl_json_set(f->view, "pay_url", tl_typed_line(tl_fact_text(facts, "pay_url")));
     tl_json_set(f->view, "pause_days", tl_json_keep(tl_json_get(facts, "pause_days")));
 }
 
@@ -313,7 +314,7 @@ static struct tl_json *sample(enum form form, size_t language, const char *chann
 {
     static const char text[] =
         "{\"received_on\": \"2026-03-02\", \"answer_by\": \"2026-03-03\", \"day\": \"2026-03-06\","
-        " \"promised_on\": \"2026-03-06\","
+        " \"promised_on\": \"2026-03-06\", \"pay_url\": \"https://example.com/checkout\","
         " \"amount_minor\": 4000, \"currency\": 840, \"pause_days\": 30, \"debts\": [{\"number\":"
         " \"10417\", \"creditor\": \"Maple Supply Co.\", \"currency\": 840, \"owed_minor\": 128450,"
         " \"owed_on\": \"2026-03-02\", \"offers\": [{\"monthly\": true, \"parts\": 3,"

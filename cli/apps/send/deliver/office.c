@@ -16,6 +16,8 @@ static enum tl_status note_sender(struct tl_records *records, const struct tl_se
     tl_json_set_str(texts, "name", sender->name);
     tl_json_set_str(texts, "address", sender->address != NULL ? sender->address : "");
     tl_json_set_str(texts, "phone", sender->phone != NULL ? sender->phone : "");
+    tl_json_set_str(texts, "pay", sender->pay != NULL ? sender->pay : "");
+    tl_json_set_str(texts, "pay_url", sender->pay_url != NULL ? sender->pay_url : "");
     status = tl_wording_note_sender(records, texts, why);
     tl_json_free(texts);
     return status;

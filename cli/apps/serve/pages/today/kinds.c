@@ -130,11 +130,14 @@ void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct t
     const bool personal = (page->can & TL_CAN_PERSONAL) != 0;
     /* What a reply is about is personal too. */
     const struct tl_desk_about about = tl_desk_about(personal ? row : NULL);
+    const char *unsent = personal ? tl_json_get_chars(row, "unsent") : NULL;
     struct tl_json *channel = tl_say_label(tl_json_get_str(row, "channel"));
     struct tl_json *at = tl_say_date(tl_json_get(row, "at"));
 
-    tl_json_set(to, "label", tl_say_label(about.title));
-    tl_json_set_str(to, "tone", about.safety ? "bad" : about.legal ? "warn" : "");
+    tl_json_set(to, "label",
+                tl_say_label(unsent != NULL && !about.safety && !about.legal ? "answer not sent"
+                                                                             : about.title));
+    tl_json_set_str(to, "tone", about.safety ? "bad" : about.legal || unsent != NULL ? "warn" : "");
     tl_json_set(to, "urgent", tl_json_bool(about.safety));
     tl_desk_deadline(to, row, about.safety);
     if (personal)
@@ -146,7 +149,9 @@ void tl_desk_fill_reply(struct tl_page *page, struct tl_json *to, const struct t
                     tl_json_get(row, "case") != NULL
                         ? "Reminders wait until it is marked done."
                         : "It matches no customer, so reminders may go on.");
-    if (personal && tl_json_get(row, "assistant") != NULL)
+    if (unsent != NULL)
+        tl_json_set(to, "note", tl_say("Your answer has not gone out: %s.", unsent));
+    else if (personal && tl_json_get(row, "assistant") != NULL)
         tl_json_set(to, "note", tl_say("By the assistant: %s.", tl_json_get_str(row, "assistant")));
     else if (personal && tl_json_get(row, "suggested") != NULL)
         tl_json_set_str(to, "note", "Nothing is recorded yet. The assistant has a suggestion.");
