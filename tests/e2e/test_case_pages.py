@@ -102,6 +102,8 @@ def money(ledger, clerk, paths):
     page = clerk.get(paths["M2"] + "/credit").submit("Save credit", amount_minor="20").has("The balance is now $180.00")
     page = page.follow("This customer has 2 cases")
     same((page.figure("Balance"), owed(ledger, "M1") + owed(ledger, "M2")), ("$480.00", 48000), "the customer's balance")
+    form = page.follow("Record a promise").has("that the amount covers", "as far as the amount goes")
+    page = form.submit("Save promise", amount_minor="10", pay_by=today(8)).has("The amount does not reach")
     page = page.follow("Record a promise").submit("Save promise", amount_minor="480", pay_by=today(9))
     expect(page.has("Promised to pay $300.00", "Promised to pay $180.00").path.startswith("/customers/"), "the way back is lost")
     page.follow("Statement")

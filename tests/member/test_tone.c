@@ -67,7 +67,7 @@ static void a_fee_is_named_and_alone_is_never_pressed(void **state)
     invoice(2, .amount = "828.80", .language = "es");
     invoice(3, .amount = "828.80");
     load();
-    lacks(text(find(pass(0, ""), "to", "ap1"), "text"), "fee");
+    lacks(text(find(pass(0, ""), "to", "ap1"), "text"), "Includes");
     morning(7, 11);
     tally("pay INV-3 828.80");
     morning(11, 11);
@@ -78,6 +78,54 @@ static void a_fee_is_named_and_alone_is_never_pressed(void **state)
     has(words, "Thank you for your payment. Only $12.43 in fees remains",
         "Paid, except for $12.43 in late fees");
     lacks(words, "overlooked", "reminded you", "Despite");
+}
+
+static void a_reminder_announces_the_next_late_fee(void **state)
+{
+    const struct tl_json *sent;
+
+    (void)state;
+    start_with_fees();
+    invoice(1, .amount = "828.80", .due = day(-8));
+    invoice(2, .amount = "828.80", .due = day(-8), .language = "es");
+    invoice(3, .customer = 1, .amount = "4.00", .due = day(-8)); /* too small for one */
+    load();
+    sent = pass(0, "");
+    has(flat(text(find(sent, "to", "ap1"), "text")), "Late fee of $12.43 if unpaid on Jun 5, 2070");
+    lacks(flat(text(find(sent, "to", "ap1"), "text")), "$0.06");
+    has(flat(text(find(sent, "to", "ap2"), "text")),
+        "Cargo por mora de $12.43 si sigue sin pagar el 5");
+    morning(3, 11);
+    has(flat(tally_prints(0, "send preview INV-1")), "if unpaid on Jun 5, 2070");
+    morning(4, 11);
+    has(flat(tally_prints(0, "send preview INV-1")), "Includes $12.43", "if unpaid on Jul 5, 2070");
+}
+
+static void thanks_come_first_and_once(void **state)
+{
+    const char *words;
+
+    (void)state;
+    start_with_fees();
+    tally("outbox thanks on");
+    invoice(1, .amount = "828.80");
+    invoice(2);
+    invoice(3);
+    invoice(4, .customer = 3, .due = day(60));
+    load();
+    (void)pass(0, "");
+    morning(11, 11);
+    tally("pay INV-1 828.80");
+    tally("pay INV-4 100.00");
+    same(list(pass(0, ""), "to"), "ap2");
+    has(why_unsent(3), "thanks");
+    morning(11, 13);
+    (void)pass(0, "");
+    same(sorted(at(pass_result(), "messages"), "number step"), "INV-1 thanks; INV-4 thanks");
+    has(email_on(14), "INV-3", "We reminded you earlier");
+    words = flat(tally_prints(0, "send preview INV-1"));
+    has(words, "Only $12.43 in fees remains");
+    lacks(words, "Thank you for your payment", "if unpaid");
 }
 
 static void a_demand_is_not_sent_once_only_the_fee_is_left(void **state)
@@ -151,6 +199,50 @@ static void a_schedule_without_reminders_begins_with_its_demand(void **state)
     invoice(1, .issued = day(-95), .due = day(-65));
     load();
     same(steps_on(0), "letter demand");
+}
+
+static void a_demand_that_waited_for_the_mail_is_outdated(void **state)
+{
+    const char *batch;
+
+    (void)state;
+    start("none", "");
+    settings("max_age: {list: 0}\nletters: {folder: letters, format: csv, mailed: confirm}\n",
+             "nothing");
+    invoice(1, .issued = day(-95), .due = day(-65));
+    load();
+    same(steps_on(0), "letter demand");
+    batch = text(find(tally("send status"), "topic", "letters"), "batch");
+    morning(5, 11);
+    none(tally("send pull %s", batch));
+    morning(8, 11);
+    tally_prints(6, "send mailed %s", batch);
+    has(list(tally("send pull %s", batch), "reason"), "shortens its deadline");
+    same(steps_on(8), "letter demand");
+    has(last_words(), "by June 24, 2070");
+    batch = text(find(tally("send status"), "topic", "letters"), "batch");
+    morning(16, 11);
+    has(tally_prints(0, "send mailed %s --date %s", batch, day(9)), "mailed: 1");
+}
+
+/* ---- promises ---- */
+
+static void a_promise_says_which_invoices_it_leaves_out(void **state)
+{
+    const char *words;
+
+    (void)state;
+    start("[5, 15]", "");
+    invoice(1, .due = day(-10));
+    invoice(2, .customer = 1, .due = day(-8));
+    load();
+    tally_prints(0, "promise K1 100.00 %s", day(9));
+    has(flat(said()), "does not reach 'INV-2'");
+    words = email_on(0);
+    has(words, "INV-2");
+    lacks(words, "INV-1", "fee");
+    tally_prints(0, "promise K1 150.00 %s", day(20));
+    lacks(said(), "does not reach");
 }
 
 /* ---- subjects ---- */
@@ -240,11 +332,15 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(a_fee_is_named_and_alone_is_never_pressed),
+        MEMBER_TEST(a_reminder_announces_the_next_late_fee),
+        MEMBER_TEST(thanks_come_first_and_once),
         MEMBER_TEST(a_demand_is_not_sent_once_only_the_fee_is_left),
         MEMBER_TEST(paying_a_demand_ends_its_tone),
         MEMBER_TEST(an_old_invoice_gets_a_reminder_before_its_demand),
         MEMBER_TEST(a_first_reminder_takes_any_channel),
         MEMBER_TEST(a_schedule_without_reminders_begins_with_its_demand),
+        MEMBER_TEST(a_demand_that_waited_for_the_mail_is_outdated),
+        MEMBER_TEST(a_promise_says_which_invoices_it_leaves_out),
         MEMBER_TEST(no_subject_comes_twice),
         MEMBER_TEST(a_parents_total_has_all_jobs_at_its_address),
         MEMBER_TEST(a_statement_of_several_jobs_has_no_jobs_number),

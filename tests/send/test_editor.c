@@ -146,7 +146,7 @@ static void conditions_stay_whole(void **state)
     expect_source(greeting, 1, "Hi!", "{{#name}}Dear {{name}},{{/name}}{{^name}}Hi!{{/name}}\n");
     expect_source("Old\n", 0, "It is [ Past due or unpaid ] [[sic] since [due date]",
                   ("It is {{#past_due}}past due{{/past_due}}{{^past_due}}unpaid{{/past_due}} [sic] "
-                   "since {{#due_on}}{{.}}{{/due_on}}\n"));
+                   "since {{#oldest_due_on}}{{.}}{{/oldest_due_on}}\n"));
     expect_source("{{#email}}\nOld\n~ {{opt_out}}\n{{/email}}\n", 0, " \r\n",
                   "{{#email}}\n{{! empty }}\n~ {{opt_out}}\n{{/email}}\n");
     expect_source("{{! empty }}\n", 0, "Back", "Back\n");

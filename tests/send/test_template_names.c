@@ -89,6 +89,8 @@ static void add_fees(struct tl_json *facts, const struct tl_sample *sample)
 
         tl_json_set_int(debt, "fee_minor", 2500);
         tl_json_set_str(debt, "job", "Warehouse");
+        tl_json_set_int(debt, "next_fee_minor", 2500);
+        tl_json_set_str(debt, "next_fee_on", "2070-06-05");
         if (sample->form == TL_FORM_DEMAND && tl_json_get_bool(debt, "coming"))
             tl_json_set_int(debt, "days_past_due", 2);
         tl_json_free(debt);
@@ -136,6 +138,37 @@ static void messages_set_the_declared_names(void **state)
     tl_json_free(set[true]);
 }
 
+static void the_oldest_is_the_first_of_the_table(void **state)
+{
+    struct tl_sample sample;
+    size_t others = 0;
+
+    (void)state;
+    for (size_t at = 0; tl_sample_at(&at, &sample);) {
+        struct tl_json *facts = facts_of(&sample);
+        struct tl_json *first = tl_json_keep(tl_json_at(tl_json_get(facts, "debts"), 0));
+        struct tl_occasion o = {.facts = facts, .sender = &tl_sample_sender};
+        const struct tl_json *top;
+        struct tl_json *view;
+
+        tl_json_set_str(first, "due_on", "2099-01-01");
+        assert_int_equal(tl_occasion_read(&o, NULL), TL_OK);
+        assert_int_equal(tl_view_make(&view, &o, NULL), TL_OK);
+        top = tl_json_at(tl_json_get(view, "debts"), 0);
+        assert_string_equal(tl_json_get_str(view, "oldest_number"), tl_json_get_str(top, "number"));
+        assert_int_equal(tl_json_get_int(view, "oldest_days_past_due"),
+                         tl_json_get_int(top, "days_past_due"));
+        if (top != NULL) {
+            assert_string_equal(tl_json_get_str(view, "number"), tl_json_get_str(first, "number"));
+            others += !tl_json_has_str(top, "number", tl_json_get_str(first, "number"));
+        }
+        tl_json_free(view);
+        tl_json_free(first);
+        tl_json_free(facts);
+    }
+    assert_true(others > 0);
+}
+
 static void answers_set_the_declared_names(void **state)
 {
     const unsigned linked = TL_NAMES_EVERY_ANSWER | TL_NAMES_LINKED_ANSWER;
@@ -151,6 +184,7 @@ static void answers_set_the_declared_names(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(messages_set_the_declared_names),
+                                       cmocka_unit_test(the_oldest_is_the_first_of_the_table),
                                        cmocka_unit_test(answers_set_the_declared_names)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -113,6 +113,32 @@ static bool is_promised(const struct tl_action_session *a, const struct tl_case 
            (c->paid_minor <= c->promise_base_minor || a->on < c->paid_on);
 }
 
+static bool is_left_out(const struct tl_act_debt *debt)
+{
+    return debt->share == 0 && tl_act_owes(debt) && debt->c.disputes.count == 0 &&
+           debt->c.promise_on == TL_DATE_NONE;
+}
+
+/* Staff may believe that a customer's promise keeps all reminders back. */
+static void tell_left_out(const struct tl_action_session *a)
+{
+    const char *first = NULL;
+    size_t count = 0;
+
+    for (size_t i = 0; i < a->debts; i++)
+        if (is_left_out(&a->debt[i]) && count++ == 0)
+            first = a->debt[i].number;
+    if (count == 1)
+        tl_warn(tl_workspace_listener(a->ws), NULL,
+                "the amount does not reach '%s', so the promise does not pause its reminders",
+                first);
+    else if (count > 1)
+        tl_warn(tl_workspace_listener(a->ws), NULL,
+                "the amount does not reach '%s' and %zu more, so the promise does not pause their "
+                "reminders",
+                first, count - 1u);
+}
+
 enum tl_status tl_promise_to_pay(struct tl_workspace *ws,
                                  const struct tl_promise_to_pay_request *request,
                                  struct tl_sink *sink, struct tl_why *why)
@@ -147,6 +173,8 @@ enum tl_status tl_promise_to_pay(struct tl_workspace *ws,
             tl_act_add(&a, step, is_promised(&a, c, &body) ? NULL : &body);
     }
     tl_act_check_once(&a, step.type);
+    if (a.status == TL_OK && a.whole)
+        tell_left_out(&a);
     return tl_act_end(&a, sink);
 }
 

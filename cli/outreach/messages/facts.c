@@ -1,6 +1,8 @@
 /* Gathers what a message says (tl/messages.h) from a row of an export. */
 #include "drafts.h"
 
+#include "thanks.h"
+
 #include "autopay/account.h"
 #include "autopay/failures.h"
 #include "autopay/originator.h"
@@ -213,6 +215,25 @@ static void set_level(struct tl_json *facts, struct tl_outgoing *o,
         tl_json_set(facts, "repeated", tl_json_bool(true));
 }
 
+/* A reminder of fees alone would thank for the same payment again. */
+static void set_thanked(struct tl_json *facts, struct tl_outgoing *o,
+                        const struct tl_outgoing_row *row)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    bool thanked = false;
+
+    for (size_t i = 0; i < row->tolds && !thanked; i++)
+        thanked =
+            row->told[i].due.only_fees &&
+            tl_db_number(
+                o->records->db,
+                "SELECT 1 FROM message_case c CROSS JOIN message m WHERE c.case_id = ? AND"
+                " m.id = c.message AND m.step = '" TL_STEP_THANKS "' AND" TL_COUNTS " LIMIT 1",
+                (const struct tl_cell[]){tl_cell_case(hex, &row->told[i].due.case_id)}, 1, 0) != 0;
+    if (thanked)
+        tl_json_set(facts, "thanked", tl_json_bool(true));
+}
+
 /* Staff, or a returned payment, may have added a fee of another kind. */
 static bool has_other_charges(struct tl_outgoing *o, const struct tl_due *due)
 {
@@ -234,6 +255,16 @@ static void set_fees(struct tl_outgoing *o, struct tl_json *debt, const struct t
     tl_json_set_int(debt, "fee_minor", due->fee_minor);
     tl_json_set(debt, "late_fee", tl_json_bool(due->late_fee && !has_other_charges(o, due)));
     tl_json_set(debt, "only_fees", tl_json_bool(due->only_fees));
+}
+
+/* The outbox also writes messages of later days, by which that fee may be past. */
+static void set_next_fee(const struct tl_outgoing *o, struct tl_json *debt,
+                         const struct tl_due *due)
+{
+    if (due->next_fee_minor <= 0 || due->next_fee_on < o->day || tl_outgoing_is_alone(due))
+        return;
+    tl_json_set_int(debt, "next_fee_minor", due->next_fee_minor);
+    set_day(debt, "next_fee_on", due->next_fee_on);
 }
 
 static void set_creditor(struct tl_outgoing *o, struct tl_json *debt, const struct tl_due *due)
@@ -269,6 +300,7 @@ static struct tl_json *debt_of(struct tl_outgoing *o, const struct tl_told_debt 
     tl_json_set_int(debt, "owed_minor", due->sums.owed_minor);
     tl_json_set(debt, "coming", tl_json_bool(told->coming));
     set_fees(o, debt, due);
+    set_next_fee(o, debt, due);
     if (due->barred)
         tl_json_set(debt, "time_barred", tl_json_bool(true));
     return debt;
@@ -446,6 +478,7 @@ struct tl_json *tl_message_facts(struct tl_outgoing *o, const struct tl_outgoing
     set_mandate(facts, o, due);
     set_plan(facts, due);
     set_returned(facts, o, row);
+    set_thanked(facts, o, row);
     set_text(facts, "paid_on", tl_json_get_chars(row->json, "paid_on"));
     return facts;
 }

@@ -2,6 +2,7 @@
 #include "copies.h"
 #include "drafts.h"
 #include "faults.h"
+#include "thanks.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -188,6 +189,8 @@ static enum tl_status admit(struct handing *h, struct tl_why *why)
         wait = tl_timing_follow_up(h->o, h->row);
     if (wait.reason == NULL)
         wait = tl_timing_caps(p, h->row, &h->message);
+    if (wait.reason == NULL && !tl_due_is_required(h->due) && !tl_step_is_hurried(p, h->due))
+        wait = tl_thanks_wait(p, h->due);
     if (wait.reason == NULL)
         wait = wait_in_doubt(h);
     if (h->put_off.given_up)

@@ -17,6 +17,9 @@
     "state <> recorded AND state IN ('" TL_BATCHED "', '" TL_PRINTED "', '" TL_UNCLEAR "')"
 #define OF_BATCH "tracking <> '' AND tracking = ? AND way = 0 AND "
 #define WAITING  "state <> recorded AND state = '" TL_PRINTED "'"
+/* A deadline counts from the letter's date.  A long weekend does not outdate it. */
+#define DEADLINE_WAIT_DAYS 5
+#define TOO_OLD            "it has waited over 5 days, which shortens its deadline"
 
 /* ---- how a debt stands ---- */
 
@@ -257,6 +260,13 @@ static bool compare_debt(void *host, const struct tl_db_row *row)
     return c->news == NULL;
 }
 
+static bool is_too_old(const struct tl_journal_row *letter, int32_t day)
+{
+    return day > letter->day + DEADLINE_WAIT_DAYS &&
+           (strcmp(letter->step, "demand") == 0 || strcmp(letter->step, "settlement_offer") == 0 ||
+            strcmp(letter->step, "legal_notice") == 0 || strcmp(letter->step, "validation") == 0);
+}
+
 /* What has happened since the letter was written; NULL: nothing that it contradicts. */
 static const char *news_of(struct tl_records *records, struct tl_casebook *book,
                            const struct tl_journal_row *letter)
@@ -273,7 +283,7 @@ static const char *news_of(struct tl_records *records, struct tl_casebook *book,
               &id, 1, &(struct tl_db_visitor){compare_debt, &c});
     if (c.news == NULL && !notice && (c.replied || tl_reply_waits(records, &letter->customer)))
         return TL_REPLY_WAITS;
-    return c.news;
+    return c.news == NULL && is_too_old(letter, tl_today()) ? TOO_OLD : c.news;
 }
 
 static void mark(struct tl_records *records, const struct tl_journal_row *letter, const char *news)
@@ -335,6 +345,13 @@ static bool is_outdated(const struct tl_journal_row *letter)
     return strncmp(letter->detail, TL_OUTDATED, strlen(TL_OUTDATED)) == 0;
 }
 
+/* Staff may record today that it left in time. */
+static bool was_outdated(const struct tl_journal_row *letter, int32_t mailed_on)
+{
+    return strcmp(letter->detail, TL_OUTDATED TOO_OLD) == 0 ? is_too_old(letter, mailed_on)
+                                                            : is_outdated(letter);
+}
+
 static enum tl_status check_mailing(const struct tl_journal_rows *rows,
                                     const struct tl_batch_request *request, int32_t day,
                                     struct tl_why *why)
@@ -348,7 +365,7 @@ static enum tl_status check_mailing(const struct tl_journal_rows *rows,
                             "the day of mailing must be from %s, the date of the letters, to today",
                             text);
     for (size_t i = 0; i < rows->count && request->only_current; i++)
-        outdated += is_outdated(&rows->item[i]);
+        outdated += was_outdated(&rows->item[i], day);
     if (outdated == 0)
         return TL_OK;
     return tl_why_field(why, TL_ERR_REFUSED, "outdated",

@@ -89,6 +89,7 @@ enum tl_status tl_own_messages_send(struct tl_pass *p, struct tl_why *why)
             status = send_one(p, &all.item[i], why);
     tl_json_free(p->served);
     p->served = NULL;
+    tl_thanks_note_coming(p);
     if (status == TL_OK && all.count > 0)
         status = tl_ledger_record(p->ws, &p->flagged, why);
     tl_drafts_free(&all);

@@ -61,10 +61,11 @@ struct tl_pass {
     char hold[TL_REASON_TEXT]; /* why nothing more goes out */
     bool awaits_day; /* `hold` is only that yesterday is not over yet, which needs nobody */
     char closed[TL_ALL_WAYS][TL_REASON_TEXT]; /* the same for one channel */
-    struct tl_json *served;  /* the customers and people of this page that got a message */
-    uint64_t first_new_leaf; /* what the present rows cannot know of */
-    uint64_t height;         /* up to which the reporting database is known to be current */
-    uint64_t today;          /* messages of this day, with those of earlier passes */
+    struct tl_json *served;   /* the customers and people of this page that got a message */
+    struct tl_json *thanking; /* the payers whose thanks are about to go (thanks.h); or NULL */
+    uint64_t first_new_leaf;  /* what the present rows cannot know of */
+    uint64_t height;          /* up to which the reporting database is known to be current */
+    uint64_t today;           /* messages of this day, with those of earlier passes */
     uint64_t sent[TL_ALL_WAYS];
     uint64_t unclear;
     uint64_t flagged;

@@ -272,6 +272,7 @@ enum tl_status tl_messages_send(struct tl_workspace *ws, const struct tl_send_re
     status = run(p, why);
     for (uint32_t way = 0; way < TL_ALL_WAYS; way++)
         tl_outgoing_free(&p->outgoing[way]);
+    tl_json_free(p->thanking);
     tl_mem_free(p->queue);
     tl_mem_free(p);
     return status;

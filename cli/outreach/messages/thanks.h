@@ -20,6 +20,11 @@ void tl_thanks_switch(struct tl_records *records, const struct tl_casebook *book
 /* Makes or extends the drafts for payments that are new since the last call. */
 TL_MUST_USE enum tl_status tl_thanks_collect(struct tl_pass *p, struct tl_why *why);
 
+/* After the own drafts were tried: notes in the pass whose thanks still wait their hour. */
+void tl_thanks_note_coming(struct tl_pass *p);
+/* A step waits for those, so that nobody is asked for money first and thanked afterward. */
+struct tl_delay tl_thanks_wait(const struct tl_pass *p, const struct tl_due *due);
+
 struct tl_thanked_part {
     struct tl_id case_id;
     int64_t paid_minor;

@@ -148,6 +148,40 @@ static void set_fee(struct summing *s, struct tl_json *to, const struct tl_json 
     tl_json_set(to, "paid_but_fees", tl_json_bool(tl_json_get_bool(debt, "only_fees")));
 }
 
+static void set_next_fee(struct summing *s, struct tl_json *to, const struct tl_json *debt)
+{
+    const char *on = tl_fact_text(debt, "next_fee_on");
+    char date[TL_DATE_WORDS];
+
+    if (on == NULL)
+        return;
+    if (!tl_date_words(date, on, s->o->language, true)) {
+        s->fault = "have a late fee whose day is not a date";
+        return;
+    }
+    tl_json_set(to, "next_fee", money(s, debt, "next_fee_minor"));
+    tl_json_set_str(to, "next_fee_on", date);
+}
+
+/* The first debt is the one whose step is due, which can be any in the table. */
+static void set_oldest(struct summing *s)
+{
+    static const char *const keys[][2] = {{"number", "oldest_number"},
+                                          {"due_on", "oldest_due_on"},
+                                          {"days_past_due", "oldest_days_past_due"}};
+    struct dated *order = sorted(s->debts);
+    struct tl_json *oldest = tl_json_object();
+    size_t i = 0;
+
+    while (i + 1u < tl_json_count(s->debts) && is_coming(s, tl_json_at(s->debts, order[i].place)))
+        i++;
+    set_debt(s, oldest, tl_json_at(s->debts, order[i].place), false);
+    for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++)
+        tl_json_set(s->view, keys[k][1], tl_json_keep(tl_json_get(oldest, keys[k][0])));
+    tl_json_free(oldest);
+    tl_mem_free(order);
+}
+
 static size_t set_list(struct summing *s, enum list which)
 {
     static const char *const keys[][2] = {
@@ -167,6 +201,7 @@ static size_t set_list(struct summing *s, enum list which)
         item = tl_json_object();
         set_debt(s, item, debt, true);
         set_fee(s, item, debt);
+        set_next_fee(s, item, debt);
         tl_json_set(item, "creditor", tl_typed_line(creditor_of(s, debt)));
         tl_json_set(item, "job", tl_typed_line(tl_fact_text(debt, "job")));
         tl_json_set(item, "po_number", tl_typed_line(tl_fact_text(debt, "po_number")));
@@ -355,6 +390,7 @@ enum tl_status tl_sums_view(struct tl_json *view, const struct tl_occasion *o, s
                           TL_MESSAGE_DEBTS_MAX);
     add_up(&s);
     set_debt(&s, view, tl_json_at(s.debts, 0), false);
+    set_oldest(&s);
     count = set_list(&s, ASKED);
     tl_json_set_int(view, "count", (int64_t)count);
     tl_json_set(view, "several", tl_json_bool(count > 1));

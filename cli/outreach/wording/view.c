@@ -246,6 +246,7 @@ static enum tl_status set_debts(struct tl_json *view, const struct tl_occasion *
     set_texts(view, o);
     set_plan(view, o);
     tl_json_set(view, "repeated", tl_json_bool(tl_json_get_bool(o->facts, "repeated")));
+    tl_json_set(view, "thanked", tl_json_bool(tl_json_get_bool(o->facts, "thanked")));
     if (lacking(view, o) != NULL)
         return tl_why_set(why, TL_ERR_USAGE, "the message's facts lack \"%s\"", lacking(view, o));
     set_statements(view, o);

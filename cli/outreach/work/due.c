@@ -247,6 +247,33 @@ static void take_consents(const struct loading *l, struct tl_due *due, const str
                        (due->takes_voice || debtor->d.revoked_on == TL_DATE_NONE);
 }
 
+static bool guard_holds(const struct tl_rule *rule, const struct tl_case *c, int32_t on)
+{
+    for (uint32_t i = 0; i < rule->guard_count; i++)
+        if (!tl_clause_holds(&rule->guard[i], c, on))
+            return false;
+    return true;
+}
+
+/* Each of a schedule's late fees is a rule that acts on its day or never (ADR 105). */
+static void take_next_fee(struct tl_due *due, const struct tl_policy *policy,
+                          const struct tl_case *c, int32_t today)
+{
+    for (uint32_t i = 0; i < policy->rule_count && due->next_fee_minor == 0; i++) {
+        const struct tl_rule *rule = &policy->rule[i];
+        int32_t on;
+
+        if (rule->action != TL_ACTION_ASSESS_FEE || strstr(rule->id, ".late-fee-") == NULL)
+            continue;
+        on = tl_rule_due(policy, i, c);
+        if (on == TL_DATE_NONE || on < today || !guard_holds(rule, c, on) ||
+            (c->waived_on != TL_DATE_NONE && c->waived_on <= on))
+            continue;
+        due->next_fee_on = on;
+        due->next_fee_minor = tl_late_fee_amount(policy, rule, c, on);
+    }
+}
+
 static void take_policy(const struct loading *l, struct tl_due *due, const struct tl_case *c)
 {
     const struct tl_policy *policy =
@@ -256,6 +283,7 @@ static void take_policy(const struct loading *l, struct tl_due *due, const struc
         return;
     due->gentle = !due->agency && tl_schedule_is_gentle(policy);
     due->holiday = tl_holiday_on(policy->holiday, policy->holiday_count, l->closed_on + 1, true);
+    take_next_fee(due, policy, c, l->closed_on + 1);
 }
 
 static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_row *row)

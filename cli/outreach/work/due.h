@@ -78,7 +78,10 @@ struct tl_due {
     int64_t fee_minor; /* the fees in its balance */
     bool late_fee;     /* its policy has charged one */
     bool only_fees;    /* see tl_only_late_fees */
-    bool demanded;     /* since its due date */
+    int64_t
+        next_fee_minor;  /* its schedule's next late fee, if nothing changes; needs the outlook */
+    int32_t next_fee_on; /* only with that */
+    bool demanded;       /* since its due date */
     bool disputed;
     bool agreed;   /* a plan or settlement is running */
     bool business; /* not a consumer's debt */

@@ -350,7 +350,9 @@ const struct tl_case_form tl_case_forms[] = {
     {"call", "Record a call", .button = "Save call", .done = "The call is recorded.",
      .fields = call_fields, .operation = &tl_op_call, .group = TL_FORMS_COLLECT,
      .can = TL_CAN_COLLECT},
-    {"promise", "Record a promise", .about = "Reminders and calls pause until the promised day.",
+    {"promise", "Record a promise",
+     .about = "Reminders and calls pause until the promised day, but only for the cases that the "
+              "amount covers. For others, set a hold.",
      .button = "Save promise", .done = "The promise is recorded.", .fields = promise_fields,
      .operation = &tl_op_promise, .group = TL_FORMS_COLLECT, .can = TL_CAN_COLLECT,
      .is = TL_IS_OPEN},

@@ -222,6 +222,15 @@ static void offer_documents(const struct tl_open_case *c, struct tl_json *offere
     tl_sink_free(sink);
 }
 
+static struct tl_json *whole_scope(const struct tl_case_form *form, int64_t cases)
+{
+    if (form->operation == &tl_op_erase)
+        return tl_say("All %" PRId64 " of this customer's cases", cases);
+    return tl_json_str(form->operation == &tl_op_promise
+                           ? "This customer's open cases, oldest first, as far as the amount goes"
+                           : "All of this customer's open cases");
+}
+
 static struct tl_json *offered_for(const struct tl_open_case *c, const struct tl_case_form *form)
 {
     const struct tl_json *s = c->standing;
@@ -234,10 +243,7 @@ static struct tl_json *offered_for(const struct tl_open_case *c, const struct tl
         offer_documents(c, offered);
     if (cases > 1) {
         offer(offered, "scope", "case", tl_say("Only %s", tl_json_chars(number)));
-        offer(offered, "scope", "customer",
-              form->operation == &tl_op_erase
-                  ? tl_say("All %" PRId64 " of this customer's cases", cases)
-                  : tl_json_str("All of this customer's open cases"));
+        offer(offered, "scope", "customer", whole_scope(form, cases));
         offer(offered, "others", "true",
               tl_json_str("All of this customer's cases that are due for a call"));
         offer(offered, "others", "false", tl_say("Only %s", tl_json_chars(number)));
