@@ -429,6 +429,53 @@ static void a_later_credit_does_not_take_the_payment_that_an_earlier_one_asks_ab
     same_number(collected(), 50000);
 }
 
+static void a_list_has_shown_one_of_a_customers_two_checks(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 650; INV-2 C1 650; INV-3 C2 500");
+    listed("INV-2 C1 650; INV-3 C2 500", 30, "--yes");
+    bank("28 1300 DEPOSIT");
+    tally_exits(6, "bank assign %s INV-1=650 INV-2=650", waiting_entry("DEPOSIT"));
+    tally("bank assign %s INV-1=650 INV-2=650 --in-list", waiting_entry("DEPOSIT"));
+    same(balances(), "INV-3 500");
+}
+
+static void a_check_that_no_list_showed_leaves_a_much_later_row_alone(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 900; INV-2 C2 500");
+    listed("INV-1 C1 900; INV-2 C2 400", 33, "--yes");
+    listed("INV-1 C1 900; INV-2 C2 400", 26, "--yes");
+    listed("INV-1 C1 900; INV-2 C2 400", 19, "--yes");
+    listed("PMT-1 C1 -900; INV-1 C1 900; INV-2 C2 400", 12, "--yes");
+    bank("31 1000 DEPOSIT");
+    tally("bank assign %s INV-1=900 INV-2=100 --in-list", waiting_entry("DEPOSIT"));
+    same_number(net("INV-1"), 0);
+}
+
+static void a_payout_asks_about_a_card_payment_of_a_later_day(void **state)
+{
+    (void)state;
+    open_books(BOOKS);
+    pay(20, "INV-1 200 --method card");
+    bank("24 193.90 BANKCARD DEP");
+    same_number(count(inbox()), 1);
+}
+
+static void a_credit_row_is_the_overpayment_that_was_not_refunded(void **state)
+{
+    (void)state;
+    open_books("INV-1 C1 500; INV-2 C1 500; INV-3 C2 500; INV-4 C2 500; INV-5 C3 100");
+    for (int i = 1; i <= 4; i++)
+        pay(35, format("INV-%d 600 --again", i));
+    listed("PMT-1 C1 -100; PMT-2 C1 -100; PMT-3 C2 -100; PMT-4 C2 -100; INV-5 C3 100", 30,
+           "--yes --allow-closing");
+    tally("customer refund INV-1 100 --date %s", ago(25));
+    tally("customer refund INV-4 100 --date %s", ago(25));
+    listed("PMT-2 C1 -100; PMT-3 C2 -100; INV-5 C3 100", 15, "--yes");
+    same(balances(), "INV-2 -100; INV-3 -100; INV-5 100");
+}
+
 static void records_without_sightings_migrate(void **state)
 {
     (void)state;
@@ -796,6 +843,10 @@ int main(void)
         MEMBER_TEST(a_late_report_beside_an_equal_invoice_may_be_a_second_payment),
         MEMBER_TEST(a_round_installment_is_not_known_by_its_amount),
         MEMBER_TEST(a_later_credit_does_not_take_the_payment_that_an_earlier_one_asks_about),
+        MEMBER_TEST(a_list_has_shown_one_of_a_customers_two_checks),
+        MEMBER_TEST(a_check_that_no_list_showed_leaves_a_much_later_row_alone),
+        MEMBER_TEST(a_payout_asks_about_a_card_payment_of_a_later_day),
+        MEMBER_TEST(a_credit_row_is_the_overpayment_that_was_not_refunded),
         MEMBER_TEST(records_without_sightings_migrate)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);

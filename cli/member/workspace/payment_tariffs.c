@@ -172,6 +172,9 @@ static void judge(struct search *s)
         if (!has(s, &out->fit[0], i))
             continue;
         posts = posts || s->piece[i]->kind == TL_KNOWN_DECREASE;
+        /* What is dated after the payout may be the next installment. */
+        certain =
+            certain && (s->piece[i]->kind == TL_KNOWN_DECREASE || s->piece[i]->on <= s->report->on);
         /* Somebody else may have paid the same price in another way. */
         certain = certain && !s->piece[i]->reissued &&
                   (s->piece[i]->method == TL_PAY_CARD || s->piece[i]->minor % TL_ROUND_MINOR != 0);

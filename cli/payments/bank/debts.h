@@ -106,6 +106,7 @@ struct tl_bank_debts {
     int32_t first_list_on;
     int32_t last_list_on;
     int32_t complete_on; /* they show all money up to this day */
+    int32_t shown_days;  /* within which one has shown any payment: their lag and longest pause */
 };
 
 struct tl_bank_debt *tl_bank_debt_add(struct tl_bank_debts *d, const struct tl_id *id);

@@ -30,9 +30,10 @@ struct search {
     const struct tl_choice *choice;
     int64_t minor;
     int32_t on;
-    int32_t from_on; /* the oldest day that may have had this money */
-    bool shown;      /* lists from the booking day on have taken off each share */
-    bool told;       /* a person says that a list has shown it */
+    int32_t from_on;                 /* the oldest day that may have had this money */
+    bool shown;                      /* lists from the booking day on have taken off each share */
+    bool told;                       /* a person says that a list has shown it */
+    const struct tl_choice *deposit; /* of which the choice is one check; or NULL */
     struct fall fall[FALLS_MOST];
     size_t falls;
 };
@@ -44,8 +45,10 @@ static const struct tl_bank_debt *debt_of(const struct search *s, size_t share)
 
 static bool is_own(const struct search *s, const struct tl_bank_debt *debt)
 {
-    for (size_t i = 0; i < s->choice->count; i++)
-        if (debt_of(s, i) == debt)
+    const struct tl_choice *whole = s->deposit != NULL ? s->deposit : s->choice;
+
+    for (size_t i = 0; i < whole->count; i++)
+        if (&s->all->debts.debt[whole->share[i].debt] == debt)
             return true;
     return false;
 }
@@ -69,6 +72,11 @@ static bool is_in_doubt(const struct search *s, const struct fall *fall)
         return false;
     if (fall->own)
         return fall->on < s->on;
+    /* Nobody is asked about each check, so one that no list showed must not take a later one's row.
+     */
+    if (s->deposit != NULL && fall->on > s->on + TL_LAG_DAYS &&
+        fall->on > s->on + s->all->debts.shown_days)
+        return false;
     /* A first list has all that ever came, and only a credit row tells when. */
     return !s->shown && !(first && (!debt->is_credit || debt->opened_on < s->from_on));
 }
@@ -312,6 +320,7 @@ static bool add_check(struct deposit *d, const struct tl_choice *check)
     enum tl_listed found;
 
     s.told = whole->told;
+    s.deposit = whole->choice;
     found = find_payment(&s, &listed);
     if (found == TL_LISTED_NOWHERE)
         return false;
@@ -365,9 +374,13 @@ static enum tl_listed find_deposit(const struct search *s, struct tl_choice *out
 
 static enum tl_listed find(struct search *s, struct tl_choice *out)
 {
+    enum tl_listed found = TL_LISTED_NOWHERE;
+
     if (!has_debts(s->choice) || s->choice->listed_on != 0)
-        return TL_LISTED_NOWHERE;
-    return end_of_customer(s, 0) < s->choice->count ? find_deposit(s, out) : find_payment(s, out);
+        return found;
+    if (end_of_customer(s, 0) == s->choice->count)
+        found = find_payment(s, out);
+    return found == TL_LISTED_NOWHERE && s->choice->count > 1 ? find_deposit(s, out) : found;
 }
 
 enum tl_listed tl_listed_find(struct tl_items *all, const struct tl_item *item,

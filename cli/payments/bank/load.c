@@ -211,10 +211,18 @@ void tl_bank_session_load_debts(struct tl_bank_session *b)
                NULL, 0, &(struct tl_db_visitor){take_leaf, d});
     tl_paid_before_since(b->records->db, b->from_on, &(struct tl_db_visitor){take_paid_before, d});
     d->first_list_on = d->last_list_on = d->complete_on = TL_DATE_NONE;
-    if (tl_db_has(b->records->db, "list_source"))
-        tl_db_each(b->records->db,
-                   "SELECT min(r.list_on), max(r.list_on), max(s.lag_days) FROM run r JOIN"
-                   " list_source s ON s.source = r.source WHERE r.kind = '" TL_RUN_RECONCILE "'"
-                   " AND r.state = '" TL_RUN_RECORDED "' GROUP BY r.source",
-                   NULL, 0, &(struct tl_db_visitor){take_source, d});
+    if (!tl_db_has(b->records->db, "list_source"))
+        return;
+    d->shown_days = (int32_t)tl_db_number(
+        b->records->db,
+        "SELECT CAST(coalesce(max(days), 0) AS BIGINT) FROM (SELECT s.lag_days + r.list_on -"
+        " lag(r.list_on) OVER (PARTITION BY r.source ORDER BY r.list_on) AS days FROM run r JOIN"
+        " list_source s ON s.source = r.source WHERE r.kind = '" TL_RUN_RECONCILE "'"
+        " AND r.state = '" TL_RUN_RECORDED "') pauses",
+        NULL, 0, 0);
+    tl_db_each(b->records->db,
+               "SELECT min(r.list_on), max(r.list_on), max(s.lag_days) FROM run r JOIN"
+               " list_source s ON s.source = r.source WHERE r.kind = '" TL_RUN_RECONCILE "'"
+               " AND r.state = '" TL_RUN_RECORDED "' GROUP BY r.source",
+               NULL, 0, &(struct tl_db_visitor){take_source, d});
 }

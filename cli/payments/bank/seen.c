@@ -178,18 +178,19 @@ static void keep_turns(const struct asking *a)
     struct tl_seen *seen = a->all->seen;
     struct tl_payment_verdict *verdict = &seen->verdict;
 
-    for (size_t i = 0; i < seen->knowns && !a->report.nameless; i++) {
+    for (size_t i = 0; i < seen->knowns; i++) {
         const struct tl_known_payment *known = &seen->known[i];
         struct tl_seen_payment *p = known->host;
-        const bool asked = p->asker != NULL && p->asker->state == TL_ITEM_WAITING;
+        const struct tl_item **asker = &p->asker[a->report.nameless];
+        const bool asked = *asker != NULL && (*asker)->state == TL_ITEM_WAITING;
 
         if (known->kind != TL_KNOWN_RECORDED || verdict->fits == 0 ||
             !tl_payment_fit_has(&verdict->fit[0], i))
             continue;
-        if (verdict->kind == TL_PAYMENT_ASK && !asked && known->minor == a->report.minor)
-            p->asker = a->item;
+        if (verdict->kind == TL_PAYMENT_ASK && !asked && verdict->fit[0].count == 1)
+            *asker = a->item;
         else if (verdict->kind == TL_PAYMENT_SAME && asked &&
-                 p->asker->line.booked_on < a->report.on && known->tie != TL_TIED_BY_REFERENCE &&
+                 (*asker)->line.booked_on < a->report.on && known->tie != TL_TIED_BY_REFERENCE &&
                  (known->check == 0 || known->check != a->report.check))
             verdict->kind = TL_PAYMENT_ASK;
     }

@@ -15,13 +15,14 @@ struct tl_seen_payment {
     uint32_t currency;
     struct tl_share *share; /* a decrease's has no name, and a payout has none */
     size_t shares;
-    bool netted;                 /* of a payout: refunds or chargebacks may have lowered it */
-    const char *words[2];        /* one of which the line of a payout has */
-    size_t fall;                 /* of a decrease, its place on the debt */
-    int64_t applied_minor;       /* and the part of it that was credit */
-    struct tl_item *foreign;     /* that stands for it among the credits; or NULL */
-    struct tl_item *holder;      /* that has only linked it, and gives way to a person; or NULL */
-    const struct tl_item *asker; /* the first credit of its amount that waits over it; or NULL */
+    bool netted;             /* of a payout: refunds or chargebacks may have lowered it */
+    const char *words[2];    /* one of which the line of a payout has */
+    size_t fall;             /* of a decrease, its place on the debt */
+    int64_t applied_minor;   /* and the part of it that was credit */
+    struct tl_item *foreign; /* that stands for it among the credits; or NULL */
+    struct tl_item *holder;  /* that has only linked it, and gives way to a person; or NULL */
+    /* The first credit that waits over it, with a name and without; or NULL. */
+    const struct tl_item *asker[2];
 };
 
 struct tl_seen_key {

@@ -123,8 +123,10 @@ static void take_listed(struct tl_reconcile *r, struct tl_list_credit credit,
 /* The list may have the debt's credit as it is now, or as it was before its last movements. */
 static void take_debt(struct tl_reconcile *r, struct tl_list_debt *debt, const struct tl_case *c)
 {
-    struct tl_list_credit credit = {
-        .debt = debt, .customer = debt->customer, .currency = debt->currency};
+    struct tl_list_credit credit = {.debt = debt,
+                                    .customer = debt->customer,
+                                    .currency = debt->currency,
+                                    .net_minor = tl_case_net(c)};
     struct tl_listing listing;
     int64_t net = tl_case_net(c);
 
@@ -187,11 +189,16 @@ static void take_part(struct tl_list_credit *one, int64_t minor)
     one->taken = one->taken || minor != 0;
 }
 
-static void match_one(const struct group *g, struct tl_list_debt *row, bool by_number)
+/* In the order in which they are tried.  Credit that stands comes before an equal one that was
+ * refunded. */
+enum evidence { BY_NUMBER, BY_STANDING_CREDIT, BY_AMOUNT };
+
+static void match_one(const struct group *g, struct tl_list_debt *row, enum evidence by)
 {
     for (struct tl_list_credit *one = g->debt; one < g->debt + g->debts && !row->kept; one++) {
         if (!may_be(one, row->item) ||
-            (by_number && strcmp(one->debt->number, row->item->number) != 0))
+            (by == BY_NUMBER && strcmp(one->debt->number, row->item->number) != 0) ||
+            (by == BY_STANDING_CREDIT && one->net_minor != row->item->open_minor))
             continue;
         for (uint32_t i = 0; i < one->amounts; i++)
             row->kept = row->kept || one->minor[i] == row->item->open_minor;
@@ -233,10 +240,9 @@ static void match_customer(struct tl_list_credit *all, size_t count)
 
     while (g.debts < count && all[g.debts].amounts > 0)
         g.debts++;
-    for (size_t i = g.debts; i < count; i++)
-        match_one(&g, all[i].debt, true);
-    for (size_t i = g.debts; i < count; i++)
-        match_one(&g, all[i].debt, false);
+    for (int by = BY_NUMBER; by <= BY_AMOUNT; by++)
+        for (size_t i = g.debts; i < count; i++)
+            match_one(&g, all[i].debt, (enum evidence)by);
     for (size_t i = g.debts; i < count && g.debts > 1; i++)
         match_sum(&g, all[i].debt);
 }

@@ -145,7 +145,8 @@ struct tl_list_credit {
     uint32_t currency;
     uint32_t amounts; /* that such a row could have; 0: this is a row */
     int64_t minor[TL_MOVEMENTS_MAX + 1u];
-    bool reduction; /* staff took it off, so only a credit memo shows it */
+    int64_t net_minor; /* of the debt, as it is now */
+    bool reduction;    /* staff took it off, so only a credit memo shows it */
     bool taken;
 };
 
