@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 
+#include "tl/check.h"
 #include "tl/return_codes.h"
 
 #include <stdlib.h>
@@ -199,6 +200,7 @@ void tl_returnables_weigh(struct tl_returnables *list, const struct tl_return_re
     struct tl_return_verdict verdict;
 
     tl_same_return(&verdict, report, list->known, list->count);
+    TL_CHECK(verdict.count == 0 || list->receipt != NULL);
     for (size_t i = 0; i < verdict.count; i++)
         out->best[i] = list->receipt[verdict.best[i]];
     out->count = verdict.count;
