@@ -15,7 +15,7 @@ from browsing import NARROW, SMALLEST, WIDE, Chromium
 from consortium import COMMAND_SECONDS, expect, wait_until
 from test_demo_loop import SCRIPT
 
-TODAY = datetime.date(2026, 4, 6)  # after five weeks of the demo
+TODAY = datetime.date(2026, 4, 20)  # after seven weeks of the demo
 
 
 @contextlib.contextmanager
@@ -24,7 +24,7 @@ def demo(build):
     with tempfile.TemporaryDirectory(prefix="tally-") as home:
         command = [sys.executable, "-B", SCRIPT, "--build", build, "--dir", home]
         try:
-            done = subprocess.run([*command, "--serve", "--customers", "9", "--weeks", "5"], stdin=subprocess.DEVNULL,
+            done = subprocess.run([*command, "--serve", "--customers", "9", "--weeks", "7"], stdin=subprocess.DEVNULL,
                                   capture_output=True, text=True, timeout=3 * COMMAND_SECONDS, check=False)
             expect(done.returncode == 0, f"the demo failed: {done.stderr}")
             yield re.findall(r"http://\S+/welcome/\w+", done.stdout)

@@ -18,7 +18,7 @@ POLICY = pathlib.Path(__file__).resolve().parents[4] / "docs/examples/policies/u
 
 
 def old_debts(day: datetime.date) -> str:
-    """The policy places each after its demand and a call have led nowhere, from the fifth week on."""
+    """The policy places each after its demand and a call have led nowhere, from the seventh week on."""
     rng = random.Random(3)
     rows = []
     for n, name in enumerate(f"{place} {trade}" for trade in TRADES for place in PLACES):
