@@ -327,11 +327,12 @@ const struct tl_item *tl_inflows_holder(const struct tl_items *all, const struct
     for (size_t i = span.from; i < span.to && i - span.from < LOOK_MOST; i++)
         if (all->credit[i]->state == TL_ITEM_WAITING && !is_among(all->credit[i], except, count))
             return all->credit[i];
+    /* A check does not come back on the day of its deposit. */
     for (const struct holder *h = all->inflows->holders; h != NULL; h = h->next) {
         const struct tl_bank_line *deposit = &h->credit->line;
 
         if (h->credit->state == TL_ITEM_WAITING && deposit->currency == line->currency &&
-            deposit->amount_minor > minor && deposit->booked_on <= line->booked_on &&
+            deposit->amount_minor > minor && deposit->booked_on < line->booked_on &&
             deposit->booked_on >= line->booked_on - days)
             return h->credit;
     }
