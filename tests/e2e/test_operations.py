@@ -76,7 +76,7 @@ def story():
         Step(f"due {{B}} {today(-99)}", b | {"due_on": today(-99)}, refused="before the invoice's own"),
         Step(f"due {{B}} {soon}", b | {"due_on": soon}),
         Step(f"promise {{B}} 9000 {soon}", b | {"amount_minor": 900000, "pay_by": soon}, refused="owes only"),
-        Step(f"promise {{K}} 30 {soon}", k | {"amount_minor": 3000, "pay_by": soon}),
+        Step(f"promise {{K}} 30 {soon}", k | {"amount_minor": 3000, "pay_by": soon}, warned="does not pause its reminders"),
 
         Step("dispute {B} 9000 --reason goods", b | {"amount_minor": 900000, "reason": "goods"}, refused="is more than the invoice"),
         Step("dispute {B} 70 --reason goods", b | {"amount_minor": 7000, "reason": "goods"}),
