@@ -8,6 +8,9 @@
 
 #include "items.h"
 
+/* The most equal checks of a customer that a deposit is taken to have, if only amounts tell. */
+#define TL_BUNDLED_MOST 4
+
 /* The credit's own record of a share that it has posted without knowing the payer; or NULL. */
 const struct tl_share *tl_bundle_of(const struct tl_items *all, const struct tl_item *credit,
                                     const struct tl_share *share);

@@ -20,8 +20,6 @@
 #define FEE_STEP_MINOR 50
 /* The most equally likely payments that are weighed. */
 #define EQUALS_MOST 256u
-/* The most equal checks of a customer that a deposit is taken to have, if only amounts tell. */
-#define BUNDLED_MOST 4
 
 struct search {
     struct tl_items *all;
@@ -387,7 +385,7 @@ static void consider_bundle_with_fee(void *host, const struct tl_inflow *r)
 {
     struct search *s = host;
 
-    for (int64_t checks = 2; checks <= BUNDLED_MOST && !s->fits->bundle_less_fee; checks++) {
+    for (int64_t checks = 2; checks <= TL_BUNDLED_MOST && !s->fits->bundle_less_fee; checks++) {
         const int64_t fee_minor = s->minor - r->minor / checks;
 
         s->fits->bundle_less_fee =
@@ -418,14 +416,14 @@ static void look_for_bundles(struct search *s)
     s->fits->bundle_named = s->clues->payers > 0 || s->clues->strong;
     if (s->fits->bundle_named)
         tl_inflows_each(s->all, &query);
-    for (int64_t checks = 2; checks <= BUNDLED_MOST && !s->fits->bundle_named; checks++) {
+    for (int64_t checks = 2; checks <= TL_BUNDLED_MOST && !s->fits->bundle_named; checks++) {
         query.least_minor = query.most_minor = checks * s->minor;
         tl_inflows_each(s->all, &query);
     }
     if (s->fits->sign == TL_SIGN_AMOUNT && s->fits->count == 1 && line->fee_minor == 0) {
         query.least_minor =
             s->minor > TL_RETURN_FEE_MINOR ? 2 * (s->minor - TL_RETURN_FEE_MINOR) : 1;
-        query.most_minor = BUNDLED_MOST * s->minor;
+        query.most_minor = TL_BUNDLED_MOST * s->minor;
         query.visit = consider_bundle_with_fee;
         tl_inflows_each(s->all, &query);
     }

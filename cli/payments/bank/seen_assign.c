@@ -1,6 +1,7 @@
 /* Keeps a person's assignment from posting a payment that the ledger has. */
 #include "seen_assign.h"
 
+#include "bundles.h"
 #include "seen.h"
 
 #include "base/mem.h"
@@ -168,7 +169,8 @@ static void doubt_equal_checks(struct tl_deciding *d, const struct tl_choice *pa
         if (k->kind == TL_KNOWN_RECORDED && (k->routes >> TL_ROUTE_BANK & 1u) == 0 &&
             k->returned_on == 0 && tl_payment_methods_agree(TL_PAY_CHECK, k->method) &&
             k->on <= line->booked_on && k->on >= line->booked_on - TL_LAG_DAYS &&
-            k->minor < tl_choice_sum(part) && tl_choice_sum(part) % k->minor == 0 && is_on(p, part))
+            k->minor < tl_choice_sum(part) && tl_choice_sum(part) % k->minor == 0 &&
+            tl_choice_sum(part) / k->minor <= TL_BUNDLED_MOST && is_on(p, part))
             doubt(d, p);
     }
 }
