@@ -318,7 +318,7 @@ static void take_from_bundle(const struct meaning *m, struct tl_inflow *receipt,
     struct tl_share *part = NULL;
     char money[2][TL_MONEY_TEXT];
 
-    if (bundle == NULL || minor <= 0 || bundle->minor <= out_of(d) ||
+    if (bundle == NULL || receipt->credit == NULL || minor <= 0 || bundle->minor <= out_of(d) ||
         (m->candidate == NULL && m->request->same_as == NULL))
         return;
     if (receipt->credit->state == TL_ITEM_POSTED &&
