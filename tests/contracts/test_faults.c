@@ -549,7 +549,7 @@ static void more_disputes_than_can_be_followed(void **state)
     open_case(&rig);
     for (uint32_t i = 0; i < TL_CASE_DISPUTES_MAX + 1; i++) {
         char name[8];
-        struct tl_body_dispute body = {.dispute = tl_bytes_str(name)};
+        struct tl_body_dispute body = {.dispute = {0}};
 
         (void)snprintf(name, sizeof name, "d%u", (unsigned)i);
         body.dispute = tl_bytes_str(name);

@@ -29,13 +29,17 @@ static uint32_t of_ledger(const struct rig *rig, enum tl_type type)
 /* A table with one row: the place was looked up. */
 static struct tl_law_table looked_up(const char *area, uint32_t version)
 {
-    struct tl_law_table table = {.version = version, .rows = 1};
+    struct tl_law_table table;
     struct tl_table_row *row = &table.row[0];
 
+    memset(&table, 0, sizeof table); /* the padding too, because a test compares the bytes */
+    table.version = version;
+    table.rows = 1;
     (void)snprintf(table.area, sizeof table.area, "%s", area);
     (void)snprintf(table.title, sizeof table.title, "the law there");
-    row->law = (struct tl_law_row){
-        .rule = TL_LAW_JU_01, .until_on = TL_DATE_NONE, .reviewed = "for the test"};
+    row->law.rule = TL_LAW_JU_01;
+    row->law.until_on = TL_DATE_NONE;
+    (void)snprintf(row->law.reviewed, sizeof row->law.reviewed, "for the test");
     (void)snprintf(row->law.area, sizeof row->law.area, "%s", area);
     (void)snprintf(row->source, sizeof row->source, "a statute");
     row->opened_on = START;
