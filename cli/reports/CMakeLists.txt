@@ -1,2 +1,2 @@
 # Figures and filings.
-tl_module(reports USES member HEADERS bureaus compliance months portfolio remittance reports trust)
+tl_module(reports USES member HEADERS bureaus compliance learn months portfolio remittance reports trust)
