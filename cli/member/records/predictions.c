@@ -1,0 +1,284 @@
+/* Stores the predictions and the customers' payment habits. */
+#include "predictions.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* `refresh` is the number of the refresh that wrote the row.  prediction_refresh has one row: the
+ * last number given out, and the day of the last refresh that ended. */
+static const char *const steps[] = {
+    "CREATE TABLE prediction (case_id TEXT PRIMARY KEY, customer TEXT NOT NULL, made_on INTEGER NOT"
+    " NULL, model BLOB NOT NULL, currency INTEGER NOT NULL, owed_minor INTEGER NOT NULL, risk"
+    " INTEGER NOT NULL, unpaid INTEGER NOT NULL, expected_on INTEGER NOT NULL, earliest_on INTEGER"
+    " NOT NULL, latest_on INTEGER NOT NULL, reason1 TEXT NOT NULL, reason2 TEXT NOT NULL, reason3"
+    " TEXT NOT NULL, refresh INTEGER NOT NULL);"
+    "CREATE INDEX prediction_of_customer ON prediction (customer, case_id);"
+    "CREATE INDEX prediction_by_refresh ON prediction (refresh);"
+    "CREATE TABLE pay_habit (customer TEXT PRIMARY KEY, case_id TEXT NOT NULL, open INTEGER NOT"
+    " NULL, paid INTEGER NOT NULL, on_time INTEGER NOT NULL, estimated INTEGER NOT NULL, usual"
+    " INTEGER NOT NULL, spread INTEGER NOT NULL, last_paid_on INTEGER NOT NULL, worse_on INTEGER,"
+    " earlier INTEGER NOT NULL, recent INTEGER NOT NULL, risk INTEGER NOT NULL, refresh INTEGER NOT"
+    " NULL);"
+    "CREATE INDEX pay_habit_worse ON pay_habit (worse_on, customer) WHERE worse_on IS NOT NULL;"
+    "CREATE INDEX pay_habit_by_refresh ON pay_habit (refresh);"
+    "CREATE TABLE prediction_refresh (id INTEGER PRIMARY KEY, refresh INTEGER NOT NULL, day"
+    " INTEGER);"};
+static const struct tl_records_part part = {"predictions", steps, sizeof steps / sizeof steps[0]};
+
+#define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
+#define PREDICTIONS                                                                                \
+    "SELECT case_id, customer, made_on, model, currency, owed_minor, risk, unpaid, expected_on,"   \
+    " earliest_on, latest_on, reason1, reason2, reason3 FROM prediction "
+#define HABITS                                                                                     \
+    "SELECT customer, case_id, open, paid, on_time, estimated, usual, spread, last_paid_on,"       \
+    " worse_on, earlier, recent, risk FROM pay_habit "
+
+enum tl_status tl_predictions_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+static bool exist(struct tl_records *records)
+{
+    return tl_db_has(records->db, "prediction_refresh");
+}
+
+int32_t tl_predictions_day(struct tl_records *records)
+{
+    if (!exist(records))
+        return TL_DATE_NONE;
+    return (int32_t)tl_db_number(records->db,
+                                 "SELECT day FROM prediction_refresh WHERE day IS NOT NULL", NULL,
+                                 0, TL_DATE_NONE);
+}
+
+/* ---- predictions ---- */
+
+static bool show_prediction(void *host, const struct tl_db_row *row)
+{
+    const struct tl_prediction_visitor *visitor = host;
+    const struct tl_cell *cell = row->cell;
+    struct tl_prediction one = {.made_on = (int32_t)cell[2].number,
+                                .currency = (uint16_t)cell[4].number,
+                                .owed_minor = cell[5].number,
+                                .risk_permille = (uint16_t)cell[6].number,
+                                .unpaid_permille = (uint16_t)cell[7].number,
+                                .expected_on = (int32_t)cell[8].number,
+                                .earliest_on = (int32_t)cell[9].number,
+                                .latest_on = (int32_t)cell[10].number};
+
+    if (!tl_cell_to_case(&one.case_id, &cell[0]) || cell[3].bytes.len != sizeof one.model.b)
+        return true;
+    tl_cell_copy(one.customer.text, sizeof one.customer.text, &cell[1]);
+    memcpy(one.model.b, cell[3].bytes.ptr, sizeof one.model.b);
+    for (size_t i = 0; i < TL_PREDICTION_REASONS; i++)
+        tl_cell_copy(one.reason[i], sizeof one.reason[i], &cell[11u + i]);
+    return visitor->visit(visitor->host, &one);
+}
+
+static bool take_prediction(void *out, const struct tl_prediction *prediction)
+{
+    *(struct tl_prediction *)out = *prediction;
+    return false;
+}
+
+bool tl_prediction_of(struct tl_records *records, const struct tl_id *id, struct tl_prediction *out)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell key = tl_cell_case(hex, id);
+    struct tl_prediction_visitor visitor = {take_prediction, out};
+
+    *out = (struct tl_prediction){.made_on = TL_DATE_NONE};
+    if (exist(records))
+        tl_db_few(records->db, PREDICTIONS "WHERE case_id = ?", &key, 1,
+                  &(struct tl_db_visitor){show_prediction, &visitor});
+    return out->made_on != TL_DATE_NONE;
+}
+
+void tl_predictions_each(struct tl_records *records, const struct tl_customer_id *customer,
+                         const struct tl_prediction_visitor *visitor)
+{
+    struct tl_prediction_visitor copy = *visitor;
+    const struct tl_db_visitor rows = {show_prediction, &copy};
+
+    if (!exist(records))
+        return;
+    if (customer == NULL)
+        tl_db_each(records->db, PREDICTIONS "ORDER BY customer, case_id", NULL, 0, &rows);
+    else
+        tl_db_each(records->db, PREDICTIONS "WHERE customer = ? ORDER BY case_id",
+                   (const struct tl_cell[]){tl_cell_text(customer->text)}, 1, &rows);
+}
+
+void tl_prediction_put(struct tl_records *records, const struct tl_prediction *prediction,
+                       int64_t refresh)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {
+        tl_cell_case(hex, &prediction->case_id),
+        tl_cell_text(prediction->customer.text),
+        tl_cell_int(prediction->made_on),
+        tl_cell_blob(tl_bytes(prediction->model.b, sizeof prediction->model.b)),
+        tl_cell_int(prediction->currency),
+        tl_cell_int(prediction->owed_minor),
+        tl_cell_int(prediction->risk_permille),
+        tl_cell_int(prediction->unpaid_permille),
+        tl_cell_int(prediction->expected_on),
+        tl_cell_int(prediction->earliest_on),
+        tl_cell_int(prediction->latest_on),
+        tl_cell_text(prediction->reason[0]),
+        tl_cell_text(prediction->reason[1]),
+        tl_cell_text(prediction->reason[2]),
+        tl_cell_int(refresh)};
+
+    tl_db_put(records->db,
+              "INSERT INTO prediction VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON"
+              " CONFLICT (case_id) DO UPDATE SET customer = excluded.customer, made_on ="
+              " excluded.made_on, model = excluded.model, currency = excluded.currency, owed_minor"
+              " = excluded.owed_minor, risk = excluded.risk, unpaid = excluded.unpaid, expected_on"
+              " = excluded.expected_on, earliest_on = excluded.earliest_on, latest_on ="
+              " excluded.latest_on, reason1 = excluded.reason1, reason2 = excluded.reason2, reason3"
+              " = excluded.reason3, refresh = excluded.refresh WHERE prediction.refresh <="
+              " excluded.refresh",
+              cells, COUNT(cells));
+}
+
+void tl_prediction_erase(struct tl_records *records, const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell key = tl_cell_case(hex, id);
+
+    if (exist(records))
+        tl_db_put(records->db, "DELETE FROM prediction WHERE case_id = ?", &key, 1);
+}
+
+/* ---- habits ---- */
+
+static bool show_habit(void *host, const struct tl_db_row *row)
+{
+    const struct tl_pay_habit_visitor *visitor = host;
+    const struct tl_cell *cell = row->cell;
+    struct tl_pay_habit one = {.open = cell[2].number,
+                               .paid = cell[3].number,
+                               .paid_on_time = cell[4].number,
+                               .estimated = cell[5].number,
+                               .usual_days = (int32_t)cell[6].number,
+                               .spread_days = (int32_t)cell[7].number,
+                               .last_paid_on = (int32_t)cell[8].number,
+                               .worse_on = cell[9].kind == TL_CELL_INT ? (int32_t)cell[9].number
+                                                                       : TL_DATE_NONE,
+                               .earlier_days = (int32_t)cell[10].number,
+                               .recent_days = (int32_t)cell[11].number,
+                               .risk_permille = (uint16_t)cell[12].number};
+
+    tl_cell_copy(one.customer.text, sizeof one.customer.text, &cell[0]);
+    return !tl_cell_to_case(&one.case_id, &cell[1]) || visitor->visit(visitor->host, &one);
+}
+
+static bool take_habit(void *out, const struct tl_pay_habit *habit)
+{
+    *(struct tl_pay_habit *)out = *habit;
+    return false;
+}
+
+bool tl_pay_habit_of(struct tl_records *records, const struct tl_customer_id *customer,
+                     struct tl_pay_habit *out)
+{
+    const struct tl_cell key = tl_cell_text(customer->text);
+    struct tl_pay_habit_visitor visitor = {take_habit, out};
+
+    *out = (struct tl_pay_habit){.last_paid_on = TL_DATE_NONE, .worse_on = TL_DATE_NONE};
+    if (exist(records))
+        tl_db_few(records->db, HABITS "WHERE customer = ?", &key, 1,
+                  &(struct tl_db_visitor){show_habit, &visitor});
+    return out->customer.text[0] != '\0';
+}
+
+void tl_pay_habits_worse(struct tl_records *records, const struct tl_pay_habit_visitor *visitor)
+{
+    struct tl_pay_habit_visitor copy = *visitor;
+
+    if (exist(records))
+        tl_db_each(records->db,
+                   HABITS "WHERE worse_on IS NOT NULL AND open > 0 ORDER BY worse_on DESC, customer"
+                          " DESC",
+                   NULL, 0, &(struct tl_db_visitor){show_habit, &copy});
+}
+
+void tl_pay_habit_put(struct tl_records *records, const struct tl_pay_habit *habit, int64_t refresh)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_text(habit->customer.text),
+                                    tl_cell_case(hex, &habit->case_id),
+                                    tl_cell_int(habit->open),
+                                    tl_cell_int(habit->paid),
+                                    tl_cell_int(habit->paid_on_time),
+                                    tl_cell_int(habit->estimated),
+                                    tl_cell_int(habit->usual_days),
+                                    tl_cell_int(habit->spread_days),
+                                    tl_cell_int(habit->last_paid_on),
+                                    habit->worse_on == TL_DATE_NONE ? tl_cell_text(NULL)
+                                                                    : tl_cell_int(habit->worse_on),
+                                    tl_cell_int(habit->earlier_days),
+                                    tl_cell_int(habit->recent_days),
+                                    tl_cell_int(habit->risk_permille),
+                                    tl_cell_int(refresh)};
+
+    tl_db_put(records->db,
+              "INSERT INTO pay_habit VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT"
+              " (customer) DO UPDATE SET case_id = excluded.case_id, open = excluded.open, paid ="
+              " excluded.paid, on_time = excluded.on_time, estimated = excluded.estimated, usual ="
+              " excluded.usual, spread = excluded.spread, last_paid_on = excluded.last_paid_on,"
+              " worse_on = CASE WHEN excluded.worse_on IS NOT NULL THEN"
+              " coalesce(pay_habit.worse_on, excluded.worse_on) END, earlier = excluded.earlier,"
+              " recent = excluded.recent, risk = excluded.risk, refresh = excluded.refresh WHERE"
+              " pay_habit.refresh <= excluded.refresh",
+              cells, COUNT(cells));
+}
+
+void tl_pay_habit_erase(struct tl_records *records, const struct tl_customer_id *customer)
+{
+    const struct tl_cell key = tl_cell_text(customer->text);
+
+    if (exist(records))
+        tl_db_put(records->db, "DELETE FROM pay_habit WHERE customer = ?", &key, 1);
+}
+
+/* ---- a refresh ---- */
+
+int64_t tl_predictions_begin(struct tl_records *records)
+{
+    int64_t refresh;
+
+    tl_db_begin(records->db);
+    tl_db_put(records->db,
+              "INSERT INTO prediction_refresh VALUES (1, 1, NULL) ON CONFLICT (id) DO UPDATE SET"
+              " refresh = prediction_refresh.refresh + 1",
+              NULL, 0);
+    refresh = tl_db_number(records->db, "SELECT refresh FROM prediction_refresh", NULL, 0, 0);
+    tl_db_script(records->db, "COMMIT");
+    return refresh;
+}
+
+/* Each statement is a short transaction, so that no other writer waits long. */
+static void sweep(struct tl_db *db, const char *sql, int64_t refresh)
+{
+    const struct tl_cell cell = tl_cell_int(refresh);
+
+    while (tl_db_run(db, sql, &cell, 1) > 0) {
+    }
+}
+
+void tl_predictions_end(struct tl_records *records, int64_t refresh, int32_t day)
+{
+    sweep(records->db,
+          "DELETE FROM prediction WHERE case_id IN (SELECT case_id FROM prediction WHERE refresh <"
+          " ? LIMIT 500)",
+          refresh);
+    sweep(records->db,
+          "DELETE FROM pay_habit WHERE customer IN (SELECT customer FROM pay_habit WHERE refresh <"
+          " ? LIMIT 500)",
+          refresh);
+    (void)tl_db_run(records->db, "UPDATE prediction_refresh SET day = ?",
+                    (const struct tl_cell[]){tl_cell_int(day)}, 1);
+}
