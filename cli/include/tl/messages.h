@@ -51,6 +51,8 @@
  * An answer to a reply has `form` and other facts instead (wording/answer.h); its step is answer,
  * confirmation or answer_waits, and `thread` is the Message-ID of the email that it answers.
  *
+ * In an experiment, `trial` has the `file` of a template and the `text` that takes its place.
+ *
  * Staff's decisions in the outbox add own_text and own_subject.  An email of their own has the step
  * own_message or own_answer, and perhaps thread, references, `statement` (the facts of one to
  * attach), and the names of `files`, which tl_message_file finds under the id `draft`. */
@@ -154,6 +156,8 @@ struct tl_send_rules {
     bool links;        /* emails, texts and letters lead to the portal */
     uint32_t from_min; /* of the person's day */
     uint32_t to_min;
+    /* Reminders other than letters wait for this minute, within those hours; 0: they do not. */
+    uint32_t reminder_min;
     uint8_t weekdays;    /* bit 0 is Monday; bit 7 allows holidays */
     uint32_t weekly_cap; /* messages to one person in 7 days; 0: none */
     uint32_t daily_cap;  /* messages in all; 0: none */

@@ -162,6 +162,8 @@ extern const struct tl_operation tl_op_months, tl_op_month_close, tl_op_month_re
     tl_op_payments_file;
 extern const struct tl_operation tl_op_schedules, tl_op_schedule_add, tl_op_schedule_assign,
     tl_op_days_off, tl_op_days_off_set, tl_op_fee_waive;
+extern const struct tl_operation tl_op_experiments, tl_op_experiment_plan, tl_op_experiment_start,
+    tl_op_experiment_stop, tl_op_experiment_adopt, tl_op_experiment_arms;
 extern const struct tl_operation tl_op_callback, tl_op_callback_cancel, tl_op_call_queue,
     tl_op_pay_link, tl_op_letter, tl_op_debit_script, tl_op_debit_phone;
 extern const struct tl_operation tl_op_state_tables, tl_op_blocked;

@@ -49,6 +49,7 @@ struct tl_pass_faults {
 };
 
 struct tl_stored_draft;
+struct tl_experiment_row;
 struct tl_pass {
     struct tl_workspace *ws;
     const struct tl_send_request *request;
@@ -76,6 +77,7 @@ struct tl_pass {
     uint32_t refusals[TL_ALL_WAYS]; /* passing ones, in a row */
     struct tl_pass_faults faults[TL_ALL_WAYS];
     struct tl_allowance allowance;
+    struct tl_experiment_row *trial;   /* the experiment that runs (trial.h), or NULL */
     bool has_hurried;                  /* staff want some message today (drafts.h) */
     const struct tl_stored_draft *own; /* while its row is handed over */
     struct tl_outgoing *own_export;    /* that has that row */
