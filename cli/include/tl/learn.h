@@ -13,7 +13,7 @@
 #define TL_LEARN_H
 
 #include "tl/bytes.h"
-#include "tl/status.h"
+#include "tl/why.h"
 
 #define TL_LEARN_NEVER INT32_MAX /* as a day: not yet, or not in sight */
 
@@ -44,8 +44,7 @@ struct tl_learn_debt {
     int32_t closed;          /* the day it was paid in full or ended; TL_LEARN_NEVER while open */
     int32_t closed_recorded; /* when that became known; an earlier day counts as `closed` */
     bool paid;               /* false if a void, credit, recall or write-off closed it */
-    /* It gets predictions, but never enters a fit, a table or a backtest.  Its payment still
-     * counts in its own customer's record, for that customer's other excluded debts only. */
+    /* It gets predictions and counts in its customer's record, but changes no model. */
     bool no_training;
 };
 
@@ -116,9 +115,15 @@ enum tl_learn_verdict {
     TL_LEARN_BETTER,     /* the model is in use */
 };
 
+enum tl_learn_baseline {
+    TL_LEARN_MEDIAN, /* the customer's median lateness */
+    TL_LEARN_AGING,  /* the share paid on each day past due, for all customers alike */
+};
+
 struct tl_learn_score {
     enum tl_learn_verdict verdict;
-    uint32_t tested; /* debts, or forecasts for cash; if 0, so is the rest */
+    enum tl_learn_baseline against; /* the better of the two in the backtest */
+    uint32_t tested;                /* debts, or forecasts for cash; if 0, so is the rest */
     double model;
     double baseline;
     double gain_low; /* the 95% interval of the model's gain, where positive is better */
@@ -138,6 +143,10 @@ struct tl_learn_backtest {
  * nothing about a single customer or debt. */
 struct tl_learn_model;
 
+/* TL_ERR_IO if LIBLINEAR is not installed.  Ask before training, which then makes baselines only.
+ */
+TL_MUST_USE enum tl_status tl_learn_can_fit(struct tl_why *why);
+
 /* Works on any history, even an empty one.  Computes for up to about a minute on one thread.
  * `stop` may be NULL; it is asked between fits, and true makes the call return NULL. */
 struct tl_learn_model *tl_learn_train(const struct tl_learn_history *history, int32_t day,
@@ -148,12 +157,12 @@ const struct tl_learn_backtest *tl_learn_backtest(const struct tl_learn_model *m
 /* A model as printable ASCII of at most 100 KB, ended by a zero.  The model owns the text. */
 const char *tl_learn_model_text(const struct tl_learn_model *model);
 void tl_learn_model_hash(const struct tl_learn_model *model, struct tl_hash *out);
-/* TL_ERR_ENCODING if the text is damaged or has another version's features: train again. */
+/* TL_ERR_ENCODING if the text is malformed or has another version's features: train again. */
 TL_MUST_USE enum tl_status tl_learn_model_read(const char *text, struct tl_learn_model **out);
 
 /* For people: "pay date", and "the customer's median lateness". */
 const char *tl_learn_output_name(enum tl_learn_output output);
-const char *tl_learn_baseline_name(enum tl_learn_output output);
+const char *tl_learn_baseline_name(enum tl_learn_baseline baseline);
 
 /* ---- Predictions.  Each comes from the model or its baseline, as the backtest decided.  The
  * history may be newer than the model's, and needs only the debts of the customers asked about. */
@@ -172,7 +181,7 @@ struct tl_learn_outlook {
     char reasons[TL_LEARN_REASONS][TL_LEARN_TEXT_SIZE]; /* lowercase, strongest first */
 };
 
-/* For a debt that is unpaid on the morning of the day.  Takes some 20 microseconds. */
+/* For a debt that is unpaid on the morning of the day.  Takes some 30 microseconds. */
 void tl_learn_predict(const struct tl_learn_model *model, const struct tl_learn_history *history,
                       size_t debt, int32_t day, struct tl_learn_outlook *out);
 
