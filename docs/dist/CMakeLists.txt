@@ -12,7 +12,7 @@ install(FILES ${CMAKE_CURRENT_BINARY_DIR}/examples DESTINATION share/doc/tallyst
 if(PQ_FOUND)
     add_executable(loaded_libraries loaded_libraries.c)
     target_link_libraries(loaded_libraries PRIVATE tl_flags RocksDB::rocksdb-shared PkgConfig::PQ PkgConfig::CURL
-        PkgConfig::ZIP)
+        PkgConfig::ZIP ${LINEAR_LIBRARY})
 endif()
 
 # Man pages, where their compiler is at hand.

@@ -3,6 +3,7 @@
  * its library, which sets the lowest version. */
 #include <curl/curl.h>
 #include <libpq-fe.h>
+#include <linear.h>
 #include <rocksdb/c.h>
 #include <stddef.h>
 #include <zip.h>
@@ -10,5 +11,6 @@
 int main(void)
 {
     return rocksdb_lru_cache_options_create() != NULL && PQenterPipelineMode(NULL) != 0 &&
-           curl_easy_init() != NULL && zip_open_from_source(NULL, 0, NULL) != NULL;
+           curl_easy_init() != NULL && zip_open_from_source(NULL, 0, NULL) != NULL &&
+           train(NULL, NULL) != NULL;
 }

@@ -66,6 +66,7 @@ DOORS = {
     "jerror.h": {"cli/outreach/brand/jpeg_file.c"},
     "zlib.h": {"cli/common/base/gz.c"},
     "zip.h": {"cli/common/intake/zip_file.c"},
+    "linear.h": {"cli/reports/learn/solver.c"},
     "expat.h": {"cli/common/intake/xml_part.c"},
     "cairo": {"cli/apps/send/paper/canvas.c"},
     "qpdf/": {"cli/apps/send/paper/binder.c"},

@@ -1,0 +1,75 @@
+/* From daily hazards to days and chances. */
+#include "curve.h"
+
+#include "numbers.h"
+
+#include <math.h>
+
+/* Below this chance of being unpaid, later days change no figure. */
+#define NEGLIGIBLE 1e-5
+
+static double hazard_on(const struct tl_fit *fit, enum tl_method method,
+                        const struct tl_situation *situation, int32_t day)
+{
+    struct tl_feature_row row;
+    double odds = 0;
+
+    if (method != TL_BY_MODEL)
+        return fit->table[method][tl_baseline_bin(method, situation, day)];
+    tl_feature_row_make(situation, day, &row);
+    for (size_t f = 0; f < TL_FEATURES; f++)
+        odds += fit->weight[f][row.bin[f]] * row.value[f];
+    return 1 / (1 + exp(-odds));
+}
+
+void tl_curve_make(const struct tl_fit *fit, enum tl_method method,
+                   const struct tl_situation *situation, struct tl_curve *out)
+{
+    int32_t i = 0;
+
+    out->first = situation->first;
+    out->unpaid[0] = 1;
+    for (; i < situation->length && out->unpaid[i] > NEGLIGIBLE; i++)
+        out->unpaid[i + 1] =
+            out->unpaid[i] * (1 - hazard_on(fit, method, situation, out->first + i));
+    out->length = i;
+}
+
+double tl_curve_unpaid(const struct tl_curve *curve, int32_t day)
+{
+    return curve->unpaid[tl_between(day - curve->first, 0, curve->length)];
+}
+
+/* The day by which that share of the curve's payments has come. */
+static int32_t quantile_of(const struct tl_curve *curve, double share)
+{
+    const double unpaid = 1 - share * (1 - curve->unpaid[curve->length]);
+    int32_t i = 0;
+
+    while (i + 1 < curve->length && curve->unpaid[i + 1] > unpaid)
+        i++;
+    return tl_valid_day(curve->first + i);
+}
+
+void tl_curve_outlook(const struct tl_fit *fit, enum tl_method method, const struct tl_situation *s,
+                      struct tl_learn_outlook *out)
+{
+    struct tl_curve curve;
+
+    tl_curve_make(fit, method, s, &curve);
+    *out = (struct tl_learn_outlook){
+        .unlikely =
+            tl_curve_unpaid(&curve, tl_later(s->day, s->state.due) + 7 * TL_LEARN_WEEKS) > 0.5,
+        .expected = quantile_of(&curve, 0.5),
+        .earliest = quantile_of(&curve, 0.1),
+        .latest = quantile_of(&curve, 0.9),
+        .risk = tl_curve_unpaid(&curve, s->state.due + TL_LEARN_LATE_DAYS + 1),
+        .unpaid = tl_curve_unpaid(&curve, s->day + TL_LEARN_UNPAID_DAYS),
+        .balance_minor = s->state.balance_minor};
+    /* Once the customer's usual day has passed, only the table can say more. */
+    if (method == TL_BY_MEDIAN && s->state.due + s->usual >= s->day) {
+        out->expected = tl_valid_day(s->state.due + s->usual);
+        out->earliest = tl_earlier(out->earliest, out->expected);
+        out->latest = tl_later(out->latest, out->expected);
+    }
+}

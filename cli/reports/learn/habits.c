@@ -1,0 +1,182 @@
+/* A customer's recent payments, its record, and whether its habits got worse. */
+#include "habits.h"
+
+#include "numbers.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+enum {
+    MATURED_MAX = 30,
+    SCANNED_MAX = 2000, /* debts of one customer */
+    LATELY_MIN = 3,     /* due days */
+    LATELY_MAX = 10,
+    LATELY_DAYS = 30,
+    BEFORE_MIN = 5,
+    QUIET_DAYS = 90, /* after which a change is no longer news */
+};
+
+/* Walks a customer's debts in a list, back from the day. */
+struct walk {
+    const struct tl_vantage *at;
+    const struct tl_debt_list *list;
+    size_t next;
+};
+
+static struct walk walk_back(const struct tl_vantage *at, const struct tl_debt_list *list,
+                             int32_t day)
+{
+    return (struct walk){at, list, tl_debt_list_before(list, at->debt->customer, day)};
+}
+
+static const struct tl_past_debt *step(struct walk *walk)
+{
+    while (walk->next > 0 &&
+           walk->list->item[walk->next - 1].customer == walk->at->debt->customer) {
+        const struct tl_past_debt *debt =
+            &walk->at->history->debt[walk->list->item[--walk->next].debt];
+
+        if (!debt->excluded || !walk->at->training)
+            return debt;
+    }
+    return NULL;
+}
+
+/* The days late, so far if it is open.  False if it ended unpaid. */
+static bool lateness(const struct tl_vantage *at, const struct tl_past_debt *debt, int32_t *days)
+{
+    if (debt->known < at->day) {
+        *days = debt->late;
+        return debt->paid;
+    }
+    *days = at->day - tl_debt_state_on(at->history, debt, at->day).due;
+    return true;
+}
+
+static void count_matured(const struct tl_vantage *at, struct tl_habits *out)
+{
+    struct walk walk = walk_back(at, &at->history->matured, at->day - TL_LEARN_LATE_DAYS);
+    const struct tl_past_debt *debt;
+    int32_t days;
+
+    out->matured = out->late = out->overdue = 0;
+    for (uint32_t n = 0; n < MATURED_MAX && (debt = step(&walk)) != NULL; n++) {
+        if (debt == at->debt || !lateness(at, debt, &days))
+            continue;
+        out->matured++;
+        out->late += days > TL_LEARN_LATE_DAYS;
+        out->overdue += days > TL_LEARN_LATE_DAYS && debt->known >= at->day;
+    }
+}
+
+void tl_habits_read(const struct tl_vantage *at, struct tl_habits *out)
+{
+    struct walk walk = walk_back(at, &at->history->payments, at->day);
+    const struct tl_past_debt *debt;
+
+    out->payments = out->recents = 0;
+    while (out->payments < TL_HABIT_PAYMENTS && (debt = step(&walk)) != NULL) {
+        out->payment[out->payments++] = debt;
+        if (out->recents < TL_RECENT_PAYMENTS)
+            out->recent[out->recents++] = debt->late;
+    }
+    tl_sort_days(out->recent, out->recents);
+    count_matured(at, out);
+}
+
+void tl_habits_text(char out[TL_LEARN_TEXT_SIZE], int32_t usual_days, uint32_t payments)
+{
+    const char *verb = payments == 1 ? "paid once," : "usually pays";
+
+    if (payments == 0)
+        (void)snprintf(out, TL_LEARN_TEXT_SIZE, "has no payment history yet");
+    else if (usual_days == 0)
+        (void)snprintf(out, TL_LEARN_TEXT_SIZE, "%s on the due date", verb);
+    else
+        (void)snprintf(out, TL_LEARN_TEXT_SIZE, "%s %d day%s %s", verb, abs(usual_days),
+                       abs(usual_days) == 1 ? "" : "s", usual_days > 0 ? "late" : "early");
+}
+
+/* The lateness of one debt for each due day, the newest first, so that one late batch counts once.
+ */
+struct trend {
+    int32_t late[LATELY_MAX + TL_RECENT_PAYMENTS];
+    uint32_t count;
+    uint32_t lately; /* how many of them are the latest */
+    bool current;    /* one of those is open, or was paid not long ago */
+};
+
+static void read_trend(const struct tl_vantage *at, int32_t usual, struct trend *trend)
+{
+    struct walk walk = walk_back(at, &at->history->matured, at->day);
+    const struct tl_past_debt *debt;
+    int32_t last_due = TL_LEARN_NEVER;
+    int32_t days;
+
+    for (uint32_t n = 0; n < SCANNED_MAX && trend->count < trend->lately + TL_RECENT_PAYMENTS &&
+                         (debt = step(&walk)) != NULL;
+         n++) {
+        /* An open debt that is no later than usual says nothing yet. */
+        if (debt->due == last_due || !lateness(at, debt, &days) ||
+            (debt->known >= at->day && days <= usual))
+            continue;
+        last_due = debt->due;
+        if (trend->count == trend->lately && trend->count < LATELY_MAX &&
+            (trend->count < LATELY_MIN || debt->due >= at->day - LATELY_DAYS)) {
+            trend->lately++;
+            trend->current |= debt->known >= at->day - QUIET_DAYS;
+        }
+        trend->late[trend->count++] = days;
+    }
+}
+
+/* Worse means late, and later than before by a week and by well over the customer's own scatter. */
+static void judge_trend(const struct tl_vantage *at, struct tl_learn_record *record)
+{
+    struct trend trend = {0};
+    int32_t *before;
+    uint32_t befores;
+    int32_t then;
+    int32_t now;
+    double scatter = 0;
+
+    read_trend(at, record->usual_days, &trend);
+    before = trend.late + trend.lately;
+    befores = trend.count - trend.lately;
+    if (befores < BEFORE_MIN || !trend.current)
+        return;
+    tl_sort_days(trend.late, trend.lately);
+    tl_sort_days(before, befores);
+    now = tl_median_of(trend.late, trend.lately);
+    then = tl_median_of(before, befores);
+    for (uint32_t i = 0; i < befores; i++)
+        scatter += abs(before[i] - then) / (befores - 1.0);
+    if (now > 0 && now - then >= TL_LEARN_LATE_DAYS && now - then >= 2.5 * scatter) {
+        record->worse = true;
+        record->before_days = then;
+        record->lately_days = now;
+    }
+}
+
+void tl_learn_record(const struct tl_learn_history *history, size_t debt, int32_t day,
+                     struct tl_learn_record *out)
+{
+    const struct tl_vantage at = {history, &history->debt[debt], tl_valid_day(day), false};
+    struct tl_habits habits;
+
+    tl_habits_read(&at, &habits);
+    *out = (struct tl_learn_record){.recent = habits.recents};
+    if (habits.recents > 0) {
+        out->paid = (uint32_t)(tl_debt_list_before(&history->payments, at.debt->customer, at.day) -
+                               tl_debt_list_before(&history->payments, at.debt->customer, 0));
+        out->usual_days = tl_median_of(habits.recent, habits.recents);
+        out->earliest_days = habits.recent[habits.recents / 10];
+        out->latest_days = habits.recent[habits.recents - 1 - habits.recents / 10];
+        for (uint32_t i = 0; i < habits.recents; i++) {
+            out->on_time += habits.recent[i] <= 0;
+            out->last_paid = tl_later(out->last_paid, habits.payment[i]->closed);
+        }
+        judge_trend(&at, out);
+    }
+    tl_habits_text(out->text, out->usual_days, out->recent);
+}

@@ -1,0 +1,58 @@
+/* row.h -- the fixed list of features, for one debt on one day.
+ *
+ * Changing a feature changes what stored weights mean: raise the version in model_text.c. */
+#ifndef TL_LEARN_ROW_H
+#define TL_LEARN_ROW_H
+
+#include "situation.h"
+
+enum tl_feature {
+    /* Numbers, with one weight each. */
+    TL_FEATURE_CONSTANT,
+    TL_FEATURE_SHARP, /* these five are the log odds of payment by a spread of the situation */
+    TL_FEATURE_SMOOTH,
+    TL_FEATURE_BUMP,
+    TL_FEATURE_CROWD_LATE,
+    TL_FEATURE_CROWD_AGE,
+    TL_FEATURE_WEEKLY_RUN,
+    TL_FEATURE_MONTHLY_RUN,
+    /* Bins, with a weight for each. */
+    TL_FEATURE_PAST_DUE,
+    TL_FEATURE_PAST_LIKELY,
+    TL_FEATURE_SCATTER,
+    TL_FEATURE_PAYMENTS,
+    TL_FEATURE_AGE,
+    TL_FEATURE_TERMS,
+    TL_FEATURE_WEEKDAY,
+    TL_FEATURE_MONTH_DAY,
+    TL_FEATURE_AMOUNT,
+    TL_FEATURE_SIZE,
+    TL_FEATURE_LATE_SHARE,
+    TL_FEATURE_OVERDUE,
+    TL_FEATURE_PROMISE,
+    TL_FEATURE_PLAN,
+    TL_FEATURE_DISPUTE,
+    TL_FEATURE_PART_PAID,
+    TL_FEATURES,
+};
+
+enum {
+    TL_FEATURE_BINS = 64, /* at most */
+    TL_CONSTANT_VALUE = 3,
+};
+
+/* A feature adds `value` times the weight of its bin to the log odds.  Weights are penalized alike,
+ * so a larger value lets a feature learn from fewer debts. */
+struct tl_feature_row {
+    uint32_t bin[TL_FEATURES];
+    double value[TL_FEATURES];
+};
+
+/* The situation must have been studied, and the day must be on its curve. */
+void tl_feature_row_make(const struct tl_situation *situation, int32_t day,
+                         struct tl_feature_row *out);
+
+/* The bin of a number of days past a day, which is narrow near 0. */
+uint32_t tl_days_bin(int32_t days);
+
+#endif
