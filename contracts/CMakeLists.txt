@@ -8,16 +8,17 @@ tl_room(tl_contracts PURE
             case/aside.c case/guest_state.c case/case.c case/dealings.c case/facets.c case/index.c case/keys.c case/listing.c case/parties.c case/person_state.c
             case/loss.c case/product.c case/tradeline.c case/vault_state.c case/words.c
             case/authority.c case/documents_state.c case/plan_parts.c case/policy_choice.c case/started.c case/statement_line.c
+            case/experiment_state.c
             # members' rules as data
             policy/explain.c policy/law_rows.c policy/law_table.c policy/policy_check.c policy/policy_wire.c policy/rules.c
-            policy/next_step.c policy/scorecard.c policy/steps.c policy/waiting.c
+            policy/next_step.c policy/scorecard.c policy/steps.c policy/targeting.c policy/waiting.c
             # may this be done, and what is due
             law/case_rules.c law/contact_rules.c law/notice_rules.c law/delinquency.c law/furnish.c law/hours.c law/judge.c
             law/persons.c law/phone.c law/terms.c law/workdays.c law/figures.c law/return_codes.c law/zones.c
             law/menu.c law/outlook.c
             law/contact_caps.c law/house_rules.c law/procedure.c
             # one block at work: leaves, postings, the case at hand
-            run/days.c run/decide.c run/double_entry.c run/kpi.c run/law_here.c run/notes.c run/guest_terms.c run/policy_of.c run/run.c run/versions.c run/work.c
+            run/days.c run/decide.c run/double_entry.c run/enrollment.c run/kpi.c run/law_here.c run/notes.c run/guest_terms.c run/policy_of.c run/run.c run/versions.c run/work.c
             # one person across debts and members
             person/reports.c person/sources.c
             # what is owed
@@ -39,7 +40,7 @@ tl_room(tl_contracts PURE
             entries/refunds.c
             # epochs, keys, adopted policies, remittances
             members/authors.c members/portal_key.c members/daily.c members/governance.c members/guilt.c members/inventory.c
-            members/engagements.c members/guests.c members/law_tables.c members/motions.c members/policies.c members/remittances.c
+            members/engagements.c members/experiments.c members/guests.c members/law_tables.c members/motions.c members/policies.c members/remittances.c
             # time, dispatch, the executor
             engine/apply.c engine/restatement.c engine/day.c engine/removed_holders.c engine/executor.c engine/late_facts.c engine/held.c
             engine/permit.c engine/policy_move.c engine/relay.c engine/tasks.c engine/timers.c engine/work_bound.c
@@ -59,7 +60,7 @@ tl_room(tl_contracts PURE
             include/tl/authority.h include/tl/authority.def include/tl/engagement.h include/tl/guest.h
             include/tl/next_step.h include/tl/person.h include/tl/zones.def include/tl/zones.h
             include/tl/metro2.h include/tl/metro2_fields.def include/tl/metro2_rules.def
-            include/tl/documents.h include/tl/policy_choice.h include/tl/statement_line.h
+            include/tl/documents.h include/tl/policy_choice.h include/tl/statement_line.h include/tl/experiment.h
     LINK tl_ledger)
 # Its own files name each other's headers by folder: "run/run.h".
 target_include_directories(tl_contracts PRIVATE ${CMAKE_CURRENT_SOURCE_DIR})

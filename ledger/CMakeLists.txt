@@ -29,7 +29,7 @@ tl_room(tl_ledger PURE
             include/tl/statemap.h include/tl/replay.h include/tl/keys.h
             include/tl/store_mem.h include/tl/log.h include/tl/chain.h include/tl/receipt.h
             include/tl/export.h include/tl/audit.h include/tl/entry.h include/tl/entry_words.h
-            include/tl/party.h include/tl/entry_privacy.h include/tl/law_entries.h include/tl/person_entries.h
+            include/tl/party.h include/tl/entry_privacy.h include/tl/law_entries.h include/tl/person_entries.h include/tl/learning_entries.h
             include/tl/leaf_reader.h include/tl/notes.h include/tl/snapshot.h include/tl/prune.h include/tl/position.h include/tl/statediff.h
     PRIVATE_LINK PkgConfig::SODIUM PkgConfig::CRYPTO tl_msgpack)
 # Its own files name each other's headers by folder: "chain/twigs.h".

@@ -1326,6 +1326,7 @@ static const struct {
     const char *name, *words;
 } vocabulary[] = {
     {"debt_class", ",0 consumer,1 commercial,2 public,"},
+    {"band", ",0 none,1 low,2 medium,3 high,"},
     {"daycount", ",0 ACT/365F,1 ACT/360,2 ACT/ACT-ISDA,3 30/360-US,4 30E/360,"},
     {"bucket", ",0 principal,1 interest,2 fee,3 cost,4 tax,"},
     {"authority", ",0 contract,1 statute,2 court,"},
@@ -1384,6 +1385,7 @@ static const struct body {
     {"policy_move", "-"},
     {"scheduled", "epoch from_height - approvals"},
     {"scored", "- score band expected_minor shadow:b"},
+    {"risk_band", "band:band -"},
     {"named", "member:m kind epoch view"},
     {"agreement", "- debt_class:debt_class product:t jurisdiction:t currency policy:t opened_on:d "
                   "due_on:d principal_minor subject:y"},
@@ -1523,6 +1525,7 @@ static const struct type {
     {1038, "policy_move", "The case moves to a newer version of its policy"},
     {1042, "scheduled", "EPOCH_SCHEDULED"},
     {1046, "scored", "The case is scored"},
+    {1047, "risk_band", "The risk of late payment is rated"},
     {1051, "named", "MEMBER_NAMED"},
     {2010, "agreement", "The debt is recorded"},
     {2011, "joint", "Another person owes the debt too"},

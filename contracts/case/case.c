@@ -3,6 +3,7 @@
 #include "money/lesser.h"
 
 #include "tl/check.h"
+#include "tl/experiment.h"
 #include "tl/hash.h"
 #include "tl/law.h"
 
@@ -341,6 +342,14 @@ static bool derived_strategy(const struct tl_case *c, enum tl_feature feature, i
     return true;
 }
 
+static int64_t targeting(const struct tl_case *c, enum tl_feature feature, int32_t today)
+{
+    if (feature == TL_FEATURE_RISK)
+        return c->risk;
+    return tl_case_arm(c, feature == TL_FEATURE_TIMING_ARM ? TL_VARIES_TIMING : TL_VARIES_CALLS,
+                       today);
+}
+
 /* The features that have to be worked out. */
 /* NOLINTNEXTLINE(readability-function-cognitive-complexity): one flat table of cases */
 static int64_t derived(const struct tl_case *c, enum tl_feature feature, int32_t today)
@@ -386,6 +395,8 @@ static int64_t derived(const struct tl_case *c, enum tl_feature feature, int32_t
         return late ? (int64_t)today - c->due_on : 0;
     if (feature == TL_FEATURE_DAYS_IN_STAGE)
         return c->stage_on == TL_DATE_NONE ? 0 : (int64_t)today - c->stage_on;
+    if (tl_feature_targets(feature))
+        return targeting(c, feature, today);
     return 0; /* NONE */
 }
 

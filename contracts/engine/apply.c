@@ -557,6 +557,12 @@ void tl_entry_effect(struct run *r, struct work *w, const struct tl_entry *e,
 static void take_effect(struct run *r, struct work *w, const struct tl_entry *e,
                         const union tl_body *body)
 {
+    if (e->type ==
+        TL_ENTRY_RISK_BAND) { /* no fact of the debt: it moves no date and no other rule */
+        w->c.risk = body->risk_band.band;
+        tl_timers_on_band(r, w);
+        return;
+    }
     tl_entry_effect(r, w, e, body);
     (void)tl_person_follow(r, w); /* the debt may be new, open again, or in other hands */
     if (w->policy->waiting && w->c.came_on > r->clock.closed_on)

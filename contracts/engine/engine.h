@@ -150,6 +150,8 @@ void tl_case_bring_back(struct run *r, struct work *w);
 /* timers.c */
 void tl_timers_run(struct run *r, struct work *w);
 void tl_timers_on_fact(struct run *r, struct work *w);
+/* The same for targeted rules alone. */
+void tl_timers_on_band(struct run *r, struct work *w);
 int32_t tl_timers_next(const struct work *w);
 
 #endif

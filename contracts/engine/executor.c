@@ -107,6 +107,10 @@ static void apply_terms(struct run *r, const struct tl_entry *e, const union tl_
         tl_apply_engagement(r, &body->engagement);
     else if (e->type == TL_ENTRY_GUEST)
         tl_apply_guest(r, &body->guest);
+    else if (e->type == TL_ENTRY_EXPERIMENT)
+        tl_apply_experiment(r, &body->experiment);
+    else if (e->type == TL_ENTRY_EXPERIMENT_END)
+        tl_apply_experiment_end(r, &body->experiment_end);
 }
 
 static void apply_ledger(struct run *r, const struct tl_entry *e, const union tl_body *body)
@@ -353,6 +357,7 @@ static void clock_start(struct run *r)
     int32_t day = tl_last_day_over(&r->k->epoch.genesis, r->block->time_ms);
 
     tl_run_fail(r, tl_clock_load(&r->clock, r->state, r->block->genesis));
+    tl_experiments_start(r);
     if (r->block->genesis->time_source == TL_TIME_BLOCK && day > r->clock.closed_on)
         tl_day_over(r, day);
 }

@@ -374,13 +374,14 @@ static bool watches(const struct run *r, const struct work *w, uint32_t index)
             anchor == w->use[index].anchor);
 }
 
-void tl_timers_on_fact(struct run *r, struct work *w)
+static void watchers_try(struct run *r, struct work *w, bool only_targeted)
 {
     for (uint32_t i = 0; i < w->policy->rule_count && w->c.aside == TL_ASIDE_NONE; i++) {
         const struct tl_rule *rule = &w->policy->rule[i];
         struct why why = tl_why_entry(r, w->c.floor_on, rule->id, rule->citation);
 
-        if (!watches(r, w, i) || tl_rule_spent(rule, &w->use[i]) ||
+        if (!watches(r, w, i) || (only_targeted && !tl_rule_is_targeted(rule)) ||
+            tl_rule_spent(rule, &w->use[i]) ||
             (rule->from_stages & tl_stage_bit((enum tl_stage)w->c.stage)) == 0 ||
             tl_policy_blocked(w->policy, &w->c, (enum tl_class)rule->action_class))
             continue;
@@ -392,6 +393,16 @@ void tl_timers_on_fact(struct run *r, struct work *w)
             rule_try(r, w, i, &why);
     }
     tl_traces_flush(r, w);
+}
+
+void tl_timers_on_fact(struct run *r, struct work *w)
+{
+    watchers_try(r, w, false);
+}
+
+void tl_timers_on_band(struct run *r, struct work *w)
+{
+    watchers_try(r, w, true);
 }
 
 int32_t tl_timers_next(const struct work *w)

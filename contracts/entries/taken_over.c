@@ -98,6 +98,8 @@ static void steps_taken(struct work *w, const struct tl_body_taken_over *b, int3
         int64_t anchor;
         bool taken = false;
 
+        if (tl_rule_is_targeted(rule) && !tl_rule_guard_holds(rule, &w->c, on))
+            continue; /* it was none of the reminders that were sent */
         if (rule->action == TL_ACTION_ACTION_DUE)
             taken = act_behind(rule, b, &reminders);
         else if (rule->action == TL_ACTION_ASSESS_FEE)

@@ -167,7 +167,7 @@ static void placement_begin(struct run *r, struct work *w, const struct why *why
 
     TL_CHECK(w->c.placement == TL_PLACEMENT_OFFERED && w->c.agency != w->c.owner);
     w->c.placement = TL_PLACEMENT_PLACED;
-    w->c.holder = w->c.agency;
+    tl_work_changes_hands(w, w->c.agency);
     w->c.recall_notice_on = TL_DATE_NONE;
     tl_collector_changes(r, w);
     holder_add(w, w->c.agency);

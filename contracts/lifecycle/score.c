@@ -12,7 +12,7 @@
 #include "tl/scorecard.h"
 
 /* The feature a card's column is about.  Dates are no quantity, and a score is
- * not made of scores. */
+ * not made of scores.  A score may decide anything, so it takes no risk band or experiment in. */
 static bool feature_of(const struct tl_score_feature *column, enum tl_feature *feature)
 {
     uint8_t value;
@@ -21,7 +21,8 @@ static bool feature_of(const struct tl_score_feature *column, enum tl_feature *f
         return false;
     *feature = (enum tl_feature)value;
     return *feature != TL_FEATURE_NONE && *feature != TL_FEATURE_SCORE &&
-           *feature != TL_FEATURE_BAND && tl_feature_kind(*feature) != TL_FEATURE_IS_DATE;
+           *feature != TL_FEATURE_BAND && !tl_feature_targets(*feature) &&
+           tl_feature_kind(*feature) != TL_FEATURE_IS_DATE;
 }
 
 static bool card_read(struct run *r, struct tl_bytes value)

@@ -117,7 +117,7 @@ void tl_placement_end(struct run *r, struct work *w, const struct why *why)
 
     TL_CHECK(w->c.placement != TL_PLACEMENT_NONE);
     w->c.placement = TL_PLACEMENT_NONE;
-    w->c.holder = w->c.owner;
+    tl_work_changes_hands(w, w->c.owner);
     w->c.settle_percent = 0;
     w->c.recalls += placed;
     w->c.recalled_on = why->date;

@@ -42,6 +42,12 @@ void tl_apply_inventory(struct run *r, const struct tl_entry *e, const struct tl
 /* engagements.c */
 void tl_apply_engagement(struct run *r, const struct tl_body_engagement *b);
 
+/* experiments.c */
+/* For a block, once the clock is loaded and before it moves. */
+void tl_experiments_start(struct run *r);
+void tl_apply_experiment(struct run *r, const struct tl_body_experiment *b);
+void tl_apply_experiment_end(struct run *r, const struct tl_body_experiment_end *b);
+
 /* guests.c */
 void tl_apply_guest(struct run *r, const struct tl_body_guest *b);
 /* The roles for which `client` has engaged `service`; 0: it has not. */

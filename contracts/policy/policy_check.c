@@ -459,6 +459,8 @@ bool tl_policy_check(const struct tl_policy *policy, struct tl_policy_fault *fau
         fault->rule = i;
         if (!when_ok(&policy->rule[i], fault) || !what_ok(policy, &policy->rule[i], fault))
             return false;
+        if (tl_targeting_fault(policy, &policy->rule[i]) != NULL)
+            return wrong(fault, "guard", tl_targeting_fault(policy, &policy->rule[i]));
         if (same_id_before(policy, i))
             return wrong(fault, "id", "two rules have the same name");
     }

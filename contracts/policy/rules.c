@@ -176,8 +176,9 @@ bool tl_rule_is_outward(const struct tl_rule *rule)
 /* What no hold may stop has its own time, too: a penalty the law counts from a notice. */
 bool tl_rule_is_step(const struct tl_rule *rule)
 {
-    return tl_rule_is_outward(rule) ||
-           (rule->action_class != TL_CLASS_NONE &&
+    if (tl_rule_is_outward(rule))
+        return !tl_rule_is_targeted(rule);
+    return (rule->action_class != TL_CLASS_NONE &&
             (rule->action == TL_ACTION_SET_STAGE || rule->action == TL_ACTION_ASSESS_FEE ||
              rule->action == TL_ACTION_ACTION_DUE));
 }

@@ -54,8 +54,10 @@ static int32_t spaced_due(const struct tl_policy *policy, uint32_t index, const 
     int64_t anchor;
 
     TL_CHECK(index < policy->rule_count);
-    if (due == TL_DATE_NONE || !tl_rule_is_step(rule))
+    if (due == TL_DATE_NONE)
         return due;
+    if (!tl_rule_is_step(rule)) /* a targeted rule gives way to the steps, and takes no day */
+        return tl_step_free_day(rule, c, due);
     if (!use[index].waits && tl_case_feature(c, (enum tl_feature)rule->anchor, 0, &anchor))
         late = later(lateness(policy, rule, c, true, (int32_t)anchor, use),
                      lateness(policy, rule, c, false, (int32_t)anchor, use));
@@ -166,8 +168,10 @@ int32_t tl_step_first(const struct tl_policy *policy, const struct tl_case *c,
     for (uint32_t i = 0; i < policy->rule_count; i++) {
         int32_t date = tl_step_due(policy, i, c, use);
 
+        if (date == TL_DATE_NONE)
+            continue;
         at = tl_rule_is_step(&policy->rule[i]);
-        if (date == TL_DATE_NONE || (first[at].due != TL_DATE_NONE && date >= first[at].due))
+        if (first[at].due != TL_DATE_NONE && date >= first[at].due)
             continue;
         first[at].index = i;
         first[at].due = date;
@@ -186,7 +190,8 @@ int32_t tl_step_day(const struct tl_policy *policy, const struct tl_rule *rule,
                     const struct tl_case *c, int32_t due, int32_t from_on)
 {
     int32_t date = later(due, c->floor_on);
-    bool follows = tl_rule_is_step(rule) || tl_rule_waits(policy, rule) ||
+    bool follows = tl_rule_is_outward(rule) || tl_rule_is_step(rule) ||
+                   tl_rule_waits(policy, rule) ||
                    (policy->waiting &&
                     rule->action == TL_ACTION_FURNISH_ELIGIBLE); /* its stage may have waited */
 
@@ -245,7 +250,8 @@ void tl_step_taken(const struct tl_policy *policy, uint32_t index, struct tl_cas
 {
     const struct tl_rule *rule = &policy->rule[index];
 
-    keep_distance(policy, index, c, from, use, on);
+    if (!tl_rule_is_targeted(rule))
+        keep_distance(policy, index, c, from, use, on);
     if (tl_rule_sets_task(policy, rule))
         tl_task_begin(c, use, index, (enum tl_action_kind)rule->kind, on);
     tl_task_follow(c);

@@ -36,13 +36,14 @@ bool tl_rule_waits(const struct tl_policy *policy, const struct tl_rule *rule)
     if (!policy->waiting || rule->never_waits ||
         (rule->action == TL_ACTION_SET_STAGE && rule->stage <= TL_STAGE_OVERDUE))
         return false;
-    return rule->action == TL_ACTION_CHARGE_OFF || tl_rule_is_step(rule);
+    return rule->action == TL_ACTION_CHARGE_OFF || tl_rule_is_outward(rule) ||
+           tl_rule_is_step(rule);
 }
 
 bool tl_rule_sets_task(const struct tl_policy *policy, const struct tl_rule *rule)
 {
     return tl_rule_waits(policy, rule) && rule->action == TL_ACTION_ACTION_DUE &&
-           (tl_task_is_letter(rule->kind) || is_call(rule->kind));
+           (tl_task_is_letter(rule->kind) || is_call(rule->kind)) && !tl_rule_is_targeted(rule);
 }
 
 /* ---- what waits ---------------------------------------------------------- */
@@ -178,6 +179,8 @@ bool tl_step_is_passed(const struct tl_policy *policy, const struct tl_rule *rul
                        const struct tl_case *c, const struct tl_rule_use use[TL_RULES_MAX],
                        int32_t on)
 {
+    if (tl_rule_is_targeted(rule) && tl_targeted_is_passed(policy, rule, c, on))
+        return true;
     if (policy->waiting && tl_rule_announces_due_date(rule))
         return c->due_on != TL_DATE_NONE && on > c->due_on; /* a hold kept it too long */
     if (!tl_rule_sets_task(policy, rule))

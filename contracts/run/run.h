@@ -96,6 +96,7 @@ struct work {
     uint8_t shifts[TL_DEAL_SHIFTS_MAX * 8u];
     uint8_t started[TL_STARTED_MAX * 32u];
     uint8_t guest_holders[TL_CASE_GUESTS_MAX * 4u];
+    uint8_t enrollment[32];
     /* what the entry at hand changed in the debt from the day of each list on */
     struct tl_movement relisted[RELISTED_MAX];
     uint32_t relisted_count;
@@ -218,6 +219,18 @@ _Static_assert(ENVELOPE_LEAVES_MAX + ENTRY_LEAVES_MAX + 2u * PERSON_LEAVES_MAX +
                    TL_BLOCK_LEAVES_MAX,
                "an envelope, its last full entry and the deferred rest fit into a block");
 
+/* A member's last experiment: tl_experiment_state without views.  It has none while `arms` is 0. */
+struct experiment {
+    uint64_t leaf;
+    int32_t from_on;
+    int32_t until_on;
+    uint16_t share_bp[TL_ARMS_MAX];
+    uint8_t arms;
+    uint8_t varies;
+    bool drawn;
+    struct tl_hash block;
+};
+
 /* What timers have cost since the case at hand was loaded: engine/work_bound.c. */
 struct effort {
     uint32_t rounds;
@@ -242,6 +255,7 @@ struct run {
     bool kpi_loaded;
     bool kpi_dirty;
     bool book_loaded;
+    struct experiment experiment[TL_MEMBERS_MAX]; /* only in a run of a block */
     uint32_t accounts;
     uint32_t bureaus;    /* one bit each */
     uint64_t first_leaf; /* of the block */
@@ -381,6 +395,12 @@ struct tl_bytes tl_notes_stood_of(void *contract, uint32_t nth);
 void tl_books_post(struct run *r, uint16_t currency, struct side debit, struct side credit,
                    int64_t amount);
 void tl_books_flush(struct run *r);
+
+/* enrollment.c */
+/* Notes the case's arm in its holder's experiment. */
+void tl_work_enroll(const struct run *r, struct work *w);
+/* A band and an arm are the holder's, and do not go with the debt. */
+void tl_work_changes_hands(struct work *w, uint32_t holder);
 
 /* kpi.c */
 void tl_kpi_count(struct run *r, enum tl_type type);

@@ -159,6 +159,9 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_GUEST:
     case TL_ENTRY_PAYMENT_STARTED:
     case TL_ENTRY_REPORT_ANSWERED:
+    case TL_ENTRY_RISK_BAND:
+    case TL_ENTRY_EXPERIMENT:
+    case TL_ENTRY_EXPERIMENT_END:
         return 16;
     }
     return TL_RULES_OLDEST;
@@ -176,6 +179,8 @@ bool tl_rules_have_type(uint32_t version, uint16_t type)
 
 bool tl_rules_have_feature(uint32_t version, enum tl_feature feature)
 {
+    if (feature >= TL_FEATURE_RISK)
+        return version >= 16;
     if (feature >= TL_FEATURE_WORKED_ON)
         return version >= 15;
     return version >= 13 || feature < TL_FEATURE_INSTALMENTS;

@@ -61,6 +61,7 @@ static bool take_up(struct run *r, struct work *w)
     w->fresh = w->provisional = w->paced = false;
     w->restart = RESTART_NONE;
     w->indexed_due = w->c.next_due;
+    tl_work_enroll(r, w);
     tl_notes_case(r, w);
     tl_notes_stood(r, w);
     tl_law_here_for(r, w->c.jurisdiction);

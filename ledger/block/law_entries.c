@@ -19,8 +19,12 @@ WORDS(tl_protection, "cease", "opt_out", "wrong_number", "death", "bankruptcy", 
 WORDS(tl_end_ground, "error", "withdrawn", "disproved")
 WORDS(tl_inventory_fault, "not_held", "balance")
 WORDS(tl_inventory_peer, "silent", "same", "differs")
+WORDS(tl_risk, "none", "low", "medium", "high")
+WORDS(tl_varies, "hour", "channel", "wording", "timing", "calls")
+WORDS(tl_measure, "paid_share")
 
 TL_DEFINE_RECORD(tl_inventory_row, TL_INVENTORY_ROW_FIELDS)
+TL_DEFINE_RECORD(tl_arm, TL_ARM_FIELDS)
 TL_DEFINE_RECORD(tl_mismatch, TL_MISMATCH_FIELDS)
 
 #define X(word, FIELDS) TL_DEFINE_RECORD(tl_body_##word, FIELDS)

@@ -73,7 +73,7 @@ static struct tl_overlay *fresh_state(struct tl_chain *chain, struct tl_chain_sl
 }
 
 static struct tl_exec_block exec_block(const struct tl_chain *chain, const struct base *base,
-                                       uint64_t time_ms, struct tl_list envelopes)
+                                       uint64_t time_ms, uint8_t leader, struct tl_list envelopes)
 {
     return (struct tl_exec_block){.genesis = chain->config.genesis,
                                   .chain_id = &chain->config.chain_id,
@@ -81,6 +81,7 @@ static struct tl_exec_block exec_block(const struct tl_chain *chain, const struc
                                   .time_ms = time_ms,
                                   .parent_hash = base->hash,
                                   .parent_time_ms = base->time_ms,
+                                  .leader_bit = leader < TL_MEMBERS_MAX ? 1u << leader : 0u,
                                   .first_leaf = base->frontier->size,
                                   .envelopes = envelopes};
 }
@@ -306,7 +307,8 @@ static enum tl_status build_normal(struct tl_chain *chain, struct tl_chain_slot 
                                    const struct base *base, const struct tl_proposal *proposal,
                                    struct tl_built *built)
 {
-    struct tl_exec_block block = exec_block(chain, base, proposal->time_ms, proposal->envelopes);
+    struct tl_exec_block block =
+        exec_block(chain, base, proposal->time_ms, proposal->leader, proposal->envelopes);
     struct tl_applied applied;
     struct tl_header header;
     struct tl_hash next;
@@ -473,8 +475,8 @@ static enum tl_status check_in_slot(struct tl_chain *chain, struct tl_chain_slot
                                     const struct base *base, const struct tl_block_parts *parts,
                                     const char **why)
 {
-    struct tl_exec_block block =
-        exec_block(chain, base, parts->header.time_ms, parts->block.envelopes);
+    struct tl_exec_block block = exec_block(chain, base, parts->header.time_ms,
+                                            parts->header.leader, parts->block.envelopes);
     struct tl_applied applied;
     struct tl_hash next;
     enum tl_status status = apply(chain, slot, base, &block, &applied);
@@ -631,7 +633,8 @@ enum tl_status tl_chain_refute(struct tl_chain *chain, struct tl_bytes bytes,
     slot = tl_chain_slot_take(chain, base.slot, true);
     if (slot == NULL)
         return TL_ERR_FULL;
-    block = exec_block(chain, &base, parts.header.time_ms, parts.block.envelopes);
+    block =
+        exec_block(chain, &base, parts.header.time_ms, parts.header.leader, parts.block.envelopes);
     status = apply(chain, slot, &base, &block, &applied);
     if (status != TL_OK) {
         tl_chain_slot_free(chain, slot);

@@ -26,7 +26,8 @@ static const uint16_t of_parties[] = {TL_ENTRY_INVENTORY_RECON,     TL_DECISION_
                                       TL_ENTRY_INVOICE_PAID,        TL_DECISION_INVOICE_REDUCED,
                                       TL_ENTRY_REMITTANCE_RECEIVED, TL_ENTRY_ENGAGEMENT};
 
-static const uint16_t of_author[] = {TL_ENTRY_SCORECARD_PUBLISH, TL_ENTRY_GUEST};
+static const uint16_t of_author[] = {TL_ENTRY_SCORECARD_PUBLISH, TL_ENTRY_GUEST,
+                                     TL_ENTRY_EXPERIMENT, TL_ENTRY_EXPERIMENT_END};
 static const uint16_t of_owners[] = {TL_ENTRY_PLACEMENT_STANDING};
 static const uint16_t of_auditors[] = {TL_DECISION_KPI_SNAPSHOT};
 
@@ -36,6 +37,7 @@ static const uint16_t of_cause[] = {TL_DECISION_DENIED, TL_DECISION_DUPLICATE, T
 
 static const uint16_t of_case[] = {TL_ENTRY_POLICY_MOVE,
                                    TL_DECISION_SCORED,
+                                   TL_ENTRY_RISK_BAND,
                                    TL_ENTRY_AGREEMENT,
                                    TL_ENTRY_JOINT_DEBTOR,
                                    TL_ENTRY_ACCOUNT_CLOSED,

@@ -212,6 +212,8 @@ void rig_flush(struct rig *rig)
                                   .height = ++rig->height,
                                   .time_ms = rig->time_ms,
                                   .first_leaf = rig->leaves,
+                                  .parent_hash = rig->parent_hash,
+                                  .leader_bit = rig->leader_bit,
                                   .envelopes = rig->envelopes};
 
     rig->last = executor.run(executor.host, &block, rig->state, &sink);

@@ -47,6 +47,8 @@ struct rig {
     uint64_t sequence[RIG_PLACES];
     uint64_t height;
     uint64_t time_ms; /* of the next block */
+    uint32_t leader_bit;
+    struct tl_hash parent_hash;
     uint64_t leaves;
     uint32_t per_block; /* envelopes in a block */
     uint32_t pending;

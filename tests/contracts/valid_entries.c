@@ -33,6 +33,7 @@
 
 static const struct valid_entry entries[] = {
     {"POLICY_MOVE policy=0", NULL}, /* the test puts in the hash */
+    {"RISK_BAND band=high model=5", NULL},
     {AGREED "principal_minor=500", "O UNDO about=2010 entry_on=0"},
     {"JOINT_DEBTOR subject=7", NULL},
     {"ACCOUNT_CLOSED", NULL},

@@ -15,6 +15,7 @@
 #include "tl/entry.h"
 #include "tl/envelope.h"
 #include "tl/epoch.h"
+#include "tl/experiment.h"
 #include "tl/export.h"
 #include "tl/genesis.h"
 #include "tl/guest.h"

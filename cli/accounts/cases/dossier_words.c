@@ -13,6 +13,7 @@ static const struct {
 } titles[] = {
     {"POLICY_MOVE", "The case moves to a newer version of its policy"},
     {"SCORED", "The case is scored"},
+    {"RISK_BAND", "The risk of late payment is rated"},
     {"AGREEMENT", "The debt is recorded"},
     {"JOINT_DEBTOR", "Another person owes the debt too"},
     {"ACCOUNT_CLOSED", "The consumer closes the account"},

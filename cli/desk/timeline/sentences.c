@@ -293,6 +293,8 @@ static const struct tl_sentence sentences[] = {
     {"RESTATEMENT", NULL, TL_TOPIC_BOOKKEEPING, "Earlier days recalculated",
      "An entry was dated {from_on}, a day that was already closed."},
     {"SCORED", NULL, TL_TOPIC_BOOKKEEPING, "Scored {score}, band {band}", NULL},
+    {"RISK_BAND", "band=none", TL_TOPIC_BOOKKEEPING, "Risk of late payment no longer rated", NULL},
+    {"RISK_BAND", NULL, TL_TOPIC_BOOKKEEPING, "Risk of late payment rated {band}", NULL},
     {"ZONES_FOUND", NULL, TL_TOPIC_BOOKKEEPING, "Time zone found from the address and phone number",
      NULL},
     {"PERSON_MATCH", NULL, TL_TOPIC_BOOKKEEPING, "Matched with the person's other debts", NULL},

@@ -21,7 +21,7 @@ static struct tl_cell day(char room[11], int32_t date)
 static bool is_untracked(const struct tl_rule *rule)
 {
     return rule->action == TL_ACTION_ACTION_DUE &&
-           (rule->never_waits ||
+           (rule->never_waits || tl_rule_is_targeted(rule) ||
             (rule->kind == TL_DUE_NOTICE && rule->action_class == TL_CLASS_NONE));
 }
 
@@ -40,13 +40,17 @@ static bool is_task(const struct tl_next_step *next, const struct tl_policy *pol
 
 #define UNTRACKED_TEXT (TL_RULES_MAX * sizeof((struct tl_rule *)NULL)->id + 2u)
 
-/* The ids of the rules whose work nothing waits for, each between commas. */
-static struct tl_cell untracked(char room[UNTRACKED_TEXT], const struct tl_policy *policy)
+/* The ids of the rules whose work nothing waits for, each between commas.  A targeted rule's work
+ * pauses as a task would. */
+static struct tl_cell untracked(char room[UNTRACKED_TEXT], const struct tl_policy *policy,
+                                const struct tl_case *c)
 {
+    const bool paused = c->promise_on != TL_DATE_NONE || c->deal >= TL_DEAL_SETTLEMENT ||
+                        tl_policy_blocked(policy, c, TL_CLASS_CONTACT);
     size_t len = (size_t)snprintf(room, UNTRACKED_TEXT, ",");
 
     for (uint32_t i = 0; i < policy->rule_count; i++)
-        if (is_untracked(&policy->rule[i]))
+        if (is_untracked(&policy->rule[i]) && !(paused && tl_rule_is_targeted(&policy->rule[i])))
             len += (size_t)snprintf(room + len, UNTRACKED_TEXT - len, "%s,", policy->rule[i].id);
     return tl_cell_text(room);
 }
@@ -78,7 +82,7 @@ static void put_step(struct tl_casebook *book, const struct tl_cell *case_id,
     const struct tl_cell cells[] = {
         *case_id,
         tl_cell_int(policy->waiting),
-        untracked(rules, policy),
+        untracked(rules, policy, c),
         tl_cell_int(policy->demand_days),
         tl_cell_text(words->step),
         day(on, next->on),

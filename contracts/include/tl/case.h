@@ -150,6 +150,14 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, I32, on, 0, NULL)                                                                     \
     FIELD(T, I32, until_on, 0, NULL)
 
+/* A case's arm in the experiment of that leaf, for those days (tl/experiment.h). */
+#define TL_ENROLLMENT_FIELDS(FIELD, T)                                                             \
+    FIELD(T, U64, leaf, UINT64_MAX, NULL)                                                          \
+    FIELD(T, ENUM, varies, TL_VARIES_CALLS, &tl_varies_names)                                      \
+    FIELD(T, U8, arm, TL_ARMS_MAX - 1u, NULL)                                                      \
+    FIELD(T, I32, from_on, 0, NULL)                                                                \
+    FIELD(T, I32, until_on, 0, NULL)
+
 #define TL_CASE_FIELDS(FIELD, T)                                                                   \
     FIELD(T, ID, id, 0, NULL)                                                                      \
     FIELD(T, ID, debt_id, 0, NULL)                                                                 \
@@ -424,7 +432,10 @@ extern const struct tl_names tl_open_regime_names;
     /* The guests that have had custody, each u32be: they have no bit in `holders`. */             \
     FIELD(T, BIN, guest_holders, TL_CASE_GUESTS_MAX * 4u, NULL, 16)                                \
     /* While it is placed under a guest's terms: the least that the holder settles for; else 0 */  \
-    FIELD(T, U8, settle_percent, 100, NULL, 16, 0)
+    FIELD(T, U8, settle_percent, 100, NULL, 16, 0)                                                 \
+    /* Its band, and its place in the holder's experiment: both end when it changes hands */       \
+    FIELD(T, ENUM, risk, TL_RISK_HIGH, &tl_risk_names, 16, 0)                                      \
+    FIELD(T, LIST, enrollment, 1, &tl_enrollment_record, 16)
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */
@@ -446,6 +457,7 @@ TL_DECLARE_RECORD(tl_movement, TL_MOVEMENT_FIELDS)
 TL_DECLARE_RECORD(tl_list_row, TL_LIST_ROW_FIELDS)
 TL_DECLARE_RECORD(tl_deal_shift, TL_DEAL_SHIFT_FIELDS)
 TL_DECLARE_RECORD(tl_started, TL_STARTED_FIELDS)
+TL_DECLARE_RECORD(tl_enrollment, TL_ENROLLMENT_FIELDS)
 TL_DECLARE_RECORD(tl_open_dispute, TL_OPEN_DISPUTE_FIELDS)
 TL_DECLARE_RECORD(tl_rule_use, TL_RULE_USE_FIELDS)
 TL_DECLARE_RECORD(tl_case, TL_CASE_FIELDS)
@@ -506,11 +518,12 @@ TL_MUST_USE bool tl_case_feature(const struct tl_case *c, enum tl_feature featur
 
 /* Authenticated keys begin with a letter, derivable ones at 0x80. */
 enum tl_state_prefix {
-    TL_STATE_DOCUMENTS = 'D',  /* case id -> tl_documents, once it has one */
-    TL_STATE_ENGAGEMENT = 'E', /* tl/engagement.h */
-    TL_STATE_GUEST = 'G',      /* tl/guest.h */
-    TL_STATE_LINE = 'R',       /* a statement's key, number u32be -> tl_statement_line */
-    TL_STATE_PERSON = 'P',     /* tl/person.h */
+    TL_STATE_DOCUMENTS = 'D',   /* case id -> tl_documents, once it has one */
+    TL_STATE_ENGAGEMENT = 'E',  /* tl/engagement.h */
+    TL_STATE_GUEST = 'G',       /* tl/guest.h */
+    TL_STATE_EXPERIMENTS = 'X', /* tl/experiment.h */
+    TL_STATE_LINE = 'R',        /* a statement's key, number u32be -> tl_statement_line */
+    TL_STATE_PERSON = 'P',      /* tl/person.h */
     TL_STATE_PERSON_DEBT = 'Q',
     TL_STATE_TIMELINE = 'L',     /* case id, 0 or 1 -> the base and the rows of its timeline */
     TL_STATE_TRANSIT = 'T',      /* case id -> tl_transit, while credit waits for it */

@@ -116,7 +116,10 @@
     X(WORKED_ON, "worked_on", DATE)             /* last task, letter or stage; or due date */      \
     X(PROMISE_BROKEN_ON, "promise_broken_on", DATE)                                                \
     X(AGENCY_WORKED_ON, "agency_worked_on", DATE) /* worked_on, while an agency has it */          \
-    X(IS_REACHED, "is_reached", FLAG)             /* the last call was a conversation */
+    X(IS_REACHED, "is_reached", FLAG)             /* the last call was a conversation */           \
+    X(RISK, "risk", COUNT) /* enum tl_risk; these three are for targeted rules (tl/policy.h) */    \
+    X(TIMING_ARM, "timing_arm", COUNT) /* in the holder's experiment on timing; else 0 */          \
+    X(CALL_ARM, "call_arm", COUNT)     /* the same for calls */
 
 enum tl_feature {
 #define X(code, word, kind) TL_FEATURE_##code,
@@ -134,5 +137,10 @@ enum tl_feature_kind {
 extern const struct tl_names tl_feature_names;
 /* tl_feature_kind: `feature` is below TL_FEATURE_COUNT. */
 enum tl_feature_kind tl_feature_kind(enum tl_feature feature);
+/* tl_feature_targets: a model or an experiment sets it. */
+static inline bool tl_feature_targets(uint32_t feature)
+{
+    return feature >= TL_FEATURE_RISK && feature <= TL_FEATURE_CALL_ARM;
+}
 
 #endif

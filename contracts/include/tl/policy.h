@@ -23,6 +23,10 @@
  * A policy that is `waiting` takes no further step while a letter or call that it
  * asked for is not done, or a promise to pay is open (tl/next_step.h).
  *
+ * A rule whose guard reads `risk`, `timing_arm` or `call_arm` is targeted.  It may only ask for a
+ * reminder or a call, and stands beside the policy's steps: it waits for them, but none waits for
+ * it or counts from it (ADR 133).
+ *
  * A rule that is asked is a gate: an act that needs leave (a suit) is let
  * through if one gate for it has a stage and guard that hold and no hold blocks
  * its kind.  A policy without a gate for an act never permits it.
@@ -276,6 +280,10 @@ void tl_policy_hash(struct tl_hash *out, struct tl_bytes bytes);
 /* tl_policy_change_hash is what a proposal is approved by: the policy, and the height
  * it is in force from. */
 void tl_policy_change_hash(struct tl_hash *out, const struct tl_body_policy_propose *body);
+
+bool tl_rule_is_targeted(const struct tl_rule *rule);
+/* tl_policy_reads: a rule's guard or date names the feature. */
+bool tl_policy_reads(const struct tl_policy *policy, enum tl_feature feature);
 
 /* tl_clause_holds: false also when a feature in it is unknown. */
 bool tl_clause_holds(const struct tl_clause *clause, const struct tl_case *c, int32_t today);

@@ -346,6 +346,7 @@ TL_DECLARE_RECORD(tl_mismatch, TL_MISMATCH_FIELDS)
     FIELD(T, BOOL, unreviewed, 0, NULL)                                                            \
     FIELD(T, U32, approvals, UINT32_MAX, NULL) /* bitmap of members */
 
+#include "tl/learning_entries.h"
 #include "tl/person_entries.h"
 
 #define TL_LAW_BODIES(X)                                                                           \
@@ -372,6 +373,9 @@ TL_DECLARE_RECORD(tl_mismatch, TL_MISMATCH_FIELDS)
     X(location_call, TL_BODY_LOCATION_CALL_FIELDS)                                                 \
     X(moved, TL_BODY_MOVED_FIELDS)                                                                 \
     X(quiet_days, TL_BODY_QUIET_DAYS_FIELDS)                                                       \
+    X(risk_band, TL_BODY_RISK_BAND_FIELDS)                                                         \
+    X(experiment, TL_BODY_EXPERIMENT_FIELDS)                                                       \
+    X(experiment_end, TL_BODY_EXPERIMENT_END_FIELDS)                                               \
     X(opt_out, TL_BODY_OPT_OUT_FIELDS)                                                             \
     X(address, TL_BODY_ADDRESS_FIELDS)                                                             \
     X(demand, TL_BODY_DEMAND_FIELDS)                                                               \

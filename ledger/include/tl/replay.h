@@ -53,6 +53,7 @@ struct tl_exec_block {
     uint64_t time_ms;
     struct tl_hash parent_hash;
     uint64_t parent_time_ms;
+    uint32_t leader_bit;      /* of the member that proposed it; 0: not known */
     uint64_t first_leaf;      /* index the next leaf will get */
     bool partial;             /* a trial of some envelopes: what ends a block is left out */
     struct tl_list envelopes; /* of tl_envelope_bytes; signatures already good */
