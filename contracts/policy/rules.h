@@ -38,9 +38,6 @@ void tl_rule_reviewed(const struct tl_rule *rule, const struct tl_case *c, struc
 /* targeting.c */
 /* Why the rule may not stand in the policy; NULL: it may. */
 const char *tl_targeting_fault(const struct tl_policy *policy, const struct tl_rule *rule);
-/* A targeted rule comes too late: the day of a later letter or call has come. */
-bool tl_targeted_is_passed(const struct tl_policy *policy, const struct tl_rule *rule,
-                           const struct tl_case *c, int32_t on);
 
 /* policy_wire.c */
 /* It waits, or compares shares: its bytes have the fields of rules 15. */

@@ -57,12 +57,6 @@ bool tl_policy_reads(const struct tl_policy *policy, enum tl_feature feature)
     return false;
 }
 
-static bool reminds(const struct tl_rule *rule)
-{
-    return rule->action == TL_ACTION_ACTION_DUE &&
-           (rule->kind == TL_DUE_REMINDER || rule->kind == TL_DUE_PREDUE_REMINDER);
-}
-
 static bool asks_for(const struct tl_rule *rule, enum tl_action_kind kind)
 {
     return rule->action == TL_ACTION_ACTION_DUE && rule->kind == (uint8_t)kind;
@@ -79,41 +73,17 @@ static bool has_targeted_rule(const struct tl_policy *policy)
 
 const char *tl_targeting_fault(const struct tl_policy *policy, const struct tl_rule *rule)
 {
-    const bool contacts = reminds(rule) || asks_for(rule, TL_DUE_CALL);
+    const bool contacts = asks_for(rule, TL_DUE_REMINDER) ||
+                          asks_for(rule, TL_DUE_PREDUE_REMINDER) || asks_for(rule, TL_DUE_CALL);
 
     if (tl_rule_is_targeted(rule) && !contacts)
         return "risk, timing_arm and call_arm may decide only reminders and calls";
     if (tl_rule_is_targeted(rule) && rule->action_class != TL_CLASS_CONTACT)
         return "a rule that reads risk, timing_arm or call_arm must be of the class contact";
-    if (!contacts && reads_mark_of_contact(rule) && has_targeted_rule(policy))
+    /* How long records are kept counts from the last activity, whatever caused it. */
+    if (!contacts && rule->action != TL_ACTION_PERMIT_ERASURE && reads_mark_of_contact(rule) &&
+        has_targeted_rule(policy))
         return "another rule reads risk, timing_arm or call_arm, so only reminders and calls may "
                "depend on past reminders, contacts or a score";
     return NULL;
-}
-
-static bool replaces(const struct tl_rule *other, const struct tl_rule *rule)
-{
-    const bool alike = reminds(rule) ? reminds(other) || asks_for(other, TL_DUE_DEMAND)
-                                     : asks_for(other, TL_DUE_CALL);
-
-    return alike && other->anchor == rule->anchor &&
-           (other->days > rule->days || (other->days == rule->days && !tl_rule_is_targeted(other)));
-}
-
-bool tl_targeted_is_passed(const struct tl_policy *policy, const struct tl_rule *rule,
-                           const struct tl_case *c, int32_t on)
-{
-    int64_t anchor;
-
-    if (rule->anchor == TL_FEATURE_NONE || rule->every_days != 0 ||
-        !tl_case_feature(c, (enum tl_feature)rule->anchor, 0, &anchor))
-        return false;
-    for (uint32_t i = 0; i < policy->rule_count; i++) {
-        const struct tl_rule *other = &policy->rule[i];
-
-        if (replaces(other, rule) && anchor + other->days <= on &&
-            tl_rule_guard_holds(other, c, on))
-            return true;
-    }
-    return false;
 }

@@ -175,11 +175,41 @@ bool tl_rule_announces_due_date(const struct tl_rule *rule)
             (rule->action == TL_ACTION_SET_STAGE && rule->stage == TL_STAGE_PREDUE));
 }
 
+static bool replaces(const struct tl_rule *other, const struct tl_rule *rule)
+{
+    const bool writes = other->kind == TL_DUE_REMINDER || other->kind == TL_DUE_PREDUE_REMINDER ||
+                        other->kind == TL_DUE_DEMAND;
+
+    return other->action == TL_ACTION_ACTION_DUE && other->anchor == rule->anchor &&
+           (rule->kind == TL_DUE_CALL ? other->kind == TL_DUE_CALL : writes) &&
+           (other->days > rule->days || (other->days == rule->days && !tl_rule_is_targeted(other)));
+}
+
+/* Nothing keeps its distance from a targeted rule, so it gives way once a later letter's or call's
+ * day has come. */
+static bool is_overtaken(const struct tl_policy *policy, const struct tl_rule *rule,
+                         const struct tl_case *c, int32_t on)
+{
+    int64_t anchor;
+
+    if (rule->anchor == TL_FEATURE_NONE || rule->every_days != 0 ||
+        !tl_case_feature(c, (enum tl_feature)rule->anchor, 0, &anchor))
+        return false;
+    for (uint32_t i = 0; i < policy->rule_count; i++) {
+        const struct tl_rule *other = &policy->rule[i];
+
+        if (replaces(other, rule) && anchor + other->days <= on &&
+            tl_rule_guard_holds(other, c, on))
+            return true;
+    }
+    return false;
+}
+
 bool tl_step_is_passed(const struct tl_policy *policy, const struct tl_rule *rule,
                        const struct tl_case *c, const struct tl_rule_use use[TL_RULES_MAX],
                        int32_t on)
 {
-    if (tl_rule_is_targeted(rule) && tl_targeted_is_passed(policy, rule, c, on))
+    if (tl_rule_is_targeted(rule) && is_overtaken(policy, rule, c, on))
         return true;
     if (policy->waiting && tl_rule_announces_due_date(rule))
         return c->due_on != TL_DATE_NONE && on > c->due_on; /* a hold kept it too long */
