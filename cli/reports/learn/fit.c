@@ -13,11 +13,12 @@
 enum {
     WINDOW_DAYS = 728,
     SHORT_WINDOW_DAYS = 364, /* if it has enough debts */
-    DEBTS_MAX = 12000,       /* more are sampled */
+    DEBTS_MAX = 10000,       /* more are sampled */
     FACT_EPISODES_MAX = 4,   /* for each debt */
-    UNPAID_ROWS_MAX = 120000,
-    UNPAID_ROWS_PER_PAID = 20,
+    UNPAID_ROWS_MAX = 80000,
+    UNPAID_ROWS_PER_PAID = 10,
     PAID_MIN = 30,
+    BELIEF_PAYMENTS = 150,
     PRIOR_DAYS = 20, /* of a table's starting guess */
 };
 
@@ -230,6 +231,25 @@ static void make_tables(const struct fitting *f, struct tl_fit *out)
         out->part_rate[kind] = f->part_paid[kind] / (f->part_days[kind] + PRIOR_DAYS);
 }
 
+/* LIBLINEAR pulls weights toward 0, which is a poor guess.  So few payments are also pulled toward
+ * the plain belief that a customer will pay as before. */
+static void temper(struct tl_fit *fit, double payments)
+{
+    static const double belief[TL_FEATURES] = {[TL_FEATURE_CONSTANT] = -3.0 / TL_CONSTANT_VALUE,
+                                               [TL_FEATURE_SMOOTH] = 0.4,
+                                               [TL_FEATURE_BUMP] = 0.6,
+                                               [TL_FEATURE_WEEKLY_RUN] = 0.8,
+                                               [TL_FEATURE_MONTHLY_RUN] = 0.8};
+    const double trust = payments / (payments + BELIEF_PAYMENTS);
+
+    for (size_t feature = 0; feature < TL_FEATURES; feature++) {
+        for (size_t bin = 0; bin < TL_FEATURE_BINS; bin++)
+            fit->weight[feature][bin] *= trust;
+        fit->weight[feature][0] += (1 - trust) * belief[feature];
+        fit->mean[feature] *= trust;
+    }
+}
+
 void tl_fit_make(const struct tl_learn_history *history, int32_t cutoff, bool with_model,
                  struct tl_fit *out)
 {
@@ -252,8 +272,10 @@ void tl_fit_make(const struct tl_learn_history *history, int32_t cutoff, bool wi
     tl_crowd_read(history, cutoff, &out->crowd);
     out->fitted = tl_solver_solve(&f->solver, out->weight, out->mean);
     /* Leaving out unpaid days raised all odds by one factor. */
-    if (out->fitted)
+    if (out->fitted) {
         out->weight[TL_FEATURE_CONSTANT][0] += log(f->keep) / TL_CONSTANT_VALUE;
+        temper(out, (double)f->solver.paid);
+    }
     tl_solver_fini(&f->solver);
     tl_mem_free(f->episode);
     tl_mem_free(f);

@@ -86,10 +86,11 @@ static int32_t matured_day(const struct tl_past_debt *debt)
     return tl_later(debt->due, debt->start);
 }
 
-/* A prepayment says nothing about how late the customer pays. */
+/* A prepayment or a credit says nothing about how late the customer pays. */
 static int32_t payment_day(const struct tl_past_debt *debt)
 {
-    return debt->paid && debt->closed >= debt->issued ? debt->known : TL_LEARN_NEVER;
+    return debt->paid && debt->closed >= debt->issued && debt->amount_minor >= 0 ? debt->known
+                                                                                 : TL_LEARN_NEVER;
 }
 
 static int32_t training_day(const struct tl_past_debt *debt)

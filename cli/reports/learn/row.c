@@ -9,7 +9,7 @@
 #define STRAY_SHARE  0.02
 #define STRAY_HAZARD 0.02
 /* Everyone's payments count as this many of the customer's own. */
-#define CROWD_WEIGHT 1.0
+#define CROWD_WEIGHT 0.6
 
 static const int32_t day_edges[] = {-60, -45, -30, -21, -14, -10, -7,  -5,  -4, -3, -2,
                                     -1,  0,   1,   2,   3,   4,   5,   6,   8,  11, 15,

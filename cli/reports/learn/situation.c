@@ -76,11 +76,11 @@ static void weigh(struct tl_situation *s, double *weight)
             weight[i] = recency / sqrt(end - first) * (0.2 + 0.8 / (1 + terms / 2.0)) /
                         (1 + 0.1 * fabs(larger)) / (1 + (s->day - past->closed) / 1000);
             if (tl_weekday_of(past->issued) == tl_weekday_of(s->debt->issued))
-                weight[i] *= 1.5;
+                weight[i] *= 1.3;
             s->size += larger / habits->payments;
             s->evidence += weight[i];
         }
-        recency *= 0.95;
+        recency *= 0.97;
     }
 }
 
@@ -133,7 +133,8 @@ static void project(struct tl_situation *s, struct tl_pay_days *days)
         tl_pay_days_add(days, by_issue[i].day - s->first, (1 - share) * by_issue[i].weight);
     }
     s->likely = share >= 0.5 ? from_due : from_issue;
-    s->scatter = (fmin(due_distance, issue_distance) + s->crowd->scatter) / (s->evidence + 1);
+    s->scatter =
+        (fmin(due_distance, issue_distance) + 1.5 * s->crowd->scatter) / (s->evidence + 1.5);
 }
 
 /* A week or a month, in which a customer may have a payment run. */

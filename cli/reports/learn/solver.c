@@ -89,7 +89,7 @@ bool tl_solver_solve(const struct tl_solver *solver, double weights[TL_FEATURES]
                      double means[TL_FEATURES])
 {
     /* This solver draws no random numbers, unlike the dual ones. */
-    const struct parameter parameter = {.solver_type = L2R_LR, .eps = 0.002, .C = 1};
+    const struct parameter parameter = {.solver_type = L2R_LR, .eps = 0.02, .C = 1};
     struct problem problem = {.l = (int)solver->rows,
                               .n = TL_FEATURES * TL_FEATURE_BINS,
                               .y = solver->outcome,
