@@ -187,6 +187,7 @@ OTHER_COMMANDS = (
     ("Write policies", ("policy check, policy show, policy publish, policy diff, policy move, policy propose, policy approve, "
                         "policy changes, policy place, law check, law show, law propose, scorecard check, scorecard publish, "
                         "assistant try"), "", "They work on files that an expert writes. Schedules and fees are under Settings."),
+    ("Try the payment model on a file", "learn try", "", "It needs no node, so that a business can try it before joining."),
     ("Connect other systems", ("import, interchange, payment split, book, book check, book names, person match, person separate, "
                                "webhook list, webhook replay"), "", "An operator sets these up once, with a mapping or a timer."),
     ("Report to credit bureaus", "metro2 export, metro2 answers", "/compliance/bureaus", "The routine makes and delivers the files."),

@@ -60,6 +60,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_policy_changes,
          &tl_cmd_scorecard_check,
          &tl_cmd_scorecard_publish,
+         &tl_cmd_learn_try,
      }},
     {"state rules and licenses",
      "states",

@@ -22,6 +22,7 @@ extern const struct tl_cmd tl_cmd_law_propose;
 extern const struct tl_cmd tl_cmd_law_approve;
 extern const struct tl_cmd tl_cmd_scorecard_check;
 extern const struct tl_cmd tl_cmd_scorecard_publish;
+extern const struct tl_cmd tl_cmd_learn_try;
 extern const struct tl_cmd tl_cmd_import;
 extern const struct tl_cmd tl_cmd_import_list;
 extern const struct tl_cmd tl_cmd_import_undo;
