@@ -9,7 +9,7 @@ set(more joining pages_every_setting pages_words later_debts portal_contact port
     assistant_answers assistant_collector assistant_talks assistant_recall case_story meant_debts portal_card_charges
     failed_payments paid_twice portal_card_returns report_figures second_words send_crossings tradelines two_creditors work_between
     consent_histories joint_debtor portal_reach card_payouts rules_released payments_released rules_by_plan money_on_way
-    ten_steps phone_line push hosts guests guest_walls state_rules)
+    ten_steps phone_line push hosts guests guest_walls state_rules send_batches)
 
 # tl_e2e([LARGE] [COST seconds] [LABELS label...] TESTS name...)
 # CTest starts tests with a higher COST first. LARGE adds e2e_NAME_large, which runs with --large in `make long`.

@@ -7,7 +7,8 @@
 
 `tls` is False, True (STARTTLS, required) or "smtps". `fault` is called at the stages "mail" (the recipient is None),
 "rcpt", "data" (all data has arrived, and is not stored yet) and "stored" (before the answer). It returns None to go on,
-a number of seconds to wait first, "drop" to close the connection, or the line to answer with.
+a number of seconds or a threading.Event to wait for first, "drop" to close the connection, or the line to answer with.
+Connections beyond `connections_max` are turned away.
 """
 import asyncio
 import email
@@ -54,6 +55,12 @@ class Message:
         return email.message_from_bytes(self.raw, policy=email.policy.default)
 
 
+class Busy(asyncio.Protocol):
+    def connection_made(self, transport):
+        transport.write(b"421 4.7.0 too many connections\r\n")
+        transport.close()
+
+
 class MailServer:
     """With keep=False it only counts messages, in `count`."""
 
@@ -62,6 +69,7 @@ class MailServer:
         self.ca_file, self._context = certificate(folder) if tls else (None, None)
         self.fault = lambda stage, recipient: None
         self.messages, self.logins, self.count, self.connections = [], [], 0, 0
+        self.connections_max = None
         self._sessions = []
 
     def __enter__(self):
@@ -95,11 +103,13 @@ class MailServer:
         asyncio.run_coroutine_threadsafe(close(), self._loop).result()
 
     def _session(self):
+        self.connections += 1
+        if self.connections_max is not None and sum(s.transport is not None for s in self._sessions) >= self.connections_max:
+            return Busy()
         starttls = self.tls is True
         session = smtp.SMTP(self, hostname="mail.example.com", loop=self._loop, require_starttls=starttls,
                             tls_context=self._context if starttls else None, auth_require_tls=starttls,
                             auth_required=self.login is not None, authenticator=self._authenticate)
-        self.connections += 1
         self._sessions.append(session)
         return session
 
@@ -112,6 +122,10 @@ class MailServer:
         if fault == "drop":
             server.transport.abort()
             return "421 dropped"
+        if isinstance(fault, threading.Event):
+            while not fault.is_set():
+                await asyncio.sleep(0.01)
+            return None
         if isinstance(fault, (int, float)):
             await asyncio.sleep(fault)
             return None

@@ -177,16 +177,30 @@ def check_refusals(printer, rng):
     expect(len(words_of(path)) == 2, "a refused letter leaves no page")
 
 
+def statement_of(printer, *pages):
+    path = printer.folder / "statement.pdf"
+    path.write_bytes(printer.call([{"page": p} for p in pages], {"duplex": True}).stdout)
+    return path, run("pdffonts", path).stdout.decode().splitlines()[2:]
+
+
 def check_statement(printer, rng):
     last = reminder(rng, window=False, title="Estado de cuenta nº 1")
-    path = printer.folder / "statement.pdf"
-    path.write_bytes(printer.call([{"page": p} for p in (reminder(rng, 40), last)], {"duplex": True}).stdout)
-    words, = words_of(path)
-    expect(last["blocks"][3]["total"][2] in texts(words), "the statement has its total")
-    expect(last["title"] in run("pdfinfo", path).stdout.decode(), "and its title")
-    fonts = run("pdffonts", path).stdout.decode().splitlines()[2:]
+    last["blocks"] += [paragraph("AVATAR (To \\ Señor Müller) “€5” – ", {"bold": "WAVE"}, " yet"),
+                       {"type": "list", "items": ["one"]}, {"type": "note", "text": "boxed"}]
+    path, fonts = statement_of(printer, reminder(rng, 40, window=False), last)
+    light = [word for sheet in words_of(path) for word in sheet]
+    expect(last["blocks"][3]["total"][2] in texts(light), "the statement has its total")
+    info = run("pdfinfo", path)
+    expect(last["title"] in info.stdout.decode() and not info.stderr, "and its title")
+    expect(fonts and all("Helvetica" in font for font in fonts) and path.stat().st_size < 4000, f"fonts: {fonts}")
+
+    last["blocks"][-2]["items"] = ["one Łódź"]
+    path, fonts = statement_of(printer, last)
     expect(fonts and all(re.search(r"LiberationSans.* yes yes yes", font) for font in fonts), f"fonts: {fonts}")
     expect(path.stat().st_size < 20000, "the fonts are embedded without hints")
+    embedded = [word for sheet in words_of(path) for word in sheet if word[0] != "Łódź"]
+    expect(texts(embedded) == texts(light), "both kinds of file have the same words")
+    expect(all(abs(a[1] - b[1]) < 0.5 and abs(a[3] - b[3]) < 0.5 for a, b in zip(light, embedded)), "in the same places")
 
 
 def check_vendor(printer):

@@ -3,6 +3,7 @@ from accounting import ENTRIES, accountable
 from postgres import PASSWORD, Server, member_suite
 from receivables import same
 from routine import has
+from test_send_batches import crash_while_in_flight, two_senders
 from test_send_crash import (
     EVERY_CHANNEL,
     answer,
@@ -36,7 +37,8 @@ def send_postgres(build, _):
             return server.psql("SET search_path TO tallystick; " + ENTRIES)
 
         m.entries = entries
-        for part in (what_staff_see, killed_at_the_server, passes_that_share_no_folder, the_switch, others_at_work, news, put_off_for_days):
+        for part in (what_staff_see, killed_at_the_server, passes_that_share_no_folder, the_switch, others_at_work, news, put_off_for_days,
+                     two_senders, crash_while_in_flight):
             part(m)
         m.audit()
         same(len(server.psql("SELECT 1 FROM information_schema.tables WHERE table_name = 'message'")), 1, "journals in PostgreSQL")

@@ -75,3 +75,21 @@ void tl_gz_close(struct tl_gz *gz)
     (void)gzclose(gz->file);
     tl_mem_free(gz);
 }
+
+/* zlib clears its tables for each stream, so a short text gets small ones. */
+struct tl_bytes tl_gz_deflate(struct tl_bytes plain)
+{
+    const bool small = plain.len <= 16384u;
+    z_stream z = {.next_in = (Bytef *)plain.ptr, .avail_in = (uInt)plain.len};
+    uint8_t *bytes;
+
+    if (z.avail_in != plain.len || deflateInit2(&z, small ? 3 : 6, Z_DEFLATED, small ? 12 : 15,
+                                                small ? 5 : 8, Z_DEFAULT_STRATEGY) != Z_OK)
+        tl_mem_out();
+    z.avail_out = (uInt)deflateBound(&z, plain.len);
+    z.next_out = bytes = tl_mem_new(z.avail_out, 1);
+    if (deflate(&z, Z_FINISH) != Z_STREAM_END)
+        tl_mem_out();
+    (void)deflateEnd(&z);
+    return tl_bytes(bytes, z.total_out);
+}

@@ -21,4 +21,7 @@ TL_MUST_USE enum tl_status tl_gz_read(struct tl_gz *gz, void *into, size_t *len,
                                       struct tl_why *why);
 void tl_gz_close(struct tl_gz *gz);
 
+/* tl_gz_deflate gives a zlib stream (RFC 1950).  Free its bytes with tl_mem_free. */
+struct tl_bytes tl_gz_deflate(struct tl_bytes plain);
+
 #endif

@@ -34,6 +34,13 @@ TL_MUST_USE enum tl_status tl_first_steps(struct tl_workspace *ws, struct tl_jso
 TL_MUST_USE enum tl_status tl_dry_run(struct tl_workspace *ws, struct tl_json **out,
                                       struct tl_why *why);
 
+/* tl_dry_run_sample gives only `messages`, for TL_SAMPLE_CUSTOMERS customers, in a time that does
+ * not grow with the ledger.  tl_dry_run_is_long says whether a person should see that first. */
+#define TL_SAMPLE_CUSTOMERS 50u
+TL_MUST_USE enum tl_status tl_dry_run_sample(struct tl_workspace *ws, struct tl_json **out,
+                                             struct tl_why *why);
+bool tl_dry_run_is_long(struct tl_workspace *ws);
+
 /* As a row of `messages` has them. */
 struct tl_dry_run_request {
     const char *case_id;

@@ -102,6 +102,24 @@ struct tl_written {
     const char *text;
     const char *batch; /* of a letter: the name of the file that it will be in */
     uint32_t place;    /* and its number there, from 1 */
+    const char *note;  /* what had to be replaced or left out, without personal data; optional */
+};
+
+/* Hands several emails over at once (ADR 136).  Its calls get the carrier's `host`. */
+struct tl_parcel;
+struct tl_courier {
+    /* How many parcels can be under way at present. */
+    uint32_t (*width)(void *host);
+    /* Keeps the email that was written last, and sends nothing. */
+    struct tl_parcel *(*pack)(void *host, const struct tl_outbound *message);
+    /* Returns at once. */
+    void (*start)(void *host, struct tl_parcel *parcel);
+    /* Returns once some parcel that was started has a result to fetch. */
+    void (*wait)(void *host);
+    /* False: it is still under way.  True at most once for a parcel. */
+    bool (*fetch)(void *host, struct tl_parcel *parcel, struct tl_handoff *out);
+    /* For a parcel that is not under way. */
+    void (*drop)(void *host, struct tl_parcel *parcel);
 };
 
 struct tl_carrier {
@@ -116,6 +134,7 @@ struct tl_carrier {
     bool (*document)(void *host, const char *invoice, struct tl_bytes *out);
     /* In a dry run, hears of each due step that would not go out.  Optional. */
     void (*skip)(void *host, const struct tl_id *case_id, const char *reason);
+    const struct tl_courier *courier; /* optional: without it, emails go one by one */
     void *host;
 };
 
@@ -175,6 +194,9 @@ struct tl_send_request {
     struct tl_carrier carrier;
     const struct tl_send_helper *helper; /* that answers replies (tl/assistant.h); optional */
     bool dry_run; /* with TL_SEND_LIST: it leaves no trace in the member's records */
+    /* With `dry_run`, above 0: only the work list's steps of at most so many customers, however
+     * many are due.  They need not be the most urgent, and the result has no counts. */
+    uint32_t sample;
     /* For frequent passes: a step that was skipped today is looked at again only when its time has
      * come, or its debt or `stamp` has changed.  The result then has no row for each message. */
     bool unattended;

@@ -6,6 +6,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "messages/sample.h"
 #include "records/books_reading.h"
 #include "records/messages.h"
 #include "settings/checks.h"
@@ -157,7 +158,8 @@ static enum tl_status take_row(struct tl_sink *sink, size_t section, const struc
     return TL_OK;
 }
 
-enum tl_status tl_dry_run(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+static enum tl_status rehearse(struct tl_workspace *ws, uint32_t sample, struct tl_json **out,
+                               struct tl_why *why)
 {
     struct rehearsal r = {.sink = {.row = take_row},
                           .result = tl_json_object(),
@@ -175,6 +177,7 @@ enum tl_status tl_dry_run(struct tl_workspace *ws, struct tl_json **out, struct 
                 .mode = TL_SEND_LIST,
                 .rules = r.words.rules,
                 .dry_run = true,
+                .sample = sample,
                 .carrier = {.write = write_words, .hand = hand, .skip = skip, .host = &r}},
             &r.sink, why);
     tl_json_set_int(r.result, "steps_skipped", r.steps_skipped);
@@ -182,6 +185,23 @@ enum tl_status tl_dry_run(struct tl_workspace *ws, struct tl_json **out, struct 
         *out = tl_json_keep(r.result);
     rehearsal_close(&r);
     return status;
+}
+
+enum tl_status tl_dry_run(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+{
+    return rehearse(ws, 0, out, why);
+}
+
+enum tl_status tl_dry_run_sample(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
+{
+    return rehearse(ws, TL_SAMPLE_CUSTOMERS, out, why);
+}
+
+bool tl_dry_run_is_long(struct tl_workspace *ws)
+{
+    struct tl_casebook *book;
+
+    return tl_workspace_book(ws, &book, &(struct tl_why){0}) == TL_OK && tl_steps_are_many(book);
 }
 
 /* ---- one message ---- */

@@ -44,7 +44,8 @@ static bool is_day_full(struct tl_allowance *allowance, struct tl_records *recor
 
     if (now_s - allowance->counted_s >= MINUTE_S ||
         (allowance->granted > 0 && allowance->counted + allowance->granted >= share))
-        *allowance = (struct tl_allowance){now_s, count_since(records, now_s - DAY_S), 0};
+        *allowance = (struct tl_allowance){now_s, count_since(records, now_s - DAY_S),
+                                           allowance->unclaimed, allowance->unclaimed};
     return allowance->counted + allowance->granted >= share;
 }
 
@@ -54,7 +55,8 @@ enum tl_email_room tl_allowance_ask(struct tl_allowance *allowance, struct tl_re
     if (limits->per_day > 0 && is_day_full(allowance, records, share_of(limits->per_day, kind)))
         return TL_ROOM_DAY_FULL;
     if (limits->per_minute > 0 &&
-        count_since(records, tl_now_s() - MINUTE_S) >= share_of(limits->per_minute, kind))
+        count_since(records, tl_now_s() - MINUTE_S) + allowance->unclaimed >=
+            share_of(limits->per_minute, kind))
         return TL_ROOM_MINUTE_FULL;
     allowance->granted++;
     return TL_ROOM_NOW;

@@ -16,7 +16,8 @@ enum tl_email_room { TL_ROOM_NOW, TL_ROOM_MINUTE_FULL, TL_ROOM_DAY_FULL };
 struct tl_allowance {
     int64_t counted_s;
     uint64_t counted;
-    uint64_t granted; /* since then; some may not have left */
+    uint64_t granted;   /* since then; some may not have left */
+    uint64_t unclaimed; /* emails that were granted, and that the journal does not have yet */
 };
 
 /* tl_allowance_ask says whether one more email may go.  The message tables must exist. */

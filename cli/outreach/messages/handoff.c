@@ -1,6 +1,7 @@
 /* Takes one message from its row to the carrier: at most once, and only if it is still right. */
+#include "handing.h"
+
 #include "copies.h"
-#include "drafts.h"
 #include "faults.h"
 #include "thanks.h"
 
@@ -21,29 +22,6 @@
 #define PUT_OFF_DAYS 3
 /* The beginning of the `detail` of that last one. */
 #define GIVEN_UP TL_PUT_OFF " for days, so this channel gave up"
-
-/* How often an address has put off messages since the step fell due. */
-struct put_off {
-    int64_t times;
-    int64_t earlier_days;
-    bool given_up;
-};
-
-struct handing {
-    struct tl_pass *p;
-    struct tl_outgoing *o;
-    struct tl_outgoing_row *row;
-    const struct tl_due *due; /* that it is about */
-    const struct tl_work_person *person;
-    struct tl_journal_row message;
-    char to[TL_ADDRESS_TEXT];
-    char secret[TL_DEBTOR_SECRET_TEXT];
-    struct tl_outbound outbound;
-    struct tl_written written;
-    struct put_off put_off;
-    struct tl_row_draft judged;
-    bool out; /* its steps are skipped */
-};
 
 /* A lasting reason lets the next channel try. */
 static void leave(struct handing *h, struct tl_delay wait)
@@ -82,6 +60,37 @@ static void describe(struct handing *h)
                                  .ended_on = h->p->day};
     tl_message_id_new(m, h->p);
     m->person = tl_person_alias(records, h->person, h->to);
+}
+
+struct handing *tl_handing_new(struct tl_pass *p, struct tl_outgoing *o,
+                               struct tl_outgoing_row *row)
+{
+    const size_t first = row->place[0].step;
+    struct handing *h = tl_mem_new(1, sizeof *h);
+
+    *h = (struct handing){.p = p,
+                          .o = o,
+                          .row = row,
+                          .due = &o->due.item[first],
+                          .person = &tl_outgoing_to(o, first)->person};
+    if (tl_message_address(h->to, h->person, h->due, o->request.way))
+        describe(h);
+    else
+        leave(h, (struct tl_delay){"the phone number cannot be dialed", 0, true});
+    return h;
+}
+
+void tl_handing_free(struct handing *h)
+{
+    const struct tl_carrier *carrier = &h->p->request->carrier;
+
+    if (h->parcel != NULL)
+        carrier->courier->drop(carrier->host, h->parcel);
+    tl_json_free(h->facts);
+    tl_json_free(h->words);
+    tl_json_free(h->judged.draft.body);
+    tl_wipe(h, sizeof *h);
+    tl_mem_free(h);
 }
 
 /* ---- before the words ---- */
@@ -181,11 +190,7 @@ static enum tl_status admit(struct handing *h, struct tl_why *why)
     const bool listing = p->request->mode == TL_SEND_LIST;
     struct tl_delay wait;
 
-    if (!tl_message_address(h->to, h->person, h->due, way)) {
-        leave(h, (struct tl_delay){"the phone number cannot be dialed", 0, true});
-        return TL_OK;
-    }
-    describe(h);
+    h->failures = p->faults[way].failures;
     read_put_off(h);
     wait = wait_for_staff(h);
     if (wait.reason == NULL)
@@ -238,6 +243,42 @@ static void write_words(struct handing *h, const struct tl_json *facts)
     }
 }
 
+/* The carrier lends the words only until it writes the next message. */
+static void keep_words(struct handing *h)
+{
+    const struct tl_carrier *carrier = &h->p->request->carrier;
+
+    h->words =
+        tl_words_sent(h->to[0] != '\0' ? h->to : h->person->name, &h->written, h->outbound.secret);
+    (void)snprintf(h->message.tracking, sizeof h->message.tracking, "%s",
+                   h->written.batch != NULL ? h->written.batch : "");
+    if (h->written.note != NULL)
+        (void)snprintf(h->message.detail, sizeof h->message.detail, TL_ALTERED "%.180s",
+                       h->written.note);
+    if (carrier->courier != NULL && h->p->request->mode == TL_SEND_LIVE &&
+        h->message.way == TL_WAY_EMAIL && h->p->own == NULL)
+        h->parcel = carrier->courier->pack(carrier->host, &h->outbound);
+}
+
+enum tl_status tl_handing_prepare(struct handing *h, struct tl_why *why)
+{
+    struct tl_pass *p = h->p;
+    const bool copies = p->request->mode == TL_SEND_LIVE && h->message.way == TL_WAY_EMAIL &&
+                        (p->own == NULL || p->own->reply[0] == '\0');
+    const enum tl_status status = h->out ? TL_OK : admit(h, why);
+
+    if (status != TL_OK || h->out)
+        return status;
+    h->facts = tl_message_facts(h->o, h->row);
+    tl_json_set(h->facts, "statement", tl_json_keep(p->statement));
+    tl_drafts_dress(&h->judged.draft, h->facts);
+    write_words(h, h->facts);
+    if (h->out || p->request->mode == TL_SEND_LIST)
+        return TL_OK;
+    keep_words(h);
+    return copies ? tl_copies_find(h->o, h->row, &h->message, &h->others, why) : TL_OK;
+}
+
 /* ---- the last check ---- */
 
 static bool has_changed(const struct handing *h)
@@ -264,31 +305,53 @@ static bool has_changed(const struct handing *h)
     return changed;
 }
 
-/* A payment, a dispute or the end of the hours may have come since the row was made. */
-static enum tl_status check_again(struct handing *h, struct tl_why *why)
+/* `answer` has one for each debt that the message names. */
+static void take_answers(struct handing *h, const struct tl_permission_of *answer)
 {
-    struct tl_outgoing *o = h->o;
-    struct tl_permission permission = {.allowed = true};
-    struct tl_delay wait;
-    enum tl_status status = TL_OK;
+    const int64_t now_s = h->o->now_s;
+    const struct tl_delay wait = tl_timing_hours(h->p, h->due, h->message.way, now_s);
+    size_t allowed = 0;
 
-    o->now_s = h->message.time_s = tl_now_s();
-    h->message.offset_min = tl_due_moment(h->due, o->now_s).offset_min;
-    wait = tl_timing_hours(h->p, h->due, h->message.way, o->now_s);
-    for (size_t i = 0; i < h->row->tolds && status == TL_OK && permission.allowed; i++)
-        status = tl_outgoing_permission(o, &h->row->told[i].due, &permission, why);
-    if (status == TL_OK && permission.height != h->p->height)
-        status = tl_workspace_book(h->p->ws, &o->book, why);
-    if (status != TL_OK)
-        return status;
-    h->p->height = permission.height;
+    h->message.time_s = now_s;
+    h->message.offset_min = tl_due_moment(h->due, now_s).offset_min;
+    while (allowed < h->row->tolds && answer[allowed].permission.allowed)
+        allowed++;
     if (wait.reason != NULL)
         leave(h, wait);
-    else if (!permission.allowed)
-        leave_for_now(h, permission.reason);
+    else if (allowed < h->row->tolds)
+        leave_for_now(h, answer[allowed].permission.reason);
     else if (has_changed(h))
         leave_for_now(h, "the debt changed while the message was prepared");
-    return tl_db_status(o->book->db, why);
+}
+
+enum tl_status tl_handing_check(struct handing *const *all, size_t count, struct tl_why *why)
+{
+    struct tl_pass *p = all[0]->p;
+    struct tl_outgoing *o = all[0]->o;
+    struct tl_permission_when when;
+    struct tl_permission_of *debts;
+    enum tl_status status;
+    uint64_t height = 0;
+    size_t total = 0;
+
+    for (size_t i = 0; i < count; i++)
+        total += all[i]->row->tolds;
+    debts = tl_mem_new(total, sizeof *debts);
+    for (size_t i = 0, at = 0; i < count; i++)
+        for (size_t k = 0; k < all[i]->row->tolds; k++)
+            debts[at++].due = &all[i]->row->told[k].due;
+    o->now_s = tl_now_s();
+    when = tl_outgoing_when(o);
+    status = tl_permission_ask_each(debts, total, o->client, &when, why);
+    for (size_t i = 0; i < total; i++)
+        height = debts[i].permission.height > height ? debts[i].permission.height : height;
+    if (status == TL_OK && height != p->height)
+        status = tl_workspace_book(p->ws, &o->book, why);
+    p->height = status == TL_OK ? height : p->height;
+    for (size_t i = 0, at = 0; i < count && status == TL_OK; at += all[i++]->row->tolds)
+        take_answers(all[i], &debts[at]);
+    tl_mem_free(debts);
+    return status == TL_OK ? tl_db_status(o->book->db, why) : status;
 }
 
 /* ---- the intention ---- */
@@ -296,14 +359,12 @@ static enum tl_status check_again(struct handing *h, struct tl_why *why)
 static void keep_message(struct handing *h, const char *state)
 {
     struct tl_journal_row *m = &h->message;
-    struct tl_json *words =
-        tl_words_sent(h->to[0] != '\0' ? h->to : h->person->name, &h->written, h->outbound.secret);
 
-    (void)snprintf(m->tracking, sizeof m->tracking, "%s",
-                   h->written.batch != NULL ? h->written.batch : "");
-    tl_drafts_note_files(&h->judged.draft, words);
-    tl_message_keep(h->p->records, m, state, words, h->row);
-    tl_json_free(words);
+    tl_drafts_note_files(&h->judged.draft, h->words);
+    tl_message_keep(h->p->records, m, state, h->words, h->row);
+    if (m->detail[0] != '\0')
+        tl_db_put(h->p->records->db, "UPDATE message SET detail = ? WHERE id = ?",
+                  (const struct tl_cell[]){tl_cell_text(m->detail), tl_cell_text(m->id)}, 2);
 }
 
 static void claim(struct handing *h)
@@ -327,15 +388,22 @@ static void claim(struct handing *h)
         tl_letter_note(h->o, h->row, &h->message, h->written.place);
 }
 
-/* The switch and the stop list are read under the lock that their writers take. */
-static enum tl_status intend(struct handing *h, struct tl_why *why)
+/* The switch and the stop list are read under the lock that their writers take.  The results of
+ * other emails may have closed or held the channel since this one was admitted. */
+void tl_handing_intend(struct handing *h)
 {
     const size_t first = h->row->place[0].step;
     const struct tl_outgoing_step *step = &h->o->step[first];
+    const enum tl_way way = h->message.way;
 
-    tl_given_begin(&h->o->given);
+    if (!h->out && h->failures != h->p->faults[way].failures)
+        await_repair(h);
+    if (h->out)
+        return;
     if (tl_guards_hold(h->p))
         leave_for_now(h, h->p->hold);
+    else if (h->p->closed[way][0] != '\0')
+        leave_for_now(h, h->p->closed[way]);
     else if (!tl_outgoing_may_reach(h->o, first))
         leave(h, (struct tl_delay){step->reason, 0, !step->waits});
     else if (!tl_row_draft_stands(&h->judged, h->p->own != NULL, h->o, h->row, h->to))
@@ -344,7 +412,6 @@ static enum tl_status intend(struct handing *h, struct tl_why *why)
         keep_message(h, TL_TESTED);
     else
         claim(h);
-    return tl_given_end(&h->o->given, why);
 }
 
 /* ---- the result ---- */
@@ -398,19 +465,18 @@ static bool is_answered(const struct handing *h)
             tl_journal_is(&now, TL_SENT));
 }
 
-static enum tl_status settle(struct handing *h, const struct tl_handoff *result, struct tl_why *why)
+void tl_handing_settle(struct handing *h)
 {
+    const struct tl_handoff *result = &h->result;
     struct tl_journal_row *m = &h->message;
     const struct tl_cell id = tl_cell_text(m->id);
-    enum tl_status status;
 
     if (result->kind == TL_HANDOFF_LATER)
         (void)snprintf(m->detail, sizeof m->detail, "%s: %.150s",
                        gives_up(h, result) ? GIVEN_UP : TL_PUT_OFF, result->detail);
-    else
+    else if (result->kind != TL_HANDOFF_TAKEN || result->detail[0] != '\0')
         (void)snprintf(m->detail, sizeof m->detail, "%s", result->detail);
     (void)snprintf(m->tracking, sizeof m->tracking, "%s", result->tracking);
-    tl_given_begin(&h->o->given);
     if (m->way != TL_WAY_EMAIL || !is_answered(h))
         tl_journal_move(&h->o->given, m, state_after(h, result->kind));
     tl_fault_handed(h->p, &h->o->given, m, result);
@@ -418,32 +484,35 @@ static enum tl_status settle(struct handing *h, const struct tl_handoff *result,
         tl_db_put(h->p->records->db, "UPDATE message SET awaited = 1 WHERE id = ?", &id, 1);
     if (result->kind == TL_HANDOFF_REFUSED)
         tl_journal_stop(h->p->records, &m->address, m->way, TL_STOP_DEAD);
-    status = tl_given_end(&h->o->given, why);
-    if (status == TL_OK && result->kind == TL_HANDOFF_OPTED_OUT)
-        status = tl_message_receive(
-            h->p->ws,
-            &(struct tl_inbound){
-                .kind = TL_INBOUND_OPT_OUT, .way = m->way, .key = m->id, .id = m->id},
-            why);
     if (result->kind == TL_HANDOFF_UNCLEAR) {
         h->p->unclear++;
         tl_guards_count_unclear(h->p, m->way);
         leave_for_now(h, "it is unclear whether the message left");
     }
-    return status;
+}
+
+void tl_handing_start(struct handing *h)
+{
+    const struct tl_carrier *carrier = &h->p->request->carrier;
+
+    h->result = (struct tl_handoff){.kind = TL_HANDOFF_UNCLEAR};
+    if (h->parcel != NULL)
+        carrier->courier->start(carrier->host, h->parcel);
+    else
+        carrier->hand(carrier->host, &h->outbound, &h->result);
 }
 
 /* A letter's fate is that of its batch, and a test changes no step. */
-static enum tl_status hand_over(struct handing *h, struct tl_why *why)
+bool tl_handing_fetch(struct handing *h)
 {
     const struct tl_carrier *carrier = &h->p->request->carrier;
-    struct tl_handoff result = {.kind = TL_HANDOFF_UNCLEAR};
 
-    carrier->hand(carrier->host, &h->outbound, &result);
-    if (result.kind != TL_HANDOFF_TAKEN && !tl_journal_is(&h->message, TL_SENDING))
-        result.kind = TL_HANDOFF_DOWN;
-    note_refusal(h, &result);
-    return tl_journal_is(&h->message, TL_SENDING) ? settle(h, &result, why) : TL_OK;
+    if (h->parcel != NULL && !carrier->courier->fetch(carrier->host, h->parcel, &h->result))
+        return false;
+    if (h->result.kind != TL_HANDOFF_TAKEN && !tl_journal_is(&h->message, TL_SENDING))
+        h->result.kind = TL_HANDOFF_DOWN;
+    note_refusal(h, &h->result);
+    return true;
 }
 
 static enum tl_status count_sent(struct handing *h, struct tl_why *why)
@@ -473,44 +542,20 @@ static enum tl_status count_sent(struct handing *h, struct tl_why *why)
     return tl_emit_row(p->sink, 0, row, why);
 }
 
-enum tl_status tl_handoff_row(struct tl_pass *p, struct tl_outgoing *o, struct tl_outgoing_row *row,
-                              struct tl_why *why)
+enum tl_status tl_handing_end(struct handing *h, struct tl_why *why)
 {
-    const size_t first = row->place[0].step;
-    const bool sends = p->request->mode != TL_SEND_LIST;
-    struct handing h = {.p = p,
-                        .o = o,
-                        .row = row,
-                        .due = &o->due.item[first],
-                        .person = &tl_outgoing_to(o, first)->person};
-    const bool copies = p->request->mode == TL_SEND_LIVE && o->request.way == TL_WAY_EMAIL &&
-                        (p->own == NULL || p->own->reply[0] == '\0');
-    struct tl_contact_list others = {.count = 0};
-    struct tl_json *facts = NULL;
-    enum tl_status status = admit(&h, why);
+    const struct tl_journal_row *m = &h->message;
+    enum tl_status status = TL_OK;
 
-    if (status == TL_OK && !h.out) {
-        facts = tl_message_facts(o, row);
-        tl_json_set(facts, "statement", tl_json_keep(p->statement));
-        tl_drafts_dress(&h.judged.draft, facts);
-        write_words(&h, facts);
-    }
-    if (status == TL_OK && !h.out && copies)
-        status = tl_copies_find(o, row, &h.message, &others, why);
-    if (status == TL_OK && !h.out && sends)
-        status = check_again(&h, why);
-    if (status == TL_OK && !h.out && sends)
-        status = intend(&h, why);
-    if (status == TL_OK && !h.out && sends)
-        status = hand_over(&h, why);
-    if (status == TL_OK && !h.out)
-        status = count_sent(&h, why);
-    if (status == TL_OK && !h.out)
-        status = tl_copies_send(p, row, &h.message, &others, facts, why);
-    tl_json_free(facts);
-    tl_json_free(h.judged.draft.body);
-    tl_wipe(&others, sizeof others);
-    tl_wipe(h.to, sizeof h.to);
-    tl_wipe(h.secret, sizeof h.secret);
+    if (h->result.kind == TL_HANDOFF_OPTED_OUT)
+        status = tl_message_receive(
+            h->p->ws,
+            &(struct tl_inbound){
+                .kind = TL_INBOUND_OPT_OUT, .way = m->way, .key = m->id, .id = m->id},
+            why);
+    if (status == TL_OK && !h->out)
+        status = count_sent(h, why);
+    if (status == TL_OK && !h->out)
+        status = tl_copies_send(h->p, h->row, m, &h->others, h->facts, why);
     return status;
 }

@@ -42,6 +42,8 @@
 #define TL_PULLED   "pulled: "
 /* The same of one that failed for a fault of ours (faults.h). */
 #define TL_OUR_FAULT "a fault on our side: "
+/* The same of one in which a character was replaced, or an attachment replaced or left out. */
+#define TL_ALTERED "altered: "
 /* Why a step waits that is claimed. */
 #define TL_GONE_OUT "it was exported or handed over, and has no result yet"
 /* The same of one that a pass only listed or tested. */

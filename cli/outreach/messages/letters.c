@@ -293,7 +293,8 @@ static void mark(struct tl_records *records, const struct tl_journal_row *letter
 
     if (news != NULL)
         (void)snprintf(detail, sizeof detail, TL_OUTDATED "%s", news);
-    if (strcmp(detail, letter->detail) != 0)
+    if (strcmp(detail, letter->detail) != 0 &&
+        (detail[0] != '\0' || strncmp(letter->detail, TL_ALTERED, strlen(TL_ALTERED)) != 0))
         tl_db_put(records->db, "UPDATE message SET detail = ? WHERE id = ? AND " WAITING,
                   (const struct tl_cell[]){tl_cell_text(detail), tl_cell_text(letter->id)}, 2);
 }

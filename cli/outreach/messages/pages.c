@@ -296,6 +296,8 @@ static enum tl_status try_way(struct page *g, enum tl_way way, enum stage stage,
         if (o->row[i].json != NULL)
             status = take_row(p, o, &o->row[i], why);
     if (status == TL_OK)
+        status = tl_handoff_finish(p, why);
+    if (status == TL_OK)
         (stage == WRITINGS ? take_writings : take_steps)(g, o, began_s);
     tl_outgoing_clear(o);
     return status;

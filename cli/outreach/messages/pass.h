@@ -6,6 +6,7 @@
  *   timing.c   whether this person may get a message now
  *   facts.c    what the message says
  *   handoff.c  the last check, the intention on disk, and the carrier
+ *   flight.c   the order of those stages, while several emails are under way
  *   drafts.h   what staff have decided in the outbox
  *   faults.h   channels that are held for a fault of ours
  *   letters.c  whether a letter is still right while its batch waits
@@ -48,6 +49,7 @@ struct tl_pass_faults {
     char refusal[TL_MESSAGE_DETAIL]; /* the cause of the last that is ours */
 };
 
+struct tl_flight;
 struct tl_stored_draft;
 struct tl_experiment_row;
 struct tl_pass {
@@ -77,6 +79,7 @@ struct tl_pass {
     uint32_t refusals[TL_ALL_WAYS]; /* passing ones, in a row */
     struct tl_pass_faults faults[TL_ALL_WAYS];
     struct tl_allowance allowance;
+    struct tl_flight *flight;          /* NULL until the first message */
     struct tl_experiment_row *trial;   /* the experiment that runs (trial.h), or NULL */
     bool has_hurried;                  /* staff want some message today (drafts.h) */
     const struct tl_stored_draft *own; /* while its row is handed over */
@@ -161,7 +164,10 @@ void tl_message_sender(struct tl_outgoing *o, const char *name);
 const char *tl_writing_step(enum tl_writing writing);
 void tl_agreed_facts(struct tl_json *facts, struct tl_outgoing *o, const struct tl_due *due);
 
-/* handoff.c.  A row that does not go out has its steps skipped, with the reason. */
+/* flight.c.  A row that does not go out has its steps skipped, with the reason.  For the email of a
+ * due step that is known only after tl_handoff_finish, so the export must live until then.  After a
+ * failure of either, nothing is under way. */
+TL_MUST_USE enum tl_status tl_handoff_finish(struct tl_pass *p, struct tl_why *why);
 TL_MUST_USE enum tl_status tl_handoff_row(struct tl_pass *p, struct tl_outgoing *o,
                                           struct tl_outgoing_row *row, struct tl_why *why);
 

@@ -2,6 +2,7 @@
 #include "pass.h"
 
 #include "demands.h"
+#include "sample.h"
 
 #include "autopay/late_notices.h"
 #include "base/fnv.h"
@@ -328,12 +329,31 @@ static void arrange(struct loading *l)
     if (p->queued > 0)
         qsort(p->queue, p->queued, sizeof *p->queue, by_step);
     drop_repeats(p);
-    tl_db_each(p->records->db,
-               "SELECT case_id, kind, day, retry_s, stamp, lasting FROM message_wait", NULL, 0,
-               &(struct tl_db_visitor){take_wait, l});
+    if (p->request->sample == 0)
+        tl_db_each(p->records->db,
+                   "SELECT case_id, kind, day, retry_s, stamp, lasting FROM message_wait", NULL, 0,
+                   &(struct tl_db_visitor){take_wait, l});
     forget_gone(l);
     if (p->queued > 0)
         qsort(p->queue, p->queued, sizeof *p->queue, by_person);
+}
+
+static enum tl_status add_all(struct loading *l, struct tl_why *why)
+{
+    /* The law sets the day of a notice, so those come first under the daily cap. */
+    enum tl_status status = add_debit_notices(l, why);
+
+    if (status == TL_OK)
+        status = add_writings(l, why);
+    add_plan_notices(l);
+    tl_db_each(l->book->db,
+               "SELECT w.kind, w.customer, w.case_id, c.record FROM work_today w JOIN case_now c"
+               " ON c.case_id = w.case_id ORDER BY w.kind <> 'notice', w.due_on, w.owed_minor "
+               "DESC, w.leaf",
+               NULL, 0, &(struct tl_db_visitor){take_step, l});
+    if (status == TL_OK) /* these can wait, and may be many */
+        status = add_report_notices(l, why);
+    return status;
 }
 
 enum tl_status tl_queue_load(struct tl_pass *p, struct tl_why *why)
@@ -351,18 +371,12 @@ enum tl_status tl_queue_load(struct tl_pass *p, struct tl_why *why)
     p->day = l.book->closed_on + 1;
     l.facets = tl_mem_new(1, sizeof *l.facets);
     l.gone = tl_json_array();
-    /* The law sets the day of a notice, so those come first under the daily cap. */
-    status = add_debit_notices(&l, why);
+    if (p->request->sample > 0)
+        tl_sample_steps(l.book, p->request->sample, &(struct tl_db_visitor){take_step, &l});
+    else
+        status = add_all(&l, why);
     if (status == TL_OK)
-        status = add_writings(&l, why);
-    add_plan_notices(&l);
-    tl_db_each(l.book->db,
-               "SELECT w.kind, w.customer, w.case_id, c.record FROM work_today w JOIN case_now c"
-               " ON c.case_id = w.case_id ORDER BY w.kind <> 'notice', w.due_on, w.owed_minor "
-               "DESC, w.leaf",
-               NULL, 0, &(struct tl_db_visitor){take_step, &l});
-    if (status == TL_OK) /* these can wait, and may be many */
-        status = add_report_notices(&l, why);
+        status = tl_db_status(l.book->db, why);
     if (status == TL_OK)
         arrange(&l);
     tl_mem_free(l.key);

@@ -63,6 +63,8 @@ static enum tl_status check(const struct tl_send_request *request, struct tl_why
         return tl_why_field(why, TL_ERR_USAGE, "rules", "the mode, channels or hours are invalid");
     if (request->dry_run && (request->mode != TL_SEND_LIST || request->accept_volume))
         return tl_why_field(why, TL_ERR_USAGE, "dry_run", "a dry run can only list");
+    if (request->sample > 0 && !request->dry_run)
+        return tl_why_field(why, TL_ERR_USAGE, "sample", "only a dry run can take a sample");
     return TL_OK;
 }
 
@@ -242,6 +244,8 @@ static enum tl_status run(struct tl_pass *p, struct tl_why *why)
             tl_warn(tl_workspace_listener(p->ws), NULL, "the records cannot note this failure");
         return tl_why_wrap(why, status, "cannot send the messages");
     }
+    if (p->request->sample > 0)
+        return tl_emit_end(p->sink, why);
     if (p->request->mode == TL_SEND_LIST && p->today > p->rules->daily_cap)
         (void)tl_guards_hold(p);
     if (p->awaits_day) {
@@ -276,6 +280,7 @@ enum tl_status tl_messages_send(struct tl_workspace *ws, const struct tl_send_re
     for (uint32_t way = 0; way < TL_ALL_WAYS; way++)
         tl_outgoing_free(&p->outgoing[way]);
     tl_json_free(p->thanking);
+    tl_mem_free(p->flight);
     tl_mem_free(p->queue);
     tl_mem_free(p);
     return status;

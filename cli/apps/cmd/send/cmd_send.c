@@ -4,6 +4,7 @@
 
 static const struct tl_hint hints[] = {
     {"config", "write them with: tally run setup"},
+    {"sample", "add --dry-run"},
     {"live", "to send, set 'live: true' in send.yaml"},
     {"held", "docs/guides/sending.md says what ends each hold"},
     {"unclear", "list them with: tally send log --state unclear"},
@@ -17,6 +18,7 @@ static const struct tl_hint hints[] = {
 static const struct tl_opt send_options[] = {
     TL_OPT_SETTINGS,
     {"dry-run", NULL, "only list what would go out today, and change nothing"},
+    {"sample", NULL, "with --dry-run: list only the messages of 50 customers, at once"},
     {"accept-volume", NULL, "send today's messages although there are far more than usual"},
     {"unattended", NULL, "skip steps that were tried today and have not changed; list no messages"},
     {"hold", "REASON", "read replies and record results, but send nothing"},

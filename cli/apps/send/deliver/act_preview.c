@@ -53,7 +53,7 @@ static enum tl_status write_file(struct tl_office *office, const struct tl_outbo
     enum tl_status status = TL_OK;
 
     if (ends_with(path, ".pdf") && words->page != NULL) {
-        status = tl_pdf_make(office->maker, words->page, &bytes, why);
+        status = tl_office_print(office, message, &bytes, why);
     } else if (ends_with(path, ".html") && words->html != NULL) {
         html = tl_brand_embed(&office->brand, words->html);
         bytes = tl_bytes_str(html);
@@ -68,6 +68,8 @@ static enum tl_status write_file(struct tl_office *office, const struct tl_outbo
     }
     if (status == TL_OK)
         status = tl_file_write(path, bytes, TL_FILE_SECRET, why);
+    if (status == TL_OK && office->note[0] != '\0')
+        tl_warning("%s", office->note);
     tl_mem_free(html);
     return status;
 }

@@ -8,6 +8,7 @@
 #include "workspace/inside.h"
 
 #include "tl/connections.h"
+#include "tl/dry_run.h"
 #include "tl/requests.h"
 
 #include "tl/assistant.h"
@@ -135,6 +136,24 @@ static enum tl_status pass(struct tl_office *office, struct tl_send_request *req
     return status;
 }
 
+/* A table is printed only once it is whole, which takes minutes for a long list. */
+static enum tl_status show_sample(struct tl_call *call, struct tl_office *office,
+                                  const struct tl_send_request *whole, struct tl_why *why)
+{
+    struct tl_send_request request = {.dry_run = true, .sample = TL_SAMPLE_CUSTOMERS};
+    struct tl_sink *sink;
+    enum tl_status status;
+
+    if (call->out.format != TL_OUT_TABLE || whole->sample > 0 || whole->unattended ||
+        (office->settings.live && !whole->dry_run) || !tl_dry_run_is_long(office->ws))
+        return TL_OK;
+    tl_note("Many messages are due. Here are some; the whole list follows.");
+    sink = tl_out_sink(&call->out);
+    status = pass(office, &request, sink, why);
+    tl_sink_free(sink);
+    return status;
+}
+
 static enum tl_status check_arguments(const struct tl_call *call)
 {
     const enum tl_status status = tl_cmd_words(call, 0, 0, "");
@@ -145,16 +164,22 @@ static enum tl_status check_arguments(const struct tl_call *call)
 
 enum tl_status tl_send_act(struct tl_call *call, struct tl_why *why)
 {
-    struct tl_send_request request = {.dry_run = tl_opt_given(&call->args, "dry-run"),
-                                      .unattended = tl_opt_given(&call->args, "unattended"),
-                                      .accept_volume = tl_opt_given(&call->args, "accept-volume"),
-                                      .hold = tl_opt_value(&call->args, "hold")};
+    struct tl_send_request request = {
+        .dry_run = tl_opt_given(&call->args, "dry-run"),
+        .unattended = tl_opt_given(&call->args, "unattended"),
+        .accept_volume = tl_opt_given(&call->args, "accept-volume"),
+        .hold = tl_opt_value(&call->args, "hold"),
+        .sample = tl_opt_given(&call->args, "sample") ? TL_SAMPLE_CUSTOMERS : 0};
     struct tl_office office;
     enum tl_status status = check_arguments(call);
 
     if (status != TL_OK)
         return status;
     status = tl_office_open(&office, call, true, why);
+    if (status == TL_OK && request.sample > 0 && !request.dry_run)
+        status = tl_why_field(why, TL_ERR_USAGE, "sample", "only a dry run can take a sample");
+    if (status == TL_OK)
+        status = show_sample(call, &office, &request, why);
     if (status == TL_OK)
         status = pass(&office, &request, call->sink, why);
     tl_office_close(&office);

@@ -3,23 +3,19 @@
 
 #include "messages/enclosures.h"
 #include "paper/page.h"
+#include "paper/respelling.h"
 
 #include "base/mem.h"
-#include "base/short_number.h"
-#include "records/messages.h"
-#include "vault/invoice_fields.h"
+#include "records/devices.h"
 #include "wording/online.h"
 
 #include <string.h>
-#include <strings.h>
 
-#define INVOICES_MAX       20u
-#define INVOICES_BYTES_MAX (10u << 20)
-#define LISTED_DEBTS_MAX   20u /* wording/compose.h */
-#define LINE_TEXT          1024u
+#define URL_TEXT     3072u
+#define WARNINGS_MAX 10u
 
-enum tl_status tl_office_compose(struct tl_office *office, const struct tl_outbound *message,
-                                 struct tl_why *why)
+static enum tl_status compose(const struct tl_office *office, const struct tl_outbound *message,
+                              struct tl_composed *out, struct tl_why *why)
 {
     const struct tl_email_settings *email = &office->settings.email;
     const char *blank =
@@ -27,245 +23,104 @@ enum tl_status tl_office_compose(struct tl_office *office, const struct tl_outbo
     struct tl_opt_out_ways ways = {.address =
                                        email->reply_to != NULL ? email->reply_to : email->from,
                                    .secret = message->secret};
-    char url[3u * LINE_TEXT];
+    char url[URL_TEXT];
 
     if (blank != NULL) {
         (void)snprintf(url, sizeof url, "%.*s%s%s", (int)(blank - email->unsubscribe_url),
                        email->unsubscribe_url, message->id, blank + strlen("{id}"));
         ways.url = url;
     }
+    return tl_compose(office->wording, message->facts, &ways, out, why);
+}
+
+enum tl_status tl_office_compose(struct tl_office *office, const struct tl_outbound *message,
+                                 struct tl_why *why)
+{
     tl_composed_free(&office->composed);
     office->composed = (struct tl_composed){.language = NULL};
-    return tl_compose(office->wording, message->facts, &ways, &office->composed, why);
+    office->note[0] = '\0';
+    return compose(office, message, &office->composed, why);
 }
 
-/* ---- attachments ---- */
+/* ---- what cannot be printed ---- */
 
-struct attaching {
-    struct tl_email_file file[INVOICES_MAX + 1u];
-    size_t count;
-    struct tl_file_bytes invoice[INVOICES_MAX];
-    char name[INVOICES_MAX][80];
-    size_t invoices;
-    size_t bytes;
-    size_t own; /* the first files are staff's own, and are freed with this */
-};
-
-/* An account number is the user's text, and must not lead out of the folder.  Each source and each
- * creditor has its own numbers, so a shared one may name another customer's file. */
-static bool add_invoice(struct attaching *a, struct tl_office *office, const char *number)
+void tl_office_note(struct tl_office *office, const char *note)
 {
-    struct tl_file_bytes *invoice = &a->invoice[a->invoices];
-    char *name = a->name[a->invoices];
-    char path[TL_PATH_MAX];
+    const size_t len = strlen(office->note);
 
-    if (number == NULL || strchr(number, '/') != NULL ||
-        snprintf(name, sizeof a->name[0], "%s.pdf", number) >= (int)sizeof a->name[0] ||
-        !tl_path_join(path, sizeof path, office->settings.invoices, name) ||
-        !tl_office_number_is_unique(office, number) ||
-        tl_file_read(path, INVOICES_BYTES_MAX - a->bytes, invoice, NULL) != TL_OK)
-        return false;
-    a->invoices++;
-    a->bytes += invoice->len;
-    a->file[a->count++] =
-        (struct tl_email_file){name, "application/pdf", tl_bytes(invoice->text, invoice->len)};
-    return true;
+    if (strstr(office->note, note) == NULL)
+        (void)snprintf(office->note + len, sizeof office->note - len, "%s%s", len > 0 ? "; " : "",
+                       note);
 }
 
-static void name_pdf(char out[80], const char *number)
+static void tell_note(struct tl_office *office, const struct tl_outbound *message)
 {
-    (void)snprintf(out, 80, "%.70s.pdf",
-                   number[0] != '\0' && strlen(number) <= 70 ? number : "invoice");
-    for (char *at = out; (at = strpbrk(at, "/\\:*?\"<>|")) != NULL;)
-        *at = '-';
+    char id[2u * TL_ID_BYTES + 1u];
+
+    if (office->note[0] == '\0' || ++office->noted > WARNINGS_MAX + 1u)
+        return;
+    tl_hex(id, tl_bytes(message->case_id.b, TL_ID_BYTES));
+    if (office->noted <= WARNINGS_MAX)
+        tl_warning("in the message about the case %s, %s", id, office->note);
+    else
+        tl_warning("more messages were altered; see: tally send log");
 }
 
-/* The PDF that is kept with the invoice.  A reminder goes out without one that cannot be read. */
-static bool add_stored(struct attaching *a, struct tl_office *office, const struct tl_json *debt)
+enum tl_status tl_office_make_printable(struct tl_office *office, const struct tl_outbound *message,
+                                        struct tl_why *why)
 {
-    struct tl_file_bytes *invoice = &a->invoice[a->invoices];
-    struct tl_invoice_pdf pdf;
-    struct tl_why ignored = {0};
-    struct tl_id id;
-    FILE *to;
-    bool read;
+    struct tl_outbound respelled = *message;
+    struct tl_composed words = {.language = NULL};
+    struct tl_json *facts;
+    enum tl_status status = tl_pdf_maker_check(office->maker, office->composed.page, why);
 
-    if (!tl_unhex(id.b, TL_ID_BYTES, tl_json_get_str(debt, "pdf_case")) ||
-        tl_invoice_pdf_find(office->ws, &id, &pdf, &ignored) != TL_OK || pdf.number == 0 ||
-        pdf.bytes > INVOICES_BYTES_MAX - a->bytes)
-        return false;
-    to = open_memstream(&invoice->text, &invoice->len);
-    if (to == NULL)
-        tl_mem_out();
-    read = tl_invoice_pdf_write(office->ws, &id, pdf.number, "email", to, &ignored) == TL_OK;
-    if (fclose(to) != 0 || !read) {
-        tl_file_bytes_free(invoice);
-        return false;
+    respelled.facts = facts =
+        status == TL_ERR_ENCODING ? tl_facts_respell(office->maker, message->facts) : NULL;
+    if (facts == NULL)
+        return status;
+    status = compose(office, &respelled, &words, why);
+    if (status == TL_OK)
+        status = tl_pdf_maker_check(office->maker, words.page, why);
+    if (status == TL_OK) {
+        tl_json_free(office->composed.page);
+        office->composed.page = tl_json_keep(words.page);
+        tl_office_note(office, "characters that no installed font has were replaced in the PDF");
     }
-    name_pdf(a->name[a->invoices], tl_json_get_str(debt, "number"));
-    a->bytes += invoice->len;
-    a->file[a->count++] = (struct tl_email_file){a->name[a->invoices++], "application/pdf",
-                                                 tl_bytes(invoice->text, invoice->len)};
-    return true;
-}
-
-/* Of NUMBER.pdf. */
-static void shorten_name(char name[80])
-{
-    char room[TL_SHORT_NUMBER_TEXT];
-    char number[80];
-
-    (void)snprintf(number, sizeof number, "%.*s", (int)(strlen(name) - strlen(".pdf")), name);
-    name_pdf(name, tl_short_number(room, number));
-}
-
-/* False: an invoice is left out. */
-static bool add_invoices(struct attaching *a, struct tl_office *office, const struct tl_json *facts)
-{
-    const struct tl_json *debts = tl_json_get(facts, "debts");
-    const bool asks = strstr(tl_json_get_str(facts, "step"), "reminder") != NULL ||
-                      tl_json_has_str(facts, "step", "demand");
-    const bool from_folder =
-        office->settings.email.attach == TL_ATTACH_INVOICES && office->settings.invoices != NULL;
-
-    for (size_t i = 0; i < tl_json_count(debts) && a->invoices < INVOICES_MAX; i++)
-        if (!(asks && add_stored(a, office, tl_json_at(debts, i))) && from_folder &&
-            i < INVOICES_MAX)
-            (void)add_invoice(a, office, tl_json_get_chars(tl_json_at(debts, i), "number"));
-    for (size_t i = 0; i < a->invoices && tl_json_get_bool(facts, "consumer"); i++)
-        shorten_name(a->name[i]);
-    return a->invoices == tl_json_count(debts);
-}
-
-static const char *type_of(const char *name)
-{
-    static const char *const types[][2] = {{".pdf", "application/pdf"}, {".png", "image/png"},
-                                           {".jpg", "image/jpeg"},      {".jpeg", "image/jpeg"},
-                                           {".txt", "text/plain"},      {".csv", "text/csv"}};
-    const char *ending = strrchr(name, '.');
-
-    for (size_t i = 0; i < sizeof types / sizeof types[0] && ending != NULL; i++)
-        if (strcasecmp(ending, types[i][0]) == 0)
-            return types[i][1];
-    return "application/octet-stream";
-}
-
-/* An email of staff's own has only what they chose. */
-static enum tl_status attach_own(struct tl_office *office, const struct tl_json *facts,
-                                 struct attaching *a, struct tl_why *why)
-{
-    const struct tl_json *names = tl_json_get(facts, "files");
-    enum tl_status status = TL_OK;
-
-    while (a->count < tl_json_count(names) && a->count < INVOICES_MAX && status == TL_OK) {
-        struct tl_email_file *file = &a->file[a->count];
-
-        file->name = tl_json_chars(tl_json_at(names, a->count));
-        file->type = type_of(file->name);
-        status = tl_message_file(office->ws, tl_json_get_str(facts, "draft"), a->count,
-                                 &file->bytes, why);
-        a->own = a->count += status == TL_OK;
-    }
+    tl_composed_free(&words);
+    tl_json_free(facts);
     return status;
 }
 
-/* The statement stands in for invoices that are missing, and has debts that the email has no room
- * to list. */
-static enum tl_status attach(struct tl_office *office, const struct tl_outbound *message,
-                             struct attaching *a, struct tl_why *why)
+enum tl_status tl_office_print(struct tl_office *office, const struct tl_outbound *message,
+                               struct tl_bytes *out, struct tl_why *why)
 {
-    const struct tl_send_settings *settings = &office->settings;
-    const struct tl_json *debts = tl_json_get(message->facts, "debts");
-    const size_t count = tl_json_count(debts);
-    const bool letter = message->way == TL_WAY_LETTERS;
-    const bool own = tl_json_get(message->facts, "draft") != NULL;
-    bool statement =
-        letter || own || settings->email.attach == TL_ATTACH_STATEMENT || count > LISTED_DEBTS_MAX;
-    struct tl_email_file *file;
+    struct tl_why first = {0};
+    enum tl_status status;
 
-    if (own) {
-        const enum tl_status status = attach_own(office, message->facts, a, why);
-
-        if (status != TL_OK)
-            return status;
-    }
-    if (!letter && !own && settings->email.attach != TL_ATTACH_NOTHING &&
-        !add_invoices(a, office, message->facts))
-        statement = true;
-    if (!statement || office->composed.page == NULL ||
-        tl_json_has_str(message->facts, "step", "pay_link"))
+    if (tl_pdf_make(office->maker, office->composed.page, out, &first) == TL_OK)
         return TL_OK;
-    file = &a->file[a->count++];
-    *file = (struct tl_email_file){.name = letter ? "letter.pdf"
-                                           : strcmp(office->composed.language, "es") == 0
-                                               ? "estado-de-cuenta.pdf"
-                                               : "statement.pdf",
-                                   .type = "application/pdf"};
-    return tl_pdf_make(office->maker, office->composed.page, &file->bytes, why);
+    status = tl_office_make_printable(office, message, why);
+    return status == TL_OK ? tl_pdf_make(office->maker, office->composed.page, out, why) : status;
 }
 
 /* ---- writing ---- */
 
-static const char *fact(const struct tl_outbound *message, const char *key)
-{
-    return tl_json_chars(tl_json_get(message->facts, key));
-}
-
-enum tl_status tl_office_write_email(struct tl_office *office, const struct tl_outbound *message,
-                                     const char *to, struct tl_why *why)
-{
-    const struct tl_composed *words = &office->composed;
-    const bool redirected = to != message->to;
-    const bool automated = tl_json_get_bool(message->facts, "automated");
-    struct attaching a = {.count = 0};
-    char subject[LINE_TEXT];
-    struct tl_email email = {.id = message->id,
-                             .to = to,
-                             .to_name = redirected ? NULL : fact(message, "name"),
-                             .subject = redirected ? subject : words->subject,
-                             .text = words->text,
-                             .html = words->html,
-                             .logo = office->brand.logo.png,
-                             .language = words->language,
-                             .stop_url = words->stop_url,
-                             .answers = automated || (fact(message, "form") != NULL &&
-                                                      fact(message, "received_on") != NULL),
-                             .thread = fact(message, "thread"),
-                             .references = fact(message, "references"),
-                             .by_person = fact(message, "draft") != NULL && !automated,
-                             .to_staff = redirected,
-                             .files = a.file};
-    enum tl_status status =
-        tl_ways[message->way].awaited ? TL_OK : attach(office, message, &a, why);
-
-    (void)snprintf(subject, sizeof subject, "[test: %s to %s] %s", fact(message, "channel"),
-                   message->to != NULL ? message->to : fact(message, "name"),
-                   words->subject != NULL ? words->subject : fact(message, "step"));
-    email.file_count = a.count;
-    tl_mem_free(office->email);
-    office->email = NULL;
-    if (status == TL_OK)
-        status = tl_email_write(&office->settings.email, &email, &office->email, &office->email_len,
-                                why);
-    for (size_t i = 0; i < a.invoices; i++)
-        tl_file_bytes_free(&a.invoice[i]);
-    for (size_t i = 0; i < a.own; i++)
-        tl_mem_free((void *)a.file[i].bytes.ptr);
-    return status;
-}
-
-static enum tl_status write_letter(struct tl_office *office, struct tl_written *out,
-                                   struct tl_why *why)
+static enum tl_status write_letter(struct tl_office *office, const struct tl_outbound *message,
+                                   struct tl_written *out, struct tl_why *why)
 {
     const bool prints = office->settings.letters.format == TL_LETTERS_PDF;
-    struct tl_bytes pdf;
+    struct tl_why first = {0};
     enum tl_status status;
 
     if (!office->settings.live) /* a list leaves no file behind */
-        return prints ? tl_pdf_make(office->maker, office->composed.page, &pdf, why) : TL_OK;
+        return prints ? tl_office_make_printable(office, message, why) : TL_OK;
     status = tl_office_batch(office, why);
-    if (status == TL_OK)
-        status = tl_letter_batch_check(office->batch, office->composed.page, why);
+    if (status == TL_OK &&
+        tl_letter_batch_check(office->batch, office->composed.page, &first) != TL_OK) {
+        status = prints ? tl_office_make_printable(office, message, why) : TL_OK;
+        if (status == TL_OK)
+            status = tl_letter_batch_check(office->batch, office->composed.page, why);
+    }
     if (status != TL_OK)
         return status;
     tl_mem_free(office->letter_text);
@@ -276,10 +131,9 @@ static enum tl_status write_letter(struct tl_office *office, struct tl_written *
     return TL_OK;
 }
 
-static enum tl_status write_message(void *host, const struct tl_outbound *message,
+static enum tl_status write_for_way(struct tl_office *office, const struct tl_outbound *message,
                                     struct tl_written *out, struct tl_why *why)
 {
-    struct tl_office *office = host;
     const struct tl_send_settings *settings = &office->settings;
     const enum tl_status status = tl_office_compose(office, message, why);
 
@@ -295,10 +149,23 @@ static enum tl_status write_message(void *host, const struct tl_outbound *messag
     if (settings->live && settings->test_address != NULL)
         return tl_office_write_email(office, message, settings->test_address, why);
     if (message->way == TL_WAY_LETTERS)
-        return write_letter(office, out, why);
+        return write_letter(office, message, out, why);
     return settings->live && message->way == TL_WAY_EMAIL
                ? tl_office_write_email(office, message, message->to, why)
                : TL_OK;
+}
+
+static enum tl_status write_message(void *host, const struct tl_outbound *message,
+                                    struct tl_written *out, struct tl_why *why)
+{
+    struct tl_office *office = host;
+    const enum tl_status status = write_for_way(office, message, out, why);
+
+    if (status == TL_OK && office->note[0] != '\0') {
+        out->note = office->note;
+        tell_note(office, message);
+    }
+    return status;
 }
 
 /* ---- handing over ---- */
@@ -309,14 +176,21 @@ static void fail(struct tl_handoff *out, const struct tl_why *why)
     (void)snprintf(out->detail, sizeof out->detail, "%.190s", why->text);
 }
 
+static struct tl_parcel *pack_for(struct tl_office *office, const char *to)
+{
+    struct tl_parcel *parcel = tl_parcel_new(to, office->email, office->email_len);
+
+    office->email = NULL;
+    office->email_len = 0;
+    return parcel;
+}
+
 static void hand_email(struct tl_office *office, const char *to, struct tl_handoff *out)
 {
-    struct tl_why why = {0};
+    struct tl_parcel *parcel = pack_for(office, to);
 
-    if (office->smtp == NULL && tl_smtp_new(&office->smtp, &office->settings.email, &why) != TL_OK)
-        fail(out, &why);
-    else
-        tl_smtp_send(office->smtp, to, tl_bytes(office->email, office->email_len), out);
+    tl_smtp_pool_send(office->pool, parcel, out);
+    tl_parcel_free(parcel);
 }
 
 /* The journal already has the letter in this batch, so a batch without it must not be mailed. */
@@ -362,27 +236,52 @@ static void hand_message(void *host, const struct tl_outbound *message, struct t
         hand_to_provider(office, message, out);
 }
 
-static bool read_document(void *host, const char *invoice, struct tl_bytes *out)
-{
-    struct tl_office *office = host;
-    struct attaching a = {.count = 0};
-    struct tl_file_bytes *file = &a.invoice[0];
-    const bool found =
-        invoice != NULL
-            ? office->settings.invoices != NULL && add_invoice(&a, office, invoice)
-            : office->settings.w9 != NULL &&
-                  tl_file_read(office->settings.w9, INVOICES_BYTES_MAX, file, NULL) == TL_OK;
-    const bool usable = found && file->len > 0;
+/* ---- several emails at once ---- */
 
-    if (usable)
-        *out = tl_bytes(tl_mem_copy(file->text, file->len), file->len);
-    if (found)
-        tl_file_bytes_free(file);
-    return usable;
+static struct tl_smtp_pool *pool_of(void *host)
+{
+    return ((struct tl_office *)host)->pool;
+}
+
+static uint32_t courier_width(void *host)
+{
+    return tl_smtp_pool_width(pool_of(host));
+}
+
+static struct tl_parcel *courier_pack(void *host, const struct tl_outbound *message)
+{
+    return pack_for(host, message->to);
+}
+
+static void courier_start(void *host, struct tl_parcel *parcel)
+{
+    tl_smtp_pool_start(pool_of(host), parcel);
+}
+
+static void courier_wait(void *host)
+{
+    tl_smtp_pool_wait(pool_of(host));
+}
+
+static bool courier_fetch(void *host, struct tl_parcel *parcel, struct tl_handoff *out)
+{
+    return tl_smtp_pool_fetch(pool_of(host), parcel, out);
+}
+
+static void courier_drop(void *host, struct tl_parcel *parcel)
+{
+    (void)host;
+    tl_parcel_free(parcel);
 }
 
 struct tl_carrier tl_office_carrier(struct tl_office *office)
 {
-    return (struct tl_carrier){
-        .write = write_message, .hand = hand_message, .document = read_document, .host = office};
+    static const struct tl_courier courier = {courier_width, courier_pack,  courier_start,
+                                              courier_wait,  courier_fetch, courier_drop};
+
+    return (struct tl_carrier){.write = write_message,
+                               .hand = hand_message,
+                               .document = tl_office_document,
+                               .courier = &courier,
+                               .host = office};
 }

@@ -65,6 +65,7 @@ enum tl_status tl_office_open(struct tl_office *office, const struct tl_call *ca
         status = complete_sender(office, why);
     if (status == TL_OK)
         status = tl_wording_open(&office->wording, settings->templates, &settings->sender, why);
+    office->pool = tl_smtp_pool_new(&settings->email);
     office->maker = tl_pdf_maker_new(&settings->letters.style);
     return status;
 }
@@ -75,6 +76,7 @@ void tl_office_close(struct tl_office *office)
     tl_composed_free(&office->composed);
     tl_mem_free(office->email);
     tl_mem_free(office->letter_text);
+    tl_smtp_pool_free(office->pool);
     if (office->smtp != NULL)
         tl_smtp_free(office->smtp);
     if (office->maker != NULL)

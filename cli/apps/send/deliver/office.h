@@ -4,6 +4,7 @@
 
 #include "brand/brand.h"
 #include "mail/mailbox.h"
+#include "mail/smtp_pool.h"
 #include "settings/settings.h"
 #include "wording/compose.h"
 #include "work/ways.h"
@@ -14,7 +15,8 @@ struct tl_office {
     struct tl_json *letterhead; /* lends what the settings leave out */
     struct tl_brand brand;
     struct tl_wording *wording;
-    struct tl_smtp *smtp;
+    struct tl_smtp *smtp;      /* for a check */
+    struct tl_smtp_pool *pool; /* for messages */
     struct tl_pdf_maker *maker;
     struct tl_mailbox_folders folders; /* that tl_office_collect has read */
     bool push_unread;                  /* the push provider has failed to give a receipt */
@@ -23,6 +25,8 @@ struct tl_office {
     char *email;
     size_t email_len;
     char *letter_text;
+    char note[TL_MESSAGE_DETAIL]; /* what was replaced in it, or left out */
+    uint64_t noted;               /* messages with such a note */
     /* The batch of letters that is being written. */
     struct tl_letter_batch *batch;
     char batch_name[48];
@@ -41,10 +45,23 @@ void tl_office_close(struct tl_office *office);
 /* False: several debts have this account number, or the records cannot tell. */
 bool tl_office_number_is_unique(struct tl_office *office, const char *number);
 
-/* carrier.c.  tl_office_compose fills in `composed`, and tl_office_write_email then `email`. */
+/* carrier.c.  tl_office_compose fills in `composed`, which the calls after it use. */
 struct tl_carrier tl_office_carrier(struct tl_office *office);
 TL_MUST_USE enum tl_status tl_office_compose(struct tl_office *office,
                                              const struct tl_outbound *message, struct tl_why *why);
+/* Checks the page, and if need be respells its names (paper/respelling.h).  tl_office_print also
+ * makes its PDF, which is lent until the next. */
+TL_MUST_USE enum tl_status tl_office_make_printable(struct tl_office *office,
+                                                    const struct tl_outbound *message,
+                                                    struct tl_why *why);
+TL_MUST_USE enum tl_status tl_office_print(struct tl_office *office,
+                                           const struct tl_outbound *message, struct tl_bytes *out,
+                                           struct tl_why *why);
+void tl_office_note(struct tl_office *office, const char *note);
+
+/* attachments.c.  tl_office_document is a carrier's `document`.  tl_office_write_email fills in
+ * `email`. */
+bool tl_office_document(void *host, const char *invoice, struct tl_bytes *out);
 TL_MUST_USE enum tl_status tl_office_write_email(struct tl_office *office,
                                                  const struct tl_outbound *message, const char *to,
                                                  struct tl_why *why);

@@ -1,6 +1,7 @@
 /* email.h -- sends email over SMTP, and reads what comes back from IMAP or a Maildir.
  *
- * One thread.  Messages name the server, never a password, an address or a message's text. */
+ * One thread at a time for each connection.  Messages name the server, never a password, an address
+ * or a message's text. */
 #ifndef TL_SEND_EMAIL_H
 #define TL_SEND_EMAIL_H
 
@@ -40,7 +41,9 @@ struct tl_email_settings {
     const char *tenant;                       /* optional */
     const struct tl_email_provider *provider; /* of `login` */
     struct tl_email_limits limits;
+    uint32_t connections; /* to `smtp` at once, at most */
 };
+#define TL_SMTP_CONNECTIONS_MAX 32u
 enum tl_email_attach { TL_ATTACH_STATEMENT, TL_ATTACH_INVOICES, TL_ATTACH_NOTHING };
 void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fields);
 
@@ -82,6 +85,9 @@ TL_MUST_USE enum tl_status tl_smtp_new(struct tl_smtp **out,
 /* tl_smtp_send hands over what tl_email_write made, at most once: it never repeats the data. */
 void tl_smtp_send(struct tl_smtp *smtp, const char *to, struct tl_bytes message,
                   struct tl_handoff *out);
+/* The last message failed for a cause that may be this connection's own, before any of its data
+ * left.  The connection is closed. */
+bool tl_smtp_was_turned_away(const struct tl_smtp *smtp);
 /* tl_smtp_check connects and logs in, and sends nothing. */
 TL_MUST_USE enum tl_status tl_smtp_check(struct tl_smtp *smtp, struct tl_why *why);
 void tl_smtp_free(struct tl_smtp *smtp);

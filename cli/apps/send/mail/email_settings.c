@@ -8,6 +8,7 @@
 #include <string.h>
 
 #define ALPHANUMERIC "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+#define CONNECTIONS  8u
 #define LINK_MAX     800u /* a header line holds 998 bytes, and a link cannot be folded */
 
 static void read_address(struct tl_fields *fields, const struct tl_yaml_node *map, const char *key,
@@ -116,7 +117,7 @@ void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fie
                                           "mailbox_ca_file", "mailbox_tls"};
     const struct tl_yaml_node *map = tl_fields_map(fields, fields->doc.root, "email", keys);
 
-    *out = (struct tl_email_settings){.attach = TL_ATTACH_STATEMENT};
+    *out = (struct tl_email_settings){.attach = TL_ATTACH_STATEMENT, .connections = CONNECTIONS};
     tl_fields_need(fields, map, "from");
     read_address(fields, map, "from", &out->from);
     read_address(fields, map, "reply_to", &out->reply_to);
@@ -135,6 +136,8 @@ void tl_email_settings_read(struct tl_email_settings *out, struct tl_fields *fie
                      &out->limits.per_minute);
     tl_fields_number(fields, map, "per_day", (struct tl_field_range){0, 100000000},
                      &out->limits.per_day);
+    tl_fields_number(fields, map, "connections",
+                     (struct tl_field_range){1, TL_SMTP_CONNECTIONS_MAX}, &out->connections);
     read_link(fields, map, &out->unsubscribe_url);
     tl_domain_settings_read(out, fields, map);
     tl_fields_word(fields, map, "attach",

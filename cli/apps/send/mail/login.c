@@ -19,6 +19,7 @@ struct tl_email_provider {
     const char *mailbox;
     bool needs_secret;
     struct tl_email_limits limits;
+    uint32_t connections;
 };
 
 static const char *const names[] = {"password", "microsoft", "google", NULL};
@@ -34,7 +35,8 @@ static const struct tl_email_provider providers[] = {
            .redirect_host = "localhost",
            .smtp = "smtp://smtp.office365.com:587",
            .mailbox = "imaps://outlook.office365.com",
-           .limits = {.per_minute = 30, .per_day = 10000}},
+           .limits = {.per_minute = 30, .per_day = 10000},
+           .connections = 1},
     [2] = {.authorize_url = "https://accounts.google.com/o/oauth2/v2/auth",
            .token_url = "https://oauth2.googleapis.com/token",
            .scope = "https://mail.google.com/",
@@ -43,7 +45,8 @@ static const struct tl_email_provider providers[] = {
            .smtp = "smtps://smtp.gmail.com",
            .mailbox = "imaps://imap.gmail.com",
            .needs_secret = true,
-           .limits = {.per_day = 2000}}};
+           .limits = {.per_day = 2000},
+           .connections = 4}};
 
 static const char *joined(struct tl_fields *fields, const char *a, const char *b, const char *c)
 {
@@ -154,6 +157,7 @@ void tl_email_login_read(struct tl_email_settings *settings, struct tl_fields *f
     settings->login = names[login];
     settings->provider = &providers[login];
     settings->limits = settings->provider->limits;
+    settings->connections = settings->provider->connections;
     if (settings->smtp_access.user == NULL)
         settings->smtp_access.user = settings->from;
     if (settings->mailbox_access.user == NULL)

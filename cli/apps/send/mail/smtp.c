@@ -14,6 +14,7 @@ struct tl_smtp {
     const struct tl_email_settings *settings;
     struct tl_mail_client *client; /* NULL: a Maildir */
     unsigned silences;
+    bool turned_away;
 };
 
 enum tl_status tl_smtp_new(struct tl_smtp **out, const struct tl_email_settings *settings,
@@ -154,6 +155,10 @@ static void send_to_server(struct tl_smtp *smtp, const char *to, struct tl_bytes
     smtp->silences = attempt.code == 0 ? smtp->silences + 1u : 0;
     if (out->kind == TL_HANDOFF_LATER && smtp->silences >= SILENCES_MAX)
         out->kind = TL_HANDOFF_DOWN;
+    smtp->turned_away =
+        out->kind == TL_HANDOFF_DOWN && attempt.stage < TL_SMTP_DATA &&
+        (attempt.stage == TL_SMTP_OPENING || attempt.code == 421 ||
+         (attempt.stage == TL_SMTP_SENDER && !attempt.reused && attempt.code < 500));
     if (out->kind == TL_HANDOFF_TAKEN)
         note_queue_id(attempt.answer, out->tracking);
     else
@@ -164,6 +169,7 @@ void tl_smtp_send(struct tl_smtp *smtp, const char *to, struct tl_bytes message,
                   struct tl_handoff *out)
 {
     *out = (struct tl_handoff){.kind = TL_HANDOFF_UNCLEAR};
+    smtp->turned_away = false;
     if (!tl_email_is_address(to))
         *out = (struct tl_handoff){.kind = TL_HANDOFF_REFUSED, .detail = "not an email address"};
     else if (message.len == 0)
@@ -172,6 +178,11 @@ void tl_smtp_send(struct tl_smtp *smtp, const char *to, struct tl_bytes message,
         tl_maildir_deliver(tl_maildir_of(smtp->settings->smtp), to, message, out);
     else
         send_to_server(smtp, to, message, out);
+}
+
+bool tl_smtp_was_turned_away(const struct tl_smtp *smtp)
+{
+    return smtp->turned_away;
 }
 
 enum tl_status tl_smtp_check(struct tl_smtp *smtp, struct tl_why *why)

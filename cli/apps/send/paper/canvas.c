@@ -41,7 +41,7 @@ struct tl_fonts {
 struct tl_glyphs {
     PangoLayoutLine *line;
     struct tl_fonts *fonts;
-    double size;
+    struct tl_latin_line latin; /* its `glyph` is NULL if the line is not Latin */
 };
 
 struct entry {
@@ -167,6 +167,8 @@ static void entry_free(void *memory)
     struct entry *entry = memory;
 
     g_object_unref(entry->layout);
+    for (size_t i = 0; i < entry->text.count; i++)
+        tl_mem_free(entry->glyphs[i].latin.glyph);
     tl_mem_free(entry->text.lines);
     tl_mem_free(entry->glyphs);
     tl_mem_free(entry);
@@ -292,6 +294,75 @@ static void keep_words_whole(PangoLayout *layout)
     pango_attr_list_unref(loose);
 }
 
+/* 0: Windows-1252 lacks it, or it is one of the few whose widths differ between the fonts. */
+static uint8_t latin_code(gunichar c)
+{
+    static const uint16_t others[][2] = {
+        {0x20ac, 0x80}, {0x2026, 0x85}, {0x0160, 0x8a}, {0x0152, 0x8c}, {0x017d, 0x8e},
+        {0x2018, 0x91}, {0x2019, 0x92}, {0x201c, 0x93}, {0x201d, 0x94}, {0x2022, 0x95},
+        {0x2013, 0x96}, {0x2014, 0x97}, {0x2122, 0x99}, {0x0161, 0x9a}, {0x0153, 0x9c},
+        {0x017e, 0x9e}, {0x0178, 0x9f}, {0x00a0, ' '},  {0x00ad, 0},    {0x00af, 0},
+        {0x00b1, 0},    {0x00b5, 0},    {0x00f7, 0}};
+
+    if (c >= ' ' && c <= '~')
+        return (uint8_t)c;
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+        if (others[i][0] == c)
+            return (uint8_t)others[i][1];
+    return c > 0xa0 && c <= 0xff ? (uint8_t)c : 0;
+}
+
+static bool add_latin_run(struct tl_glyphs *line, const PangoGlyphItem *run, const char *start)
+{
+    PangoFont *font = run->item->analysis.font;
+    const cairo_font_face_t *lean = font != NULL ? lean_face_of(line->fonts, font) : NULL;
+    struct tl_latin_line *latin = &line->latin;
+    const char *at = start;
+
+    if (lean == NULL || run->item->analysis.level % 2 != 0 ||
+        run->glyphs->num_glyphs != run->item->num_chars)
+        return false;
+    for (int i = 0; i < run->glyphs->num_glyphs; i++, at = g_utf8_next_char(at)) {
+        const PangoGlyphInfo *info = &run->glyphs->glyphs[i];
+        const uint8_t code = latin_code(g_utf8_get_char(at));
+        double kerning;
+
+        if (info->glyph == PANGO_GLYPH_EMPTY && info->geometry.width == 0)
+            continue;
+        if (code == 0 || info->glyph == PANGO_GLYPH_EMPTY ||
+            run->glyphs->log_clusters[i] != at - start)
+            return false;
+        kerning = pango_units_to_double(
+            info->geometry.width -
+            hb_font_get_glyph_h_advance(pango_font_get_hb_font(font), info->glyph));
+        latin->glyph[latin->count++] = (struct tl_latin_glyph){
+            code, lean != line->fonts->lean[0].face, (int16_t)lround(kerning * 1000 / latin->size)};
+    }
+    return true;
+}
+
+static void keep_latin(struct tl_glyphs *line)
+{
+    const char *text = pango_layout_get_text(line->line->layout);
+    bool latin = true;
+
+    line->latin.glyph = tl_mem_new((size_t)line->line->length, sizeof *line->latin.glyph);
+    for (const GSList *runs = line->line->runs; runs != NULL && latin; runs = runs->next) {
+        const PangoGlyphItem *run = runs->data;
+
+        latin = add_latin_run(line, run, text + run->item->offset);
+    }
+    if (latin)
+        return;
+    tl_mem_free(line->latin.glyph);
+    line->latin.glyph = NULL;
+}
+
+const struct tl_latin_line *tl_glyphs_latin(const struct tl_glyphs *glyphs)
+{
+    return glyphs->latin.glyph != NULL ? &glyphs->latin : NULL;
+}
+
 static void keep_lines(struct entry *entry, struct tl_fonts *fonts, double size)
 {
     struct tl_set_text *text = &entry->text;
@@ -304,7 +375,8 @@ static void keep_lines(struct entry *entry, struct tl_fonts *fonts, double size)
         PangoRectangle extent;
 
         pango_layout_line_get_extents(lines->data, NULL, &extent);
-        entry->glyphs[i] = (struct tl_glyphs){lines->data, fonts, size};
+        entry->glyphs[i] = (struct tl_glyphs){lines->data, fonts, {.size = size}};
+        keep_latin(&entry->glyphs[i]);
         text->lines[i] =
             (struct tl_set_line){pango_units_to_double(extent.width), &entry->glyphs[i]};
         text->width = fmax(text->width, text->lines[i].width);
@@ -431,7 +503,7 @@ static void draw_line(struct tl_canvas *canvas, const struct tl_glyphs *glyphs, 
 
         if (lean != NULL && gather(canvas, run, text, x, y)) {
             cairo_set_font_face(cairo, lean);
-            cairo_set_font_size(cairo, glyphs->size);
+            cairo_set_font_size(cairo, glyphs->latin.size);
             cairo_show_text_glyphs(cairo, canvas->words->str, (int)canvas->words->len,
                                    (void *)canvas->glyphs->data, (int)canvas->glyphs->len,
                                    (void *)canvas->clusters->data, (int)canvas->clusters->len, 0);

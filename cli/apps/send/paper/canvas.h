@@ -34,6 +34,20 @@ struct tl_set_text {
 const struct tl_set_text *tl_fonts_set(struct tl_fonts *fonts, const struct tl_json *text,
                                        struct tl_type type);
 
+/* A line as Helvetica can show it, which has the widths of our usual font. */
+struct tl_latin_glyph {
+    uint8_t code; /* Windows-1252 */
+    bool bold;
+    int16_t kerning; /* after it, in thousandths of the size */
+};
+struct tl_latin_line {
+    double size;
+    size_t count;
+    struct tl_latin_glyph *glyph;
+};
+/* It lives as long as the text.  NULL: the line has another character, or needs another font. */
+const struct tl_latin_line *tl_glyphs_latin(const struct tl_glyphs *glyphs);
+
 enum tl_mark_kind {
     TL_MARK_TEXT, /* x and y are the start of its baseline */
     TL_MARK_FILL, /* a rectangle; a thin one is a rule */

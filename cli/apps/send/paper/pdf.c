@@ -2,6 +2,7 @@
 #include "pdf.h"
 
 #include "layout.h"
+#include "light_pdf.h"
 
 #include "base/mem.h"
 
@@ -17,6 +18,7 @@ struct tl_pdf {
 
 struct tl_pdf_maker {
     struct tl_layout layout;
+    struct tl_light_pdf *light;
     uint8_t *bytes;
     size_t len;
     size_t cap;
@@ -110,7 +112,32 @@ struct tl_pdf_maker *tl_pdf_maker_new(const struct tl_pdf_style *style)
 
     /* A blank back makes sense only between letters. */
     tl_layout_init(&maker->layout, &(struct tl_pdf_style){style->paper, false, style->brand});
+    maker->light = tl_light_pdf_new();
     return maker;
+}
+
+enum tl_status tl_pdf_maker_check(struct tl_pdf_maker *maker, const struct tl_json *page,
+                                  struct tl_why *why)
+{
+    return tl_layout_page(&maker->layout, page, why);
+}
+
+bool tl_pdf_can_print(struct tl_pdf_maker *maker, const char *text)
+{
+    struct tl_json *words = tl_json_str(text);
+    const bool unprintable =
+        tl_fonts_set(maker->layout.fonts, words, (struct tl_type){.size = 10})->unprintable;
+
+    tl_json_free(words);
+    return !unprintable;
+}
+
+/* A letter is for a printer, which must not pick the fonts. */
+static bool is_statement(const struct tl_json *page)
+{
+    bool window = true;
+
+    return tl_json_truth(tl_json_get(page, "window"), &window) && !window;
 }
 
 enum tl_status tl_pdf_make(struct tl_pdf_maker *maker, const struct tl_json *page,
@@ -118,15 +145,17 @@ enum tl_status tl_pdf_make(struct tl_pdf_maker *maker, const struct tl_json *pag
 {
     const struct tl_sheet *sheet = maker->layout.sheet;
     enum tl_status status = tl_layout_page(&maker->layout, page, why);
+    const char *title = tl_json_get_chars(page, "title");
     struct tl_canvas *canvas;
     enum tl_status ended;
 
     if (status != TL_OK)
         return status;
+    if (is_statement(page) && tl_light_pdf_write(maker->light, &maker->layout, title, out))
+        return TL_OK;
     maker->len = 0;
-    canvas = tl_canvas_new(&(struct tl_canvas_setup){sheet->width, sheet->height,
-                                                     tl_json_chars(tl_json_get(page, "title")),
-                                                     write_memory, maker});
+    canvas = tl_canvas_new(
+        &(struct tl_canvas_setup){sheet->width, sheet->height, title, write_memory, maker});
     status = draw(canvas, &maker->layout, why);
     ended = tl_canvas_end(canvas, status == TL_OK ? why : NULL);
     if (status != TL_OK || ended != TL_OK)
@@ -140,6 +169,7 @@ void tl_pdf_maker_free(struct tl_pdf_maker *maker)
     if (maker == NULL)
         return;
     tl_layout_fini(&maker->layout);
+    tl_light_pdf_free(maker->light);
     tl_mem_free(maker->bytes);
     tl_mem_free(maker);
 }

@@ -32,7 +32,12 @@ TL_MUST_USE enum tl_status tl_pdf_end(struct tl_pdf *pdf, struct tl_why *why);
 /* Makes single documents in memory, for attachments.  Keep one for many: it caches fonts. */
 struct tl_pdf_maker;
 struct tl_pdf_maker *tl_pdf_maker_new(const struct tl_pdf_style *style);
-/* *out is lent until the next call. */
+/* As tl_pdf_check. */
+TL_MUST_USE enum tl_status tl_pdf_maker_check(struct tl_pdf_maker *maker,
+                                              const struct tl_json *page, struct tl_why *why);
+/* Whether the installed fonts have each character of a text, which has no control characters. */
+bool tl_pdf_can_print(struct tl_pdf_maker *maker, const char *text);
+/* *out is lent until the next call.  A statement in Western letters embeds no font. */
 TL_MUST_USE enum tl_status tl_pdf_make(struct tl_pdf_maker *maker, const struct tl_json *page,
                                        struct tl_bytes *out, struct tl_why *why);
 void tl_pdf_maker_free(struct tl_pdf_maker *maker);

@@ -194,6 +194,22 @@ static bool rehearsal_set(struct tl_page *page, const struct tl_json *day)
     return names_add(page, "messages") && names_add(page, "skipped");
 }
 
+/* While the whole day is being counted.  The count reports a failure itself. */
+static bool sample_set(struct tl_page *page)
+{
+    struct tl_json *sample = NULL;
+    const struct tl_json *messages;
+
+    if (tl_dry_run_sample(page->ws, &sample, &(struct tl_why){0}) != TL_OK)
+        return true;
+    messages = tl_json_get(sample, "messages");
+    for (size_t i = 0; i < tl_json_count(messages); i++)
+        message_add(page, tl_json_at(messages, i));
+    tl_json_set(page->data, "sample", tl_json_bool(tl_json_count(messages) > 0));
+    tl_json_free(sample);
+    return names_add(page, "messages");
+}
+
 void tl_setup_messages(struct tl_page *page)
 {
     static const struct tl_figures_kind kind = {"rehearsal", rehearse};
@@ -206,7 +222,7 @@ void tl_setup_messages(struct tl_page *page)
         return;
     }
     day = tl_page_figures(page, &kind, NULL);
-    if (day == NULL || rehearsal_set(page, day))
+    if (day != NULL ? rehearsal_set(page, day) : sample_set(page))
         tl_page_show(page, "setup/messages", "What would go out");
 }
 
