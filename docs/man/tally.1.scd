@@ -234,6 +234,14 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	From then on, the policy's \`do: score\` rules use this scorecard. With --shadow it runs alongside the current
 	scorecard, and its scores are only recorded.
 
+*tally learn try* FILE --from DAY
+	Try the payment model on a file of past invoices.
+
+	Needs no node. FILE has the columns customer, issued, due, paid and amount; paid is empty while the invoice is
+	open. For each invoice from DAY on, it prints CSV with the expected pay date, its 80% range, and the risk of
+	being over seven days late (0 to 1). Each row uses only what was known on the day of issue. It shows the model
+	even where 'tally run' would keep to a simple rule; only the first 30 payments are too few.
+
 ## STATE RULES AND LICENSES
 
 *tally law states*

@@ -17,6 +17,8 @@ if(NGHTTP2_FOUND)
     add_executable(bench_etcd_load EXCLUDE_FROM_ALL $<TARGET_OBJECTS:tl_panic> etcd_load.c)
     target_link_libraries(bench_etcd_load PRIVATE tl_flags tl_ledger tl_host PkgConfig::NGHTTP2)
 endif()
+add_executable(bench_learn learn.c)
+target_link_libraries(bench_learn PRIVATE tl_flags tl_test_support tl_reports m)
 add_executable(bench_receipts receipts.c)
 target_link_libraries(bench_receipts PRIVATE tl_flags tl_test_case_world tl_host)
 # A small ledger, so that the benchmark itself does not rot; times are not asserted on.

@@ -29,6 +29,26 @@ static void take_quantiles(int32_t *days, size_t count, double out[TL_CROWD_QUAN
         out[i] = count == 0 ? 0 : days[(2 * i + 1) * count / TL_CROWD_QUANTILES / 2];
 }
 
+/* From the newest debts that are old enough to tell. */
+static double unpaid_share(const struct tl_learn_history *history, int32_t day)
+{
+    const size_t end = tl_debt_list_before(&history->training, 0, day - WINDOW_DAYS);
+    const size_t span = end - tl_debt_list_before(&history->training, 0, day - 4 * WINDOW_DAYS);
+    const size_t count = span < PAYMENTS_MAX ? span : PAYMENTS_MAX;
+    double unpaid = 0;
+    double all = 1;
+
+    for (size_t i = 0; i < count; i++) {
+        const struct tl_past_debt *debt =
+            &history->debt[history->training.item[end - 1 - i * span / count].debt];
+        const int32_t limit = tl_later(debt->due, debt->start) + WINDOW_DAYS;
+
+        all += limit < day;
+        unpaid += limit < day && debt->known > limit;
+    }
+    return fmin(unpaid / all, TL_CROWD_UNPAID_MAX);
+}
+
 void tl_crowd_read(const struct tl_learn_history *history, int32_t day, struct tl_crowd *out)
 {
     size_t end = tl_debt_list_before(&history->receipts, 0, day);
@@ -50,6 +70,7 @@ void tl_crowd_read(const struct tl_learn_history *history, int32_t day, struct t
         age[i] = debt->closed - debt->issued;
         out->summary.weekday[tl_weekday_of(debt->closed)] += 1 / ((double)count + 7);
     }
+    out->summary.unpaid = unpaid_share(history, day);
     take_quantiles(late, count, out->summary.late);
     take_quantiles(age, count, out->summary.age);
     tl_crowd_derive(out);

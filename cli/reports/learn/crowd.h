@@ -7,12 +7,14 @@
 #include "spread.h"
 
 enum { TL_CROWD_QUANTILES = 63 };
+#define TL_CROWD_UNPAID_MAX 0.99
 
 /* What a model stores. */
 struct tl_crowd_summary {
     double late[TL_CROWD_QUANTILES]; /* days from the due day to payment */
     double age[TL_CROWD_QUANTILES];  /* days from issue to payment */
     double weekday[7];               /* shares */
+    double unpaid;                   /* the share of debts still open three months past due */
 };
 
 struct tl_crowd {

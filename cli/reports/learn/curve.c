@@ -16,7 +16,7 @@ static double hazard_on(const struct tl_fit *fit, enum tl_method method,
 
     if (method != TL_BY_MODEL)
         return fit->table[method][tl_baseline_bin(method, situation, day)];
-    tl_feature_row_make(situation, day, &row);
+    tl_feature_row_make(situation, fit->table[TL_BY_AGING], day, &row);
     for (size_t f = 0; f < TL_FEATURES; f++)
         odds += fit->weight[f][row.bin[f]] * row.value[f];
     return 1 / (1 + exp(-odds));

@@ -189,22 +189,36 @@ static void count_day(struct fitting *f, int32_t day, bool paid)
     }
 }
 
-static void observe(struct fitting *f, const struct episode *episode)
+/* Reads the situation of an episode.  They must come in order. */
+static void begin_episode(struct fitting *f, size_t place)
 {
+    const struct episode *episode = &f->episode[place];
     const struct tl_vantage at = {f->history, &f->history->debt[episode->debt], episode->day, true};
-    struct tl_situation *s = &f->situation;
+    const int32_t monday = episode->day - tl_weekday_of(episode->day);
+
+    /* A prediction's crowd is as old as the week's training. */
+    if (place == 0 || episode[-1].day < monday)
+        tl_crowd_read(f->history, monday, &f->crowd);
+    tl_situation_read(&at, &f->crowd, episode->end - episode->day, &f->situation);
+}
+
+static void count_episode(struct fitting *f, const struct episode *episode)
+{
+    count_part_payments(f, episode);
+    for (int32_t day = f->situation.first; day < episode->end; day++)
+        count_day(f, day, episode->paid && day == episode->end - 1);
+}
+
+static void add_rows(struct fitting *f, const struct episode *episode, const double *aging)
+{
     struct tl_feature_row row;
 
-    tl_situation_read(&at, &f->crowd, episode->end - episode->day, s);
-    if (f->keep > 0)
-        tl_situation_study(s);
-    count_part_payments(f, episode);
-    for (int32_t day = s->first; day < episode->end; day++) {
+    tl_situation_study(&f->situation);
+    for (int32_t day = f->situation.first; day < episode->end; day++) {
         bool paid = episode->paid && day == episode->end - 1;
 
-        count_day(f, day, paid);
-        if (f->keep > 0 && (paid || tl_draw(episode->order, (uint64_t)day) < f->keep)) {
-            tl_feature_row_make(s, day, &row);
+        if (paid || tl_draw(episode->order, (uint64_t)day) < f->keep) {
+            tl_feature_row_make(&f->situation, aging, day, &row);
             tl_solver_add(&f->solver, &row, paid);
         }
     }
@@ -235,7 +249,7 @@ static void make_tables(const struct fitting *f, struct tl_fit *out)
  * the plain belief that a customer will pay as before. */
 static void temper(struct tl_fit *fit, double payments)
 {
-    static const double belief[TL_FEATURES] = {[TL_FEATURE_CONSTANT] = -3.0 / TL_CONSTANT_VALUE,
+    static const double belief[TL_FEATURES] = {[TL_FEATURE_CONSTANT] = -1,
                                                [TL_FEATURE_SMOOTH] = 0.4,
                                                [TL_FEATURE_BUMP] = 0.6,
                                                [TL_FEATURE_WEEKLY_RUN] = 0.8,
@@ -250,8 +264,7 @@ static void temper(struct tl_fit *fit, double payments)
     }
 }
 
-void tl_fit_make(const struct tl_learn_history *history, int32_t cutoff, bool with_model,
-                 struct tl_fit *out)
+void tl_fit_make(const struct tl_learn_history *history, int32_t cutoff, struct tl_fit *out)
 {
     struct fitting *f = tl_mem_new(1, sizeof *f);
 
@@ -259,16 +272,16 @@ void tl_fit_make(const struct tl_learn_history *history, int32_t cutoff, bool wi
     f->history = history;
     f->cutoff = cutoff;
     choose_episodes(f);
-    f->keep = with_model ? share_to_keep(f) : 0;
     for (size_t i = 0; i < f->episodes; i++) {
-        int32_t monday = f->episode[i].day - tl_weekday_of(f->episode[i].day);
-
-        /* A prediction's crowd is as old as the week's training. */
-        if (i == 0 || f->episode[i - 1].day < monday)
-            tl_crowd_read(history, monday, &f->crowd);
-        observe(f, &f->episode[i]);
+        begin_episode(f, i);
+        count_episode(f, &f->episode[i]);
     }
     make_tables(f, out);
+    f->keep = share_to_keep(f);
+    for (size_t i = 0; f->keep > 0 && i < f->episodes; i++) {
+        begin_episode(f, i);
+        add_rows(f, &f->episode[i], out->table[TL_BY_AGING]);
+    }
     tl_crowd_read(history, cutoff, &out->crowd);
     out->fitted = tl_solver_solve(&f->solver, out->weight, out->mean);
     /* Leaving out unpaid days raised all odds by one factor. */

@@ -20,8 +20,7 @@ struct tl_fit {
 };
 
 /* Its time is bounded, apart from a few passes over the debts.  `out` is large: use the heap. */
-void tl_fit_make(const struct tl_learn_history *history, int32_t cutoff, bool with_model,
-                 struct tl_fit *out);
+void tl_fit_make(const struct tl_learn_history *history, int32_t cutoff, struct tl_fit *out);
 
 uint32_t tl_baseline_bin(enum tl_method baseline, const struct tl_situation *situation,
                          int32_t day);

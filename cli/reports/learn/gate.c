@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { RESAMPLES = 200, GROUPS_MIN = 4, CASES_MIN = 12 };
+enum { RESAMPLES = 400, GROUPS_MIN = 4, CASES_MIN = 12 };
 
 struct ranked {
     uint32_t major;
@@ -152,27 +152,28 @@ static double gain_of(const struct sample *s, enum tl_method method, enum tl_met
     return s->ranking ? difference : -difference;
 }
 
-/* Half the 95% interval.  Resampling understates it for few groups, which Student's t corrects. */
-static double margin_of(struct sample *s, enum tl_method baseline, double gain)
+/* The middle 95% of the resampled gains.  That is too narrow for few groups, so it is stretched by
+ * the ratio of Student's t to the normal quantile. */
+static void set_interval(struct sample *s, enum tl_method baseline, struct tl_learn_score *score)
 {
+    const double gain = gain_of(s, TL_BY_MODEL, baseline);
     const double freedom = s->groups - 1.0;
-    const double t = 1.96 + 2.37 / freedom + 3.9 / (freedom * freedom);
-    double squares = 0;
-    double count = 0;
+    const double stretch =
+        (1 + 1.21 / freedom + 2 / (freedom * freedom)) * sqrt(s->groups / freedom);
+    struct ranked again[RESAMPLES];
 
-    for (uint64_t round = 0; round < RESAMPLES; round++) {
-        double again;
+    for (uint32_t round = 0; round < RESAMPLES; round++) {
+        double value;
 
         (void)memset(s->weight, 0, s->groups * sizeof *s->weight);
         for (uint32_t i = 0; i < s->groups; i++)
             s->weight[(size_t)(tl_draw(round, i) * s->groups)]++;
-        again = gain_of(s, TL_BY_MODEL, baseline);
-        if (!isnan(again)) {
-            squares += (again - gain) * (again - gain);
-            count++;
-        }
+        value = gain_of(s, TL_BY_MODEL, baseline);
+        again[round] = (struct ranked){0, round, isnan(value) ? 0 : value};
     }
-    return t * sqrt(squares / fmax(count, 1) * s->groups / freedom);
+    qsort(again, RESAMPLES, sizeof *again, by_rank);
+    score->gain_low = gain - stretch * fmax(gain - again[RESAMPLES / 40].value, 0);
+    score->gain_high = gain + stretch * fmax(again[RESAMPLES - 1 - RESAMPLES / 40].value - gain, 0);
 }
 
 void tl_gate_judge(const struct tl_gate *gate, enum tl_learn_output output, bool eligible,
@@ -187,7 +188,6 @@ void tl_gate_judge(const struct tl_gate *gate, enum tl_learn_output output, bool
     if (gate->count >= CASES_MIN && s.groups >= GROUPS_MIN && !isnan(measure(&s, TL_BY_MODEL))) {
         enum tl_method baseline;
         double gain = gain_of(&s, TL_BY_AGING, TL_BY_MEDIAN);
-        double margin;
 
         if (gain != 0)
             score->against = gain > 0 ? TL_LEARN_AGING : TL_LEARN_MEDIAN;
@@ -195,10 +195,7 @@ void tl_gate_judge(const struct tl_gate *gate, enum tl_learn_output output, bool
         score->tested = (uint32_t)gate->count;
         score->model = measure(&s, TL_BY_MODEL);
         score->baseline = measure(&s, baseline);
-        gain = gain_of(&s, TL_BY_MODEL, baseline);
-        margin = margin_of(&s, baseline, gain);
-        score->gain_low = gain - margin;
-        score->gain_high = gain + margin;
+        set_interval(&s, baseline, score);
         if (eligible)
             score->verdict = score->gain_low > 0 ? TL_LEARN_BETTER : TL_LEARN_NOT_BETTER;
     }

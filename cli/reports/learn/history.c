@@ -10,8 +10,7 @@
 
 struct sort_key {
     uint64_t major;
-    uint64_t minor;
-    int64_t amount;
+    double draw;
     uint32_t index;
 };
 
@@ -22,10 +21,8 @@ static int by_key(const void *left, const void *right)
 
     if (a->major != b->major)
         return a->major < b->major ? -1 : 1;
-    if (a->minor != b->minor)
-        return a->minor < b->minor ? -1 : 1;
-    if (a->amount != b->amount)
-        return a->amount < b->amount ? -1 : 1;
+    if (a->draw != b->draw)
+        return a->draw < b->draw ? -1 : 1;
     return (a->index > b->index) - (a->index < b->index);
 }
 
@@ -103,6 +100,7 @@ static int32_t receipt_day(const struct tl_past_debt *debt)
     return debt->excluded ? TL_LEARN_NEVER : payment_day(debt);
 }
 
+/* The debts of one day are shuffled, so that the last few of a large batch are a fair sample. */
 static struct tl_debt_list list_of(const struct tl_learn_history *history,
                                    int32_t (*day_of)(const struct tl_past_debt *), bool by_customer)
 {
@@ -114,9 +112,9 @@ static struct tl_debt_list list_of(const struct tl_learn_history *history,
         int32_t day = day_of(debt);
 
         if (day != TL_LEARN_NEVER)
-            key[list.count++] =
-                (struct sort_key){pair(by_customer ? debt->customer : 0, day),
-                                  pair((uint32_t)debt->due, debt->issued), debt->amount_minor, i};
+            key[list.count++] = (struct sort_key){
+                pair(by_customer ? debt->customer : 0, day),
+                tl_draw(pair((uint32_t)debt->due, debt->issued), (uint64_t)debt->amount_minor), i};
     }
     qsort(key, list.count, sizeof *key, by_key);
     list.item = tl_mem_new(list.count, sizeof *list.item);

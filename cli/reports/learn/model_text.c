@@ -79,11 +79,13 @@ static void walk_fit(struct codec *c, struct tl_fit *fit)
     fractions(c, fit->crowd.summary.late, TL_CROWD_QUANTILES, -TL_LEARN_DAY_MAX, TL_LEARN_DAY_MAX);
     word(c, "\nage");
     fractions(c, fit->crowd.summary.age, TL_CROWD_QUANTILES, 0, TL_LEARN_DAY_MAX);
+    word(c, "\nunpaid");
+    fractions(c, &fit->crowd.summary.unpaid, 1, 0, TL_CROWD_UNPAID_MAX);
     word(c, "\nweekdays");
     fractions(c, fit->crowd.summary.weekday, 7, 1e-4, 1);
     for (size_t baseline = 0; baseline < TL_BY_MODEL; baseline++) {
         word(c, "\ntable");
-        fractions(c, fit->table[baseline], TL_FEATURE_BINS, 0, 1);
+        fractions(c, fit->table[baseline], TL_FEATURE_BINS, 1e-7, 0.999);
     }
     word(c, "\npart-payments");
     fractions(c, fit->part_rate, TL_PART_KINDS, 0, 1);

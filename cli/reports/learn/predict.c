@@ -21,7 +21,7 @@ void tl_learn_predict(const struct tl_learn_model *model, const struct tl_learn_
     struct tl_learn_outlook by[TL_METHODS];
     struct tl_situation situation;
 
-    tl_situation_read(&at, &model->fit.crowd, TL_CURVE_DAYS, &situation);
+    tl_situation_read(&at, &model->fit.crowd, TL_WHOLE_CURVE, &situation);
     for (enum tl_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
         if (method != date && method != risk && method != unpaid)
             continue;

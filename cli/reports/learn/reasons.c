@@ -134,7 +134,7 @@ static const struct reason {
 } reasons[] = {
     {say_habit,
      BIT(SHARP) | BIT(SMOOTH) | BIT(BUMP) | BIT(PAST_LIKELY) | BIT(SCATTER) | BIT(PAYMENTS), 1},
-    {say_due, BIT(PAST_DUE) | BIT(AGE) | BIT(TERMS), 0},
+    {say_due, BIT(PAST_DUE) | BIT(AGING) | BIT(AGE) | BIT(TERMS), 0},
     {say_crowd, BIT(CROWD_LATE) | BIT(CROWD_AGE), 0.5},
     {say_weekday, BIT(WEEKLY_RUN), 0},
     {say_month_day, BIT(MONTHLY_RUN), 0},
@@ -163,7 +163,8 @@ static void add_strongest(const struct tl_fit *fit, const struct tl_situation *s
     double strength[TL_LENGTH_OF(reasons)];
     struct tl_feature_row row;
 
-    tl_feature_row_make(s, tl_between(outlook->expected, s->first, s->first + s->length - 1), &row);
+    tl_feature_row_make(s, fit->table[TL_BY_AGING],
+                        tl_between(outlook->expected, s->first, s->first + s->length - 1), &row);
     for (size_t i = 0; i < TL_LENGTH_OF(reasons); i++) {
         double effect = 0;
 

@@ -5,11 +5,15 @@
 
 #include <math.h>
 
-/* Where no past payment reaches, the hazard fades into this one. */
+/* Some debts stray from every past payment.  Theirs is the aging table's hazard, up to this one. */
 #define STRAY_SHARE  0.02
 #define STRAY_HAZARD 0.02
 /* Everyone's payments count as this many of the customer's own. */
 #define CROWD_WEIGHT 0.6
+/* The values of bins (row.h). */
+#define TIMING_VALUE 0.4
+#define TRAIT_VALUE  0.3
+#define DETAIL_VALUE 0.2
 
 static const int32_t day_edges[] = {-60, -45, -30, -21, -14, -10, -7,  -5,  -4, -3, -2,
                                     -1,  0,   1,   2,   3,   4,   5,   6,   8,  11, 15,
@@ -38,34 +42,43 @@ static void set(struct tl_feature_row *row, enum tl_feature feature, uint32_t bi
     row->value[feature] = value;
 }
 
+/* Weights of payments on a day, and on or after it. */
+struct chance {
+    double on;
+    double from;
+};
+
 /* Relative to a typical hazard, so that the constant has little to make up for. */
-static double log_odds(double on, double from, double total)
+static double log_odds(struct chance base, double on, double from)
 {
-    on += total * STRAY_SHARE * STRAY_HAZARD;
-    from += total * STRAY_SHARE;
-    return (log(on / (from - on)) + 3);
+    return log((base.on + on) / (base.from + from - base.on - on)) + TL_CONSTANT_VALUE;
 }
 
-static void set_numbers(const struct tl_situation *s, int32_t day, struct tl_feature_row *row)
+static void set_numbers(const struct tl_situation *s, double aging, int32_t day,
+                        struct tl_feature_row *row)
 {
     const struct tl_crowd *crowd = s->crowd;
     const int32_t at = day - s->first;
     const int32_t late = tl_crowd_late_place(day - s->state.due);
     const int32_t age = tl_crowd_age_place(day - s->debt->issued);
-    const double on = CROWD_WEIGHT * crowd->by_late.on[late];
-    const double from = CROWD_WEIGHT * crowd->by_late.from[late];
-    const double total = s->evidence + CROWD_WEIGHT;
+    const double strays = STRAY_SHARE + crowd->summary.unpaid / (1 - crowd->summary.unpaid);
+    const double hazard = fmin(aging, STRAY_HAZARD);
+    const struct chance stray = {strays * hazard, strays};
+    const double own = s->evidence * STRAY_SHARE;
+    const struct chance base = {CROWD_WEIGHT * (crowd->by_late.on[late] + stray.on) + own * hazard,
+                                CROWD_WEIGHT * (crowd->by_late.from[late] + stray.from) + own};
 
     set(row, TL_FEATURE_CONSTANT, 0, TL_CONSTANT_VALUE);
     set(row, TL_FEATURE_SHARP, 0,
-        log_odds(on + 0.7 * s->sharp.on[at] + 0.3 * s->smooth.on[at],
-                 from + 0.7 * s->sharp.from[at] + 0.3 * s->smooth.from[at], total));
-    set(row, TL_FEATURE_SMOOTH, 0,
-        log_odds(on + s->smooth.on[at], from + s->smooth.from[at], total));
-    set(row, TL_FEATURE_BUMP, 0, log_odds(on + s->bump.on[at], from + s->bump.from[at], total));
+        log_odds(base, 0.7 * s->sharp.on[at] + 0.3 * s->smooth.on[at],
+                 0.7 * s->sharp.from[at] + 0.3 * s->smooth.from[at]));
+    set(row, TL_FEATURE_SMOOTH, 0, log_odds(base, s->smooth.on[at], s->smooth.from[at]));
+    set(row, TL_FEATURE_BUMP, 0, log_odds(base, s->bump.on[at], s->bump.from[at]));
     set(row, TL_FEATURE_CROWD_LATE, 0,
-        log_odds(crowd->by_late.on[late], crowd->by_late.from[late], 1));
-    set(row, TL_FEATURE_CROWD_AGE, 0, log_odds(crowd->by_age.on[age], crowd->by_age.from[age], 1));
+        log_odds(stray, crowd->by_late.on[late], crowd->by_late.from[late]));
+    set(row, TL_FEATURE_CROWD_AGE, 0,
+        log_odds(stray, crowd->by_age.on[age], crowd->by_age.from[age]));
+    set(row, TL_FEATURE_AGING, 0, log_odds((struct chance){0}, aging, 1));
     set(row, TL_FEATURE_WEEKLY_RUN, 0, s->weekday[tl_weekday_of(day)]);
     set(row, TL_FEATURE_MONTHLY_RUN, 0, s->month_day[tl_month_day_of(day)]);
 }
@@ -83,25 +96,24 @@ static void set_bins(const struct tl_situation *s, int32_t day, struct tl_featur
     const uint32_t phase = TL_BIN_OF(day - s->state.due, phase_edges);
     const int32_t digits = ilogb(fmax((double)s->debt->amount_minor, 1));
     const int32_t size = tl_between((int32_t)lround(s->size), -3, 3) + 3;
-    const double b = 0.3, c = 0.2;
 
-    set(row, TL_FEATURE_PAST_DUE, tl_days_bin(day - s->state.due), b);
-    set(row, TL_FEATURE_PAST_LIKELY, tl_days_bin(day - s->likely), b);
+    set(row, TL_FEATURE_PAST_DUE, tl_days_bin(day - s->state.due), TIMING_VALUE);
+    set(row, TL_FEATURE_PAST_LIKELY, tl_days_bin(day - s->likely), TIMING_VALUE);
     set(row, TL_FEATURE_SCATTER,
-        TL_BIN_OF((int32_t)s->scatter, scatter_edges) * COARSE_BINS + coarse, c);
+        TL_BIN_OF((int32_t)s->scatter, scatter_edges) * COARSE_BINS + coarse, TRAIT_VALUE);
     set(row, TL_FEATURE_PAYMENTS,
-        TL_BIN_OF((int32_t)habits->payments, payment_edges) * COARSE_BINS + coarse, c);
-    set(row, TL_FEATURE_AGE, TL_BIN_OF(day - s->debt->issued, age_edges), b);
+        TL_BIN_OF((int32_t)habits->payments, payment_edges) * COARSE_BINS + coarse, TRAIT_VALUE);
+    set(row, TL_FEATURE_AGE, TL_BIN_OF(day - s->debt->issued, age_edges), TIMING_VALUE);
     set(row, TL_FEATURE_TERMS,
-        TL_BIN_OF(s->debt->due - s->debt->issued, term_edges) * PHASE_BINS + phase, c);
-    set(row, TL_FEATURE_WEEKDAY, (uint32_t)tl_weekday_of(day), c);
-    set(row, TL_FEATURE_MONTH_DAY, (uint32_t)tl_month_day_of(day), 0.15);
-    set(row, TL_FEATURE_AMOUNT, (uint32_t)digits, 0.15);
-    set(row, TL_FEATURE_SIZE, (uint32_t)size, 0.15);
+        TL_BIN_OF(s->debt->due - s->debt->issued, term_edges) * PHASE_BINS + phase, TRAIT_VALUE);
+    set(row, TL_FEATURE_WEEKDAY, (uint32_t)tl_weekday_of(day), TRAIT_VALUE);
+    set(row, TL_FEATURE_MONTH_DAY, (uint32_t)tl_month_day_of(day), DETAIL_VALUE);
+    set(row, TL_FEATURE_AMOUNT, (uint32_t)digits, DETAIL_VALUE);
+    set(row, TL_FEATURE_SIZE, (uint32_t)size, DETAIL_VALUE);
     set(row, TL_FEATURE_LATE_SHARE, share_bin(habits->late, habits->matured) * PHASE_BINS + phase,
-        c);
+        TRAIT_VALUE);
     set(row, TL_FEATURE_OVERDUE, share_bin(habits->overdue, habits->matured) * PHASE_BINS + phase,
-        0.3);
+        TIMING_VALUE);
 }
 
 static void set_facts(const struct tl_debt_state *state, int32_t day, struct tl_feature_row *row)
@@ -116,10 +128,10 @@ static void set_facts(const struct tl_debt_state *state, int32_t day, struct tl_
     set(row, TL_FEATURE_DISPUTE, 0, state->disputed);
 }
 
-void tl_feature_row_make(const struct tl_situation *situation, int32_t day,
+void tl_feature_row_make(const struct tl_situation *situation, const double *aging, int32_t day,
                          struct tl_feature_row *out)
 {
-    set_numbers(situation, day, out);
+    set_numbers(situation, aging[tl_days_bin(day - situation->state.due)], day, out);
     set_bins(situation, day, out);
     set_facts(&situation->state, day, out);
 }

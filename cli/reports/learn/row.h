@@ -14,6 +14,7 @@ enum tl_feature {
     TL_FEATURE_BUMP,
     TL_FEATURE_CROWD_LATE,
     TL_FEATURE_CROWD_AGE,
+    TL_FEATURE_AGING, /* the log odds by the aging table */
     TL_FEATURE_WEEKLY_RUN,
     TL_FEATURE_MONTHLY_RUN,
     /* Bins, with a weight for each. */
@@ -37,8 +38,8 @@ enum tl_feature {
 };
 
 enum {
-    TL_FEATURE_BINS = 64, /* at most */
-    TL_CONSTANT_VALUE = 3,
+    TL_FEATURE_BINS = 64,  /* at most */
+    TL_CONSTANT_VALUE = 3, /* minus the log odds of a typical day */
 };
 
 /* A feature adds `value` times the weight of its bin to the log odds.  Weights are penalized alike,
@@ -48,8 +49,9 @@ struct tl_feature_row {
     double value[TL_FEATURES];
 };
 
-/* The situation must have been studied, and the day must be on its curve. */
-void tl_feature_row_make(const struct tl_situation *situation, int32_t day,
+/* The situation must have been studied, and the day must be on its curve.  `aging` is the aging
+ * table: the hazard in each tl_days_bin past due. */
+void tl_feature_row_make(const struct tl_situation *situation, const double *aging, int32_t day,
                          struct tl_feature_row *out);
 
 /* The bin of a number of days past a day, which is narrow near 0. */

@@ -24,9 +24,7 @@ void tl_situation_read(const struct tl_vantage *at, const struct tl_crowd *crowd
     out->state = tl_debt_state_on(at->history, at->debt, at->day);
     end = tl_horizon_of(at->day, out->state.due);
     out->first = tl_later(at->day, end - TL_CURVE_DAYS);
-    out->length = tl_between(at->day + days - out->first, 0, end - out->first);
-    if (days >= TL_CURVE_DAYS)
-        out->length = end - out->first;
+    out->length = tl_between(days - (out->first - at->day), 0, end - out->first);
     tl_habits_read(at, &out->habits);
     out->usual = out->habits.recents > 0 ? tl_median_of(out->habits.recent, out->habits.recents)
                                          : crowd->usual;
@@ -74,7 +72,7 @@ static void weigh(struct tl_situation *s, double *weight)
             double larger = past->currency == s->debt->currency ? amount - log_amount(past) : 0;
 
             weight[i] = recency / sqrt(end - first) * (0.2 + 0.8 / (1 + terms / 2.0)) /
-                        (1 + 0.1 * fabs(larger)) / (1 + (s->day - past->closed) / 1000);
+                        (1 + 0.3 * fabs(larger)) / (1 + (s->day - past->closed) / 300.0);
             if (tl_weekday_of(past->issued) == tl_weekday_of(s->debt->issued))
                 weight[i] *= 1.3;
             s->size += larger / habits->payments;
@@ -96,6 +94,17 @@ static int32_t center_of(struct hint *hint, uint32_t count, double total, double
     for (uint32_t i = 0; i < count; i++)
         *distance += hint[i].weight * fmin(abs(hint[i].day - hint[middle].day), 60);
     return hint[middle].day;
+}
+
+/* Moves a median toward the mean of the days near it, which is steadier with few payments. */
+static int32_t steadied(const struct tl_situation *s, const struct hint *hint, int32_t median)
+{
+    const double reach = 1.5 * s->scatter;
+    double shift = 0;
+
+    for (uint32_t i = 0; i < s->habits.payments; i++)
+        shift += hint[i].weight * fmax(-reach, fmin(hint[i].day - median, reach));
+    return median + (int32_t)lround(shift / s->evidence);
 }
 
 /* Some customers count from the due day and others from the invoice's date.  The count that has
@@ -132,9 +141,9 @@ static void project(struct tl_situation *s, struct tl_pay_days *days)
         tl_pay_days_add(days, by_due[i].day - s->first, share * by_due[i].weight);
         tl_pay_days_add(days, by_issue[i].day - s->first, (1 - share) * by_issue[i].weight);
     }
-    s->likely = share >= 0.5 ? from_due : from_issue;
     s->scatter =
         (fmin(due_distance, issue_distance) + 1.5 * s->crowd->scatter) / (s->evidence + 1.5);
+    s->likely = share >= 0.5 ? steadied(s, by_due, from_due) : steadied(s, by_issue, from_issue);
 }
 
 /* A week or a month, in which a customer may have a payment run. */

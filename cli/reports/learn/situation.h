@@ -30,7 +30,9 @@ struct tl_situation {
     double month_day[31];
 };
 
-/* The curve gets at most `days` days.  The crowd is borrowed. */
+#define TL_WHOLE_CURVE INT32_MAX
+
+/* The curve ends at most `days` after the day.  The crowd is borrowed. */
 void tl_situation_read(const struct tl_vantage *at, const struct tl_crowd *crowd, int32_t days,
                        struct tl_situation *out);
 void tl_situation_study(struct tl_situation *situation);

@@ -90,7 +90,7 @@ static void test_new_debt(struct replay *r, const struct tl_past_debt *debt, uin
     if (debt->due + TL_LEARN_LATE_DAYS >= r->today ||
         (debt->known < r->today && debt->closed < debt->start))
         return;
-    look_at(r, debt, debt->start, TL_CURVE_DAYS);
+    look_at(r, debt, debt->start, TL_WHOLE_CURVE);
     for (enum tl_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
         struct tl_learn_outlook outlook;
 
@@ -148,7 +148,7 @@ static void test_week(struct replay *r, uint32_t week)
     double open = 0;
 
     if (week % PERIOD_WEEKS == 0)
-        tl_fit_make(r->history, monday, true, &r->fit);
+        tl_fit_make(r->history, monday, &r->fit);
     else
         tl_crowd_read(r->history, monday, &r->fit.crowd);
     for (size_t i = 0; i < old; i++)
@@ -200,7 +200,7 @@ struct tl_learn_model *tl_learn_train(const struct tl_learn_history *history, in
         test_week(r, week++);
     if (week == TL_LEARN_TESTED_WEEKS) {
         model = tl_mem_new(1, sizeof *model);
-        tl_fit_make(history, r->today, true, &model->fit);
+        tl_fit_make(history, r->today, &model->fit);
         judge(r, model);
         tl_model_seal(model);
     }

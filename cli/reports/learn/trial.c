@@ -25,7 +25,7 @@ static void begin_week(struct trial *t, int32_t monday, bool first)
     if (first || monday - t->cutoff >= REFIT_DAYS || payments > t->payments + t->payments / 5) {
         t->cutoff = monday;
         t->payments = payments;
-        tl_fit_make(t->history, monday, true, &t->fit);
+        tl_fit_make(t->history, monday, &t->fit);
     } else {
         tl_crowd_read(t->history, monday, &t->fit.crowd);
     }
@@ -44,7 +44,7 @@ void tl_trial_run(const struct tl_learn_history *history, int32_t from, struct t
 
         if (i == first || item->day >= t->monday + 7)
             begin_week(t, item->day - tl_weekday_of(item->day), i == first);
-        tl_situation_read(&at, &t->fit.crowd, TL_CURVE_DAYS, &t->situation);
+        tl_situation_read(&at, &t->fit.crowd, TL_WHOLE_CURVE, &t->situation);
         tl_situation_study(&t->situation);
         tl_curve_outlook(&t->fit, t->fit.fitted ? TL_BY_MODEL : TL_BY_MEDIAN, &t->situation,
                          &outlook);
