@@ -39,6 +39,8 @@ add_test(NAME bench_book_small COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOUR
 add_test(NAME bench_join_small COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/join.py --build ${CMAKE_BINARY_DIR} --leaves 5000)
 add_test(NAME bench_far_small COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/far.py --build ${CMAKE_BINARY_DIR} --seconds 1 --rounds 1 10)
 add_test(NAME bench_api_small COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/api.py --build ${CMAKE_BINARY_DIR} --seconds 1 --rounds 1 --requests 4000 --cases 199)
+add_test(NAME learn_targets COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/learn_targets.py ${CMAKE_BINARY_DIR})
+set_tests_properties(learn_targets PROPERTIES LABELS long SKIP_RETURN_CODE 77 TIMEOUT 1200)
 set_tests_properties(bench_run_small PROPERTIES LABELS "bench;e2e;long")
 set_tests_properties(bench_join_small bench_book_small bench_far_small bench_api_small PROPERTIES LABELS long)
 set_tests_properties(bench_run_small bench_join_small bench_book_small bench_far_small bench_api_small PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 1200

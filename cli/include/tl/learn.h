@@ -181,7 +181,7 @@ struct tl_learn_outlook {
     char reasons[TL_LEARN_REASONS][TL_LEARN_TEXT_SIZE]; /* lowercase, strongest first */
 };
 
-/* For a debt that is unpaid on the morning of the day.  Takes some 30 microseconds. */
+/* For a debt that is unpaid on the morning of the day.  Takes about 0.1 ms. */
 void tl_learn_predict(const struct tl_learn_model *model, const struct tl_learn_history *history,
                       size_t debt, int32_t day, struct tl_learn_outlook *out);
 

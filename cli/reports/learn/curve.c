@@ -8,6 +8,12 @@
 /* Below this chance of being unpaid, later days change no figure. */
 #define NEGLIGIBLE 1e-5
 
+/* A customer without payments has no median, and is taken to be like everyone. */
+static enum tl_method method_for(enum tl_method method, const struct tl_situation *situation)
+{
+    return method == TL_BY_MEDIAN && situation->habits.recents == 0 ? TL_BY_AGING : method;
+}
+
 static double hazard_on(const struct tl_fit *fit, enum tl_method method,
                         const struct tl_situation *situation, int32_t day)
 {
@@ -27,6 +33,7 @@ void tl_curve_make(const struct tl_fit *fit, enum tl_method method,
 {
     int32_t i = 0;
 
+    method = method_for(method, situation);
     out->first = situation->first;
     out->unpaid[0] = 1;
     for (; i < situation->length && out->unpaid[i] > NEGLIGIBLE; i++)
@@ -67,7 +74,7 @@ void tl_curve_outlook(const struct tl_fit *fit, enum tl_method method, const str
         .unpaid = tl_curve_unpaid(&curve, s->day + TL_LEARN_UNPAID_DAYS),
         .balance_minor = s->state.balance_minor};
     /* Once the customer's usual day has passed, only the table can say more. */
-    if (method == TL_BY_MEDIAN && s->state.due + s->usual >= s->day) {
+    if (method_for(method, s) == TL_BY_MEDIAN && s->state.due + s->usual >= s->day) {
         out->expected = tl_valid_day(s->state.due + s->usual);
         out->earliest = tl_earlier(out->earliest, out->expected);
         out->latest = tl_later(out->latest, out->expected);

@@ -184,6 +184,8 @@ static void count_day(struct fitting *f, int32_t day, bool paid)
     for (enum tl_method baseline = TL_BY_MEDIAN; baseline < TL_BY_MODEL; baseline++) {
         uint32_t bin = tl_baseline_bin(baseline, &f->situation, day);
 
+        if (baseline == TL_BY_MEDIAN && f->situation.habits.recents == 0)
+            continue;
         f->days[baseline][bin]++;
         f->paid[baseline][bin] += paid;
     }
@@ -230,7 +232,7 @@ static double guessed_hazard(uint32_t bin)
     if (bin < tl_days_bin(0))
         return bin < tl_days_bin(-7) ? 0.003 : 0.03;
     if (bin == tl_days_bin(0))
-        return 0.3;
+        return 0.4;
     return bin <= tl_days_bin(14) ? 0.06 : bin <= tl_days_bin(90) ? 0.02 : 0.003;
 }
 

@@ -42,12 +42,12 @@ static const struct tl_past_debt *step(struct walk *walk)
     return NULL;
 }
 
-/* The days late, so far if it is open.  False if it ended unpaid. */
+/* The days late, so far if it is open.  False if it ended unpaid before it was late. */
 static bool lateness(const struct tl_vantage *at, const struct tl_past_debt *debt, int32_t *days)
 {
     if (debt->known < at->day) {
         *days = debt->late;
-        return debt->paid;
+        return debt->paid || debt->late > TL_LEARN_LATE_DAYS;
     }
     *days = at->day - tl_debt_state_on(at->history, debt, at->day).due;
     return true;

@@ -139,7 +139,7 @@ struct tl_learn_history *tl_learn_history_new(const struct tl_learn_debt *debts,
     for (size_t i = 0; i < debt_count; i++) {
         struct tl_past_debt *debt = &history->debt[i];
 
-        if (debt->paid)
+        if (debt->closed != TL_LEARN_NEVER)
             debt->late = debt->closed - tl_debt_state_on(history, debt, debt->known + 1).due;
     }
     history->matured = list_of(history, matured_day, true);

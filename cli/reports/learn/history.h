@@ -18,7 +18,7 @@ struct tl_past_debt {
     int32_t start;  /* the first day observed */
     int32_t closed; /* TL_LEARN_NEVER while open, as is `known` */
     int32_t known;  /* when the closing was recorded; never before `start` */
-    int32_t late;   /* of a paid debt: days after its last due day */
+    int32_t late;   /* of a closed debt: days after its last due day */
     bool paid;
     bool excluded;
 };

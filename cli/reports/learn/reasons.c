@@ -189,9 +189,7 @@ void tl_reasons_give(const struct tl_fit *fit, enum tl_method method,
         add_strongest(fit, situation, outlook);
         return;
     }
-    if (method == TL_BY_MEDIAN) {
+    if (method == TL_BY_MEDIAN)
         add(outlook, situation, say_habit);
-        add(outlook, situation, say_crowd);
-    }
     add(outlook, situation, say_due);
 }
