@@ -33,7 +33,7 @@ struct tally {
 
 struct study {
     struct tl_learn_history *history;
-    struct tl_fit fit;
+    struct tl_learn_fit fit;
     struct tl_situation situation;
     struct tl_cash_trial *trial;
     struct tally tally[TL_METHODS];
@@ -46,7 +46,7 @@ static void look(struct study *s, const struct tl_past_debt *debt, int32_t day)
     tl_situation_study(&s->situation);
 }
 
-static enum tl_method usable(const struct study *s, enum tl_method method)
+static enum tl_learn_method usable(const struct study *s, enum tl_learn_method method)
 {
     return method == TL_BY_MODEL && !s->fit.fitted ? TL_BY_MEDIAN : method;
 }
@@ -54,7 +54,7 @@ static enum tl_method usable(const struct study *s, enum tl_method method)
 static void score_date(struct study *s, const struct tl_past_debt *debt)
 {
     look(s, debt, debt->start);
-    for (enum tl_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
+    for (enum tl_learn_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
         struct tally *t = &s->tally[method];
         struct tl_learn_outlook outlook;
 
@@ -74,7 +74,7 @@ static void add_cash(struct study *s, const struct tl_past_debt *debt, int32_t m
                      struct tl_cash_trial *trial)
 {
     look(s, debt, monday);
-    for (enum tl_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
+    for (enum tl_learn_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
         struct tl_curve curve;
 
         tl_curve_make(&s->fit, usable(s, method), &s->situation, &curve);
@@ -84,7 +84,7 @@ static void add_cash(struct study *s, const struct tl_past_debt *debt, int32_t m
 }
 
 /* The ranges of the first four weeks, as set by the errors of up to 26 weeks before. */
-static void score_cash(struct study *s, size_t week, enum tl_method method)
+static void score_cash(struct study *s, size_t week, enum tl_learn_method method)
 {
     const size_t before = week < TL_LEARN_TESTED_WEEKS ? week : TL_LEARN_TESTED_WEEKS;
     const struct tl_cash_sum *sum = &s->trial[week].sum[method];
@@ -108,7 +108,7 @@ static void score_cash(struct study *s, size_t week, enum tl_method method)
 static void score_week(struct study *s, size_t week, int32_t monday)
 {
     if (week % 4 == 0)
-        tl_fit_make(s->history, monday, &s->fit);
+        tl_learn_fit_make(s->history, monday, &s->fit);
     tl_crowd_read(s->history, monday, &s->fit.crowd);
     for (size_t i = 0; i < s->history->debts; i++) {
         const struct tl_past_debt *debt = &s->history->debt[i];
@@ -120,7 +120,7 @@ static void score_week(struct study *s, size_t week, int32_t monday)
         else if (debt->issued > monday - SEEN_DAYS + TL_CASH_DAYS)
             add_cash(s, debt, monday, &s->trial[week]);
     }
-    for (enum tl_method method = TL_BY_MEDIAN; method < TL_METHODS; method++)
+    for (enum tl_learn_method method = TL_BY_MEDIAN; method < TL_METHODS; method++)
         score_cash(s, week, method);
 }
 

@@ -46,7 +46,7 @@ size_t fuzz_seed(struct gen *gen, uint8_t *out, size_t cap)
     model->fit.fitted = gen_below(gen, 4) != 0;
     for (size_t output = 0; output < TL_LEARN_OUTPUTS; output++)
         model->backtest.scores[output].verdict = (enum tl_learn_verdict)gen_below(gen, 3);
-    for (size_t feature = 0; feature < TL_FEATURES; feature++)
+    for (size_t feature = 0; feature < TL_LEARN_FEATURES; feature++)
         model->fit.weight[feature][0] = (double)gen_below(gen, 400) / 100 - 2;
     tl_model_seal(model);
     tl_buf_put(&buf, model->text, strlen(model->text));

@@ -7,7 +7,7 @@
 #define NORMAL_80 1.2816
 enum { NEAR_WEEKS = 4, ERRORS_MIN = 12 };
 
-void tl_cash_add(struct tl_cash_sum *sum, const struct tl_fit *fit,
+void tl_cash_add(struct tl_cash_sum *sum, const struct tl_learn_fit *fit,
                  const struct tl_situation *situation, const struct tl_curve *curve)
 {
     const double balance = (double)situation->state.balance_minor;
@@ -50,7 +50,8 @@ struct miss {
     double variance;
 };
 
-static struct miss miss_of(const struct tl_cash_trial *trial, enum tl_method method, size_t week)
+static struct miss miss_of(const struct tl_cash_trial *trial, enum tl_learn_method method,
+                           size_t week)
 {
     const struct tl_cash_sum *sum = &trial->sum[method];
     double received = 0;
@@ -91,7 +92,7 @@ static struct tl_cash_scale scale_from(struct miss *miss, size_t count)
     return scale;
 }
 
-void tl_cash_scales(const struct tl_cash_trial *trials, size_t weeks, enum tl_method method,
+void tl_cash_scales(const struct tl_cash_trial *trials, size_t weeks, enum tl_learn_method method,
                     struct tl_cash_scale out[TL_CASH_SCALES])
 {
     for (size_t kind = 0; kind < TL_CASH_SCALES; kind++) {
@@ -109,7 +110,7 @@ void tl_cash_scales(const struct tl_cash_trial *trials, size_t weeks, enum tl_me
     }
 }
 
-double tl_cash_held(const struct tl_cash_trial *trials, size_t weeks, enum tl_method method)
+double tl_cash_held(const struct tl_cash_trial *trials, size_t weeks, enum tl_learn_method method)
 {
     double tried = 0;
     double held = 0;

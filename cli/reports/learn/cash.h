@@ -15,7 +15,7 @@ struct tl_cash_sum {
     double variance[TL_LEARN_WEEKS + 1];
 };
 
-void tl_cash_add(struct tl_cash_sum *sum, const struct tl_fit *fit,
+void tl_cash_add(struct tl_cash_sum *sum, const struct tl_learn_fit *fit,
                  const struct tl_situation *situation, const struct tl_curve *curve);
 
 /* Errors have two parts: that of independent debts, and one that grows with the amount expected,
@@ -39,11 +39,11 @@ struct tl_cash_trial {
 };
 
 /* From the weeks that had ended after `weeks` consecutive trials. */
-void tl_cash_scales(const struct tl_cash_trial *trials, size_t weeks, enum tl_method method,
+void tl_cash_scales(const struct tl_cash_trial *trials, size_t weeks, enum tl_learn_method method,
                     struct tl_cash_scale out[TL_CASH_SCALES]);
 
 /* How often the first four weeks fell in a range set from still earlier errors; -1 if never tried.
  */
-double tl_cash_held(const struct tl_cash_trial *trials, size_t weeks, enum tl_method method);
+double tl_cash_held(const struct tl_cash_trial *trials, size_t weeks, enum tl_learn_method method);
 
 #endif

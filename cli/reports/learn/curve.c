@@ -9,26 +9,27 @@
 #define NEGLIGIBLE 1e-5
 
 /* A customer without payments has no median, and is taken to be like everyone. */
-static enum tl_method method_for(enum tl_method method, const struct tl_situation *situation)
+static enum tl_learn_method method_for(enum tl_learn_method method,
+                                       const struct tl_situation *situation)
 {
     return method == TL_BY_MEDIAN && situation->habits.recents == 0 ? TL_BY_AGING : method;
 }
 
-static double hazard_on(const struct tl_fit *fit, enum tl_method method,
+static double hazard_on(const struct tl_learn_fit *fit, enum tl_learn_method method,
                         const struct tl_situation *situation, int32_t day)
 {
-    struct tl_feature_row row;
+    struct tl_learn_feature_row row;
     double odds = 0;
 
     if (method != TL_BY_MODEL)
         return fit->table[method][tl_baseline_bin(method, situation, day)];
-    tl_feature_row_make(situation, fit->table[TL_BY_AGING], day, &row);
-    for (size_t f = 0; f < TL_FEATURES; f++)
+    tl_learn_feature_row_make(situation, fit->table[TL_BY_AGING], day, &row);
+    for (size_t f = 0; f < TL_LEARN_FEATURES; f++)
         odds += fit->weight[f][row.bin[f]] * row.value[f];
     return 1 / (1 + exp(-odds));
 }
 
-void tl_curve_make(const struct tl_fit *fit, enum tl_method method,
+void tl_curve_make(const struct tl_learn_fit *fit, enum tl_learn_method method,
                    const struct tl_situation *situation, struct tl_curve *out)
 {
     int32_t i = 0;
@@ -58,8 +59,8 @@ static int32_t quantile_of(const struct tl_curve *curve, double share)
     return tl_valid_day(curve->first + i);
 }
 
-void tl_curve_outlook(const struct tl_fit *fit, enum tl_method method, const struct tl_situation *s,
-                      struct tl_learn_outlook *out)
+void tl_curve_outlook(const struct tl_learn_fit *fit, enum tl_learn_method method,
+                      const struct tl_situation *s, struct tl_learn_outlook *out)
 {
     struct tl_curve curve;
 

@@ -11,14 +11,14 @@ struct tl_curve {
 };
 
 /* TL_BY_MODEL needs a fitted model and a studied situation. */
-void tl_curve_make(const struct tl_fit *fit, enum tl_method method,
+void tl_curve_make(const struct tl_learn_fit *fit, enum tl_learn_method method,
                    const struct tl_situation *situation, struct tl_curve *out);
 
 /* The chance of being unpaid on the morning of any day. */
 double tl_curve_unpaid(const struct tl_curve *curve, int32_t day);
 
 /* Fills in all but the reasons, from one method's whole curve. */
-void tl_curve_outlook(const struct tl_fit *fit, enum tl_method method,
+void tl_curve_outlook(const struct tl_learn_fit *fit, enum tl_learn_method method,
                       const struct tl_situation *situation, struct tl_learn_outlook *out);
 
 #endif

@@ -39,15 +39,16 @@ struct fitting {
     size_t episodes_cap;
     double keep; /* the share of unpaid days that become rows; 0: no model */
     struct tl_solver solver;
-    double days[TL_BY_MODEL][TL_FEATURE_BINS];
-    double paid[TL_BY_MODEL][TL_FEATURE_BINS];
+    double days[TL_BY_MODEL][TL_LEARN_FEATURE_BINS];
+    double paid[TL_BY_MODEL][TL_LEARN_FEATURE_BINS];
     double part_days[TL_PART_KINDS];
     double part_paid[TL_PART_KINDS];
     struct tl_crowd crowd;
     struct tl_situation situation;
 };
 
-uint32_t tl_baseline_bin(enum tl_method baseline, const struct tl_situation *situation, int32_t day)
+uint32_t tl_baseline_bin(enum tl_learn_method baseline, const struct tl_situation *situation,
+                         int32_t day)
 {
     return tl_days_bin(day - situation->state.due -
                        (baseline == TL_BY_MEDIAN ? situation->usual : 0));
@@ -181,7 +182,7 @@ static void count_part_payments(struct fitting *f, const struct episode *episode
 
 static void count_day(struct fitting *f, int32_t day, bool paid)
 {
-    for (enum tl_method baseline = TL_BY_MEDIAN; baseline < TL_BY_MODEL; baseline++) {
+    for (enum tl_learn_method baseline = TL_BY_MEDIAN; baseline < TL_BY_MODEL; baseline++) {
         uint32_t bin = tl_baseline_bin(baseline, &f->situation, day);
 
         if (baseline == TL_BY_MEDIAN && f->situation.habits.recents == 0)
@@ -213,14 +214,14 @@ static void count_episode(struct fitting *f, const struct episode *episode)
 
 static void add_rows(struct fitting *f, const struct episode *episode, const double *aging)
 {
-    struct tl_feature_row row;
+    struct tl_learn_feature_row row;
 
     tl_situation_study(&f->situation);
     for (int32_t day = f->situation.first; day < episode->end; day++) {
         bool paid = episode->paid && day == episode->end - 1;
 
         if (paid || tl_draw(episode->order, (uint64_t)day) < f->keep) {
-            tl_feature_row_make(&f->situation, aging, day, &row);
+            tl_learn_feature_row_make(&f->situation, aging, day, &row);
             tl_solver_add(&f->solver, &row, paid);
         }
     }
@@ -236,10 +237,10 @@ static double guessed_hazard(uint32_t bin)
     return bin <= tl_days_bin(14) ? 0.06 : bin <= tl_days_bin(90) ? 0.02 : 0.003;
 }
 
-static void make_tables(const struct fitting *f, struct tl_fit *out)
+static void make_tables(const struct fitting *f, struct tl_learn_fit *out)
 {
     for (size_t baseline = 0; baseline < TL_BY_MODEL; baseline++)
-        for (uint32_t bin = 0; bin < TL_FEATURE_BINS; bin++)
+        for (uint32_t bin = 0; bin < TL_LEARN_FEATURE_BINS; bin++)
             out->table[baseline][bin] =
                 (f->paid[baseline][bin] + PRIOR_DAYS * guessed_hazard(bin)) /
                 (f->days[baseline][bin] + PRIOR_DAYS);
@@ -249,24 +250,25 @@ static void make_tables(const struct fitting *f, struct tl_fit *out)
 
 /* LIBLINEAR pulls weights toward 0, which is a poor guess.  So few payments are also pulled toward
  * the plain belief that a customer will pay as before. */
-static void temper(struct tl_fit *fit, double payments)
+static void temper(struct tl_learn_fit *fit, double payments)
 {
-    static const double belief[TL_FEATURES] = {[TL_FEATURE_CONSTANT] = -1,
-                                               [TL_FEATURE_SMOOTH] = 0.4,
-                                               [TL_FEATURE_BUMP] = 0.6,
-                                               [TL_FEATURE_WEEKLY_RUN] = 0.8,
-                                               [TL_FEATURE_MONTHLY_RUN] = 0.8};
+    static const double belief[TL_LEARN_FEATURES] = {[TL_LEARN_FEATURE_CONSTANT] = -1,
+                                                     [TL_LEARN_FEATURE_SMOOTH] = 0.4,
+                                                     [TL_LEARN_FEATURE_BUMP] = 0.6,
+                                                     [TL_LEARN_FEATURE_WEEKLY_RUN] = 0.8,
+                                                     [TL_LEARN_FEATURE_MONTHLY_RUN] = 0.8};
     const double trust = payments / (payments + BELIEF_PAYMENTS);
 
-    for (size_t feature = 0; feature < TL_FEATURES; feature++) {
-        for (size_t bin = 0; bin < TL_FEATURE_BINS; bin++)
+    for (size_t feature = 0; feature < TL_LEARN_FEATURES; feature++) {
+        for (size_t bin = 0; bin < TL_LEARN_FEATURE_BINS; bin++)
             fit->weight[feature][bin] *= trust;
         fit->weight[feature][0] += (1 - trust) * belief[feature];
         fit->mean[feature] *= trust;
     }
 }
 
-void tl_fit_make(const struct tl_learn_history *history, int32_t cutoff, struct tl_fit *out)
+void tl_learn_fit_make(const struct tl_learn_history *history, int32_t cutoff,
+                       struct tl_learn_fit *out)
 {
     struct fitting *f = tl_mem_new(1, sizeof *f);
 
@@ -288,7 +290,7 @@ void tl_fit_make(const struct tl_learn_history *history, int32_t cutoff, struct 
     out->fitted = tl_solver_solve(&f->solver, out->weight, out->mean);
     /* Leaving out unpaid days raised all odds by one factor. */
     if (out->fitted) {
-        out->weight[TL_FEATURE_CONSTANT][0] += log(f->keep) / TL_CONSTANT_VALUE;
+        out->weight[TL_LEARN_FEATURE_CONSTANT][0] += log(f->keep) / TL_CONSTANT_VALUE;
         temper(out, (double)f->solver.paid);
     }
     tl_solver_fini(&f->solver);

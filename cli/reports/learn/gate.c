@@ -36,7 +36,7 @@ void tl_gate_fini(struct tl_gate *gate)
     tl_mem_free(gate->item);
 }
 
-enum tl_method tl_gate_method(const struct tl_learn_score *score)
+enum tl_learn_method tl_gate_method(const struct tl_learn_score *score)
 {
     if (score->verdict == TL_LEARN_BETTER)
         return TL_BY_MODEL;
@@ -99,7 +99,7 @@ static void sample_fini(struct sample *s)
         tl_mem_free(s->order[method]);
 }
 
-static double mean_error(const struct sample *s, enum tl_method method)
+static double mean_error(const struct sample *s, enum tl_learn_method method)
 {
     double errors = 0;
     double total = 0;
@@ -112,7 +112,7 @@ static double mean_error(const struct sample *s, enum tl_method method)
 }
 
 /* The share of pairs, one true and one false within a period, that are ranked rightly. */
-static double area_under_curve(const struct sample *s, enum tl_method method)
+static double area_under_curve(const struct sample *s, enum tl_learn_method method)
 {
     const struct ranked *order = s->order[method];
     double seen[2] = {0}; /* false and true cases of the period so far */
@@ -140,12 +140,13 @@ static double area_under_curve(const struct sample *s, enum tl_method method)
 }
 
 /* NAN if the cases cannot show it. */
-static double measure(const struct sample *s, enum tl_method method)
+static double measure(const struct sample *s, enum tl_learn_method method)
 {
     return s->ranking ? area_under_curve(s, method) : mean_error(s, method);
 }
 
-static double gain_of(const struct sample *s, enum tl_method method, enum tl_method over)
+static double gain_of(const struct sample *s, enum tl_learn_method method,
+                      enum tl_learn_method over)
 {
     double difference = measure(s, method) - measure(s, over);
 
@@ -154,7 +155,8 @@ static double gain_of(const struct sample *s, enum tl_method method, enum tl_met
 
 /* The middle 95% of the resampled gains.  That is too narrow for few groups, so it is stretched by
  * the ratio of Student's t to the normal quantile. */
-static void set_interval(struct sample *s, enum tl_method baseline, struct tl_learn_score *score)
+static void set_interval(struct sample *s, enum tl_learn_method baseline,
+                         struct tl_learn_score *score)
 {
     const double gain = gain_of(s, TL_BY_MODEL, baseline);
     const double freedom = s->groups - 1.0;
@@ -186,7 +188,7 @@ void tl_gate_judge(const struct tl_gate *gate, enum tl_learn_output output, bool
                                                                         : TL_LEARN_MEDIAN};
     sample_init(&s, gate, output == TL_LEARN_RISK || output == TL_LEARN_UNPAID);
     if (gate->count >= CASES_MIN && s.groups >= GROUPS_MIN && !isnan(measure(&s, TL_BY_MODEL))) {
-        enum tl_method baseline;
+        enum tl_learn_method baseline;
         double gain = gain_of(&s, TL_BY_AGING, TL_BY_MEDIAN);
 
         if (gain != 0)

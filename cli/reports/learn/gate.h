@@ -28,6 +28,6 @@ void tl_gate_judge(const struct tl_gate *gate, enum tl_learn_output output, bool
 void tl_gate_fini(struct tl_gate *gate);
 
 /* The method that a score puts in use. */
-enum tl_method tl_gate_method(const struct tl_learn_score *score);
+enum tl_learn_method tl_gate_method(const struct tl_learn_score *score);
 
 #endif

@@ -6,7 +6,7 @@
 
 struct tl_learn_model {
     struct tl_learn_backtest backtest;
-    struct tl_fit fit;
+    struct tl_learn_fit fit;
     struct tl_cash_scale scale[TL_CASH_SCALES];
     char *text;
 };

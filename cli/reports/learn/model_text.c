@@ -73,7 +73,7 @@ static void walk_score(struct codec *c, struct tl_learn_score *score, bool fitte
     fractions(c, &score->held, 1, -1, 1);
 }
 
-static void walk_fit(struct codec *c, struct tl_fit *fit)
+static void walk_fit(struct codec *c, struct tl_learn_fit *fit)
 {
     word(c, "\nlateness");
     fractions(c, fit->crowd.summary.late, TL_CROWD_QUANTILES, -TL_LEARN_DAY_MAX, TL_LEARN_DAY_MAX);
@@ -85,14 +85,14 @@ static void walk_fit(struct codec *c, struct tl_fit *fit)
     fractions(c, fit->crowd.summary.weekday, 7, 1e-4, 1);
     for (size_t baseline = 0; baseline < TL_BY_MODEL; baseline++) {
         word(c, "\ntable");
-        fractions(c, fit->table[baseline], TL_FEATURE_BINS, 1e-7, 0.999);
+        fractions(c, fit->table[baseline], TL_LEARN_FEATURE_BINS, 1e-7, 0.999);
     }
     word(c, "\npart-payments");
     fractions(c, fit->part_rate, TL_PART_KINDS, 0, 1);
-    for (size_t feature = 0; fit->fitted && feature < TL_FEATURES; feature++) {
+    for (size_t feature = 0; fit->fitted && feature < TL_LEARN_FEATURES; feature++) {
         word(c, "\nfeature");
         fractions(c, &fit->mean[feature], 1, -1000, 1000);
-        fractions(c, fit->weight[feature], TL_FEATURE_BINS, -1000, 1000);
+        fractions(c, fit->weight[feature], TL_LEARN_FEATURE_BINS, -1000, 1000);
     }
 }
 
@@ -120,7 +120,8 @@ void tl_model_seal(struct tl_learn_model *model)
 {
     struct codec c = {.out = tl_mem_new(TEXT_SIZE, 1)};
 
-    _Static_assert((TL_FEATURES + 8) * (TL_FEATURE_BINS + 2) * 20 < TEXT_SIZE, "any model fits");
+    _Static_assert((TL_LEARN_FEATURES + 8) * (TL_LEARN_FEATURE_BINS + 2) * 20 < TEXT_SIZE,
+                   "any model fits");
     walk(&c, model);
     model->text = tl_mem_copy(c.out, c.length);
     tl_mem_free(c.out);

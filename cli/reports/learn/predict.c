@@ -6,7 +6,8 @@
 
 #include <math.h>
 
-static enum tl_method method_of(const struct tl_learn_model *model, enum tl_learn_output output)
+static enum tl_learn_method method_of(const struct tl_learn_model *model,
+                                      enum tl_learn_output output)
 {
     return tl_gate_method(&model->backtest.scores[output]);
 }
@@ -15,14 +16,14 @@ void tl_learn_predict(const struct tl_learn_model *model, const struct tl_learn_
                       size_t debt, int32_t day, struct tl_learn_outlook *out)
 {
     const struct tl_vantage at = {history, &history->debt[debt], tl_valid_day(day), false};
-    const enum tl_method date = method_of(model, TL_LEARN_DATE);
-    const enum tl_method risk = method_of(model, TL_LEARN_RISK);
-    const enum tl_method unpaid = method_of(model, TL_LEARN_UNPAID);
+    const enum tl_learn_method date = method_of(model, TL_LEARN_DATE);
+    const enum tl_learn_method risk = method_of(model, TL_LEARN_RISK);
+    const enum tl_learn_method unpaid = method_of(model, TL_LEARN_UNPAID);
     struct tl_learn_outlook by[TL_METHODS];
     struct tl_situation situation;
 
     tl_situation_read(&at, &model->fit.crowd, TL_WHOLE_CURVE, &situation);
-    for (enum tl_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
+    for (enum tl_learn_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
         if (method != date && method != risk && method != unpaid)
             continue;
         if (method == TL_BY_MODEL)
@@ -80,7 +81,7 @@ static void round_weeks(const struct tl_cash_sum *sum, struct tl_learn_cash *out
 void tl_learn_cash(const struct tl_learn_model *model, const struct tl_learn_history *history,
                    uint32_t currency, int32_t day, struct tl_learn_cash *out)
 {
-    const enum tl_method method = method_of(model, TL_LEARN_CASH);
+    const enum tl_learn_method method = method_of(model, TL_LEARN_CASH);
     struct tl_cash_sum sum = {0};
     struct tl_situation situation;
     struct tl_curve curve;

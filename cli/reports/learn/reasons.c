@@ -9,7 +9,7 @@
 #include <stdlib.h>
 
 #define SAY(out, ...) ((void)snprintf(out, TL_LEARN_TEXT_SIZE, __VA_ARGS__))
-#define BIT(feature)  (UINT32_C(1) << TL_FEATURE_##feature)
+#define BIT(feature)  (UINT32_C(1) << TL_LEARN_FEATURE_##feature)
 
 static const char *plural(int32_t count)
 {
@@ -157,18 +157,19 @@ static void add(struct tl_learn_outlook *outlook, const struct tl_situation *s,
     outlook->reason_count += text[0] != '\0';
 }
 
-static void add_strongest(const struct tl_fit *fit, const struct tl_situation *s,
+static void add_strongest(const struct tl_learn_fit *fit, const struct tl_situation *s,
                           struct tl_learn_outlook *outlook)
 {
     double strength[TL_LENGTH_OF(reasons)];
-    struct tl_feature_row row;
+    struct tl_learn_feature_row row;
 
-    tl_feature_row_make(s, fit->table[TL_BY_AGING],
-                        tl_between(outlook->expected, s->first, s->first + s->length - 1), &row);
+    tl_learn_feature_row_make(s, fit->table[TL_BY_AGING],
+                              tl_between(outlook->expected, s->first, s->first + s->length - 1),
+                              &row);
     for (size_t i = 0; i < TL_LENGTH_OF(reasons); i++) {
         double effect = 0;
 
-        for (size_t f = 0; f < TL_FEATURES; f++)
+        for (size_t f = 0; f < TL_LEARN_FEATURES; f++)
             if ((reasons[i].features >> f & 1u) != 0)
                 effect += fit->weight[f][row.bin[f]] * row.value[f] - fit->mean[f];
         strength[i] = fabs(effect) + reasons[i].head_start;
@@ -181,7 +182,7 @@ static void add_strongest(const struct tl_fit *fit, const struct tl_situation *s
     }
 }
 
-void tl_reasons_give(const struct tl_fit *fit, enum tl_method method,
+void tl_reasons_give(const struct tl_learn_fit *fit, enum tl_learn_method method,
                      const struct tl_situation *situation, struct tl_learn_outlook *outlook)
 {
     outlook->reason_count = 0;

@@ -36,7 +36,8 @@ uint32_t tl_days_bin(int32_t days)
     return TL_BIN_OF(days, day_edges);
 }
 
-static void set(struct tl_feature_row *row, enum tl_feature feature, uint32_t bin, double value)
+static void set(struct tl_learn_feature_row *row, enum tl_learn_feature feature, uint32_t bin,
+                double value)
 {
     row->bin[feature] = bin;
     row->value[feature] = value;
@@ -55,7 +56,7 @@ static double log_odds(struct chance base, double on, double from)
 }
 
 static void set_numbers(const struct tl_situation *s, double aging, int32_t day,
-                        struct tl_feature_row *row)
+                        struct tl_learn_feature_row *row)
 {
     const struct tl_crowd *crowd = s->crowd;
     const int32_t at = day - s->first;
@@ -68,19 +69,19 @@ static void set_numbers(const struct tl_situation *s, double aging, int32_t day,
     const struct chance base = {CROWD_WEIGHT * (crowd->by_late.on[late] + stray.on) + own * hazard,
                                 CROWD_WEIGHT * (crowd->by_late.from[late] + stray.from) + own};
 
-    set(row, TL_FEATURE_CONSTANT, 0, TL_CONSTANT_VALUE);
-    set(row, TL_FEATURE_SHARP, 0,
+    set(row, TL_LEARN_FEATURE_CONSTANT, 0, TL_CONSTANT_VALUE);
+    set(row, TL_LEARN_FEATURE_SHARP, 0,
         log_odds(base, 0.7 * s->sharp.on[at] + 0.3 * s->smooth.on[at],
                  0.7 * s->sharp.from[at] + 0.3 * s->smooth.from[at]));
-    set(row, TL_FEATURE_SMOOTH, 0, log_odds(base, s->smooth.on[at], s->smooth.from[at]));
-    set(row, TL_FEATURE_BUMP, 0, log_odds(base, s->bump.on[at], s->bump.from[at]));
-    set(row, TL_FEATURE_CROWD_LATE, 0,
+    set(row, TL_LEARN_FEATURE_SMOOTH, 0, log_odds(base, s->smooth.on[at], s->smooth.from[at]));
+    set(row, TL_LEARN_FEATURE_BUMP, 0, log_odds(base, s->bump.on[at], s->bump.from[at]));
+    set(row, TL_LEARN_FEATURE_CROWD_LATE, 0,
         log_odds(stray, crowd->by_late.on[late], crowd->by_late.from[late]));
-    set(row, TL_FEATURE_CROWD_AGE, 0,
+    set(row, TL_LEARN_FEATURE_CROWD_AGE, 0,
         log_odds(stray, crowd->by_age.on[age], crowd->by_age.from[age]));
-    set(row, TL_FEATURE_AGING, 0, log_odds((struct chance){0}, aging, 1));
-    set(row, TL_FEATURE_WEEKLY_RUN, 0, s->weekday[tl_weekday_of(day)]);
-    set(row, TL_FEATURE_MONTHLY_RUN, 0, s->month_day[tl_month_day_of(day)]);
+    set(row, TL_LEARN_FEATURE_AGING, 0, log_odds((struct chance){0}, aging, 1));
+    set(row, TL_LEARN_FEATURE_WEEKLY_RUN, 0, s->weekday[tl_weekday_of(day)]);
+    set(row, TL_LEARN_FEATURE_MONTHLY_RUN, 0, s->month_day[tl_month_day_of(day)]);
 }
 
 static uint32_t share_bin(uint32_t part, uint32_t all)
@@ -89,7 +90,7 @@ static uint32_t share_bin(uint32_t part, uint32_t all)
 }
 
 /* A trait may matter before the due day and not after it, so most have a bin for each phase. */
-static void set_bins(const struct tl_situation *s, int32_t day, struct tl_feature_row *row)
+static void set_bins(const struct tl_situation *s, int32_t day, struct tl_learn_feature_row *row)
 {
     const struct tl_habits *habits = &s->habits;
     const uint32_t coarse = TL_BIN_OF(day - s->likely, coarse_edges);
@@ -97,39 +98,40 @@ static void set_bins(const struct tl_situation *s, int32_t day, struct tl_featur
     const int32_t digits = ilogb(fmax((double)s->debt->amount_minor, 1));
     const int32_t size = tl_between((int32_t)lround(s->size), -3, 3) + 3;
 
-    set(row, TL_FEATURE_PAST_DUE, tl_days_bin(day - s->state.due), TIMING_VALUE);
-    set(row, TL_FEATURE_PAST_LIKELY, tl_days_bin(day - s->likely), TIMING_VALUE);
-    set(row, TL_FEATURE_SCATTER,
+    set(row, TL_LEARN_FEATURE_PAST_DUE, tl_days_bin(day - s->state.due), TIMING_VALUE);
+    set(row, TL_LEARN_FEATURE_PAST_LIKELY, tl_days_bin(day - s->likely), TIMING_VALUE);
+    set(row, TL_LEARN_FEATURE_SCATTER,
         TL_BIN_OF((int32_t)s->scatter, scatter_edges) * COARSE_BINS + coarse, TRAIT_VALUE);
-    set(row, TL_FEATURE_PAYMENTS,
+    set(row, TL_LEARN_FEATURE_PAYMENTS,
         TL_BIN_OF((int32_t)habits->payments, payment_edges) * COARSE_BINS + coarse, TRAIT_VALUE);
-    set(row, TL_FEATURE_AGE, TL_BIN_OF(day - s->debt->issued, age_edges), TIMING_VALUE);
-    set(row, TL_FEATURE_TERMS,
+    set(row, TL_LEARN_FEATURE_AGE, TL_BIN_OF(day - s->debt->issued, age_edges), TIMING_VALUE);
+    set(row, TL_LEARN_FEATURE_TERMS,
         TL_BIN_OF(s->debt->due - s->debt->issued, term_edges) * PHASE_BINS + phase, TRAIT_VALUE);
-    set(row, TL_FEATURE_WEEKDAY, (uint32_t)tl_weekday_of(day), TRAIT_VALUE);
-    set(row, TL_FEATURE_MONTH_DAY, (uint32_t)tl_month_day_of(day), DETAIL_VALUE);
-    set(row, TL_FEATURE_AMOUNT, (uint32_t)digits, DETAIL_VALUE);
-    set(row, TL_FEATURE_SIZE, (uint32_t)size, DETAIL_VALUE);
-    set(row, TL_FEATURE_LATE_SHARE, share_bin(habits->late, habits->matured) * PHASE_BINS + phase,
-        TRAIT_VALUE);
-    set(row, TL_FEATURE_OVERDUE, share_bin(habits->overdue, habits->matured) * PHASE_BINS + phase,
-        TIMING_VALUE);
+    set(row, TL_LEARN_FEATURE_WEEKDAY, (uint32_t)tl_weekday_of(day), TRAIT_VALUE);
+    set(row, TL_LEARN_FEATURE_MONTH_DAY, (uint32_t)tl_month_day_of(day), DETAIL_VALUE);
+    set(row, TL_LEARN_FEATURE_AMOUNT, (uint32_t)digits, DETAIL_VALUE);
+    set(row, TL_LEARN_FEATURE_SIZE, (uint32_t)size, DETAIL_VALUE);
+    set(row, TL_LEARN_FEATURE_LATE_SHARE,
+        share_bin(habits->late, habits->matured) * PHASE_BINS + phase, TRAIT_VALUE);
+    set(row, TL_LEARN_FEATURE_OVERDUE,
+        share_bin(habits->overdue, habits->matured) * PHASE_BINS + phase, TIMING_VALUE);
 }
 
-static void set_facts(const struct tl_debt_state *state, int32_t day, struct tl_feature_row *row)
+static void set_facts(const struct tl_debt_state *state, int32_t day,
+                      struct tl_learn_feature_row *row)
 {
-    set(row, TL_FEATURE_PROMISE, 0, 0);
-    set(row, TL_FEATURE_PART_PAID, 0, 0);
+    set(row, TL_LEARN_FEATURE_PROMISE, 0, 0);
+    set(row, TL_LEARN_FEATURE_PART_PAID, 0, 0);
     if (state->promised != TL_LEARN_NEVER)
-        set(row, TL_FEATURE_PROMISE, TL_BIN_OF(day - state->promised, promise_edges), 1);
+        set(row, TL_LEARN_FEATURE_PROMISE, TL_BIN_OF(day - state->promised, promise_edges), 1);
     if (state->part_paid != TL_LEARN_NEVER)
-        set(row, TL_FEATURE_PART_PAID, TL_BIN_OF(day - state->part_paid, part_edges), 1);
-    set(row, TL_FEATURE_PLAN, 0, state->plan);
-    set(row, TL_FEATURE_DISPUTE, 0, state->disputed);
+        set(row, TL_LEARN_FEATURE_PART_PAID, TL_BIN_OF(day - state->part_paid, part_edges), 1);
+    set(row, TL_LEARN_FEATURE_PLAN, 0, state->plan);
+    set(row, TL_LEARN_FEATURE_DISPUTE, 0, state->disputed);
 }
 
-void tl_feature_row_make(const struct tl_situation *situation, const double *aging, int32_t day,
-                         struct tl_feature_row *out)
+void tl_learn_feature_row_make(const struct tl_situation *situation, const double *aging,
+                               int32_t day, struct tl_learn_feature_row *out)
 {
     set_numbers(situation, aging[tl_days_bin(day - situation->state.due)], day, out);
     set_bins(situation, day, out);

@@ -46,16 +46,16 @@ enum tl_status tl_learn_can_fit(struct tl_why *why)
     return load_status;
 }
 
-void tl_solver_add(struct tl_solver *solver, const struct tl_feature_row *row, bool paid)
+void tl_solver_add(struct tl_solver *solver, const struct tl_learn_feature_row *row, bool paid)
 {
-    solver->node = tl_mem_grow(solver->node, &solver->nodes_cap, solver->nodes + TL_FEATURES + 1,
-                               sizeof *solver->node);
+    solver->node = tl_mem_grow(solver->node, &solver->nodes_cap,
+                               solver->nodes + TL_LEARN_FEATURES + 1, sizeof *solver->node);
     solver->outcome =
         tl_mem_grow(solver->outcome, &solver->rows_cap, solver->rows + 1, sizeof *solver->outcome);
-    for (uint32_t f = 0; f < TL_FEATURES; f++)
+    for (uint32_t f = 0; f < TL_LEARN_FEATURES; f++)
         if (row->value[f] != 0)
-            solver->node[solver->nodes++] =
-                (struct feature_node){(int)(1 + f * TL_FEATURE_BINS + row->bin[f]), row->value[f]};
+            solver->node[solver->nodes++] = (struct feature_node){
+                (int)(1 + f * TL_LEARN_FEATURE_BINS + row->bin[f]), row->value[f]};
     solver->node[solver->nodes++] = (struct feature_node){-1, 0};
     solver->outcome[solver->rows++] = paid ? 1 : -1;
     solver->paid += paid;
@@ -75,23 +75,24 @@ static struct feature_node **row_starts(const struct tl_solver *solver)
 }
 
 static void take_means(const struct problem *problem, const double *weights, double paid,
-                       double means[TL_FEATURES])
+                       double means[TL_LEARN_FEATURES])
 {
-    (void)memset(means, 0, TL_FEATURES * sizeof *means);
+    (void)memset(means, 0, TL_LEARN_FEATURES * sizeof *means);
     for (int i = 0; i < problem->l; i++)
         for (const struct feature_node *node = problem->x[i];
              problem->y[i] > 0 && node->index != -1; node++)
-            means[(node->index - 1) / TL_FEATURE_BINS] +=
+            means[(node->index - 1) / TL_LEARN_FEATURE_BINS] +=
                 weights[node->index - 1] * node->value / paid;
 }
 
-bool tl_solver_solve(const struct tl_solver *solver, double weights[TL_FEATURES][TL_FEATURE_BINS],
-                     double means[TL_FEATURES])
+bool tl_solver_solve(const struct tl_solver *solver,
+                     double weights[TL_LEARN_FEATURES][TL_LEARN_FEATURE_BINS],
+                     double means[TL_LEARN_FEATURES])
 {
     /* This solver draws no random numbers, unlike the dual ones. */
     const struct parameter parameter = {.solver_type = L2R_LR, .eps = 0.02, .C = 1};
     struct problem problem = {.l = (int)solver->rows,
-                              .n = TL_FEATURES * TL_FEATURE_BINS,
+                              .n = TL_LEARN_FEATURES * TL_LEARN_FEATURE_BINS,
                               .y = solver->outcome,
                               .bias = -1};
     struct model *model;

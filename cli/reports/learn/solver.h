@@ -15,12 +15,13 @@ struct tl_solver {
     size_t paid;
 };
 
-void tl_solver_add(struct tl_solver *solver, const struct tl_feature_row *row, bool paid);
+void tl_solver_add(struct tl_solver *solver, const struct tl_learn_feature_row *row, bool paid);
 
 /* `means` gets each feature's mean effect on the log odds of the paid rows.  False without rows of
  * both outcomes, or without LIBLINEAR. */
-bool tl_solver_solve(const struct tl_solver *solver, double weights[TL_FEATURES][TL_FEATURE_BINS],
-                     double means[TL_FEATURES]);
+bool tl_solver_solve(const struct tl_solver *solver,
+                     double weights[TL_LEARN_FEATURES][TL_LEARN_FEATURE_BINS],
+                     double means[TL_LEARN_FEATURES]);
 void tl_solver_fini(struct tl_solver *solver);
 
 #endif

@@ -23,7 +23,7 @@ struct replay {
     double held[TL_METHODS]; /* pay dates within their range */
     struct tl_cash_trial cash[TL_LEARN_TESTED_WEEKS];
     size_t weeks; /* of `cash` */
-    struct tl_fit fit;
+    struct tl_learn_fit fit;
     struct tl_situation situation;
 };
 
@@ -52,8 +52,8 @@ static uint32_t main_currency(const struct replay *r)
 }
 
 /* Until there is a model, the baseline takes its place. */
-static enum tl_method method_for(const struct replay *r, enum tl_method method,
-                                 enum tl_method baseline)
+static enum tl_learn_method method_for(const struct replay *r, enum tl_learn_method method,
+                                       enum tl_learn_method baseline)
 {
     return method == TL_BY_MODEL && !r->fit.fitted ? baseline : method;
 }
@@ -91,7 +91,7 @@ static void test_new_debt(struct replay *r, const struct tl_past_debt *debt, uin
         (debt->known < r->today && debt->closed < debt->start))
         return;
     look_at(r, debt, debt->start, TL_WHOLE_CURVE);
-    for (enum tl_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
+    for (enum tl_learn_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
         struct tl_learn_outlook outlook;
 
         tl_curve_outlook(&r->fit, method_for(r, method, TL_BY_MEDIAN), &r->situation, &outlook);
@@ -112,7 +112,7 @@ static void test_open_debt(struct replay *r, const struct tl_past_debt *debt, in
     struct tl_cash_trial *cash = &r->cash[r->weeks];
 
     look_at(r, debt, monday, TL_CASH_DAYS);
-    for (enum tl_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
+    for (enum tl_learn_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
         struct tl_curve curve;
 
         tl_curve_make(&r->fit, method_for(r, method, TL_BY_AGING), &r->situation, &curve);
@@ -148,7 +148,7 @@ static void test_week(struct replay *r, uint32_t week)
     double open = 0;
 
     if (week % PERIOD_WEEKS == 0)
-        tl_fit_make(r->history, monday, &r->fit);
+        tl_learn_fit_make(r->history, monday, &r->fit);
     else
         tl_crowd_read(r->history, monday, &r->fit.crowd);
     for (size_t i = 0; i < old; i++)
@@ -200,7 +200,7 @@ struct tl_learn_model *tl_learn_train(const struct tl_learn_history *history, in
         test_week(r, week++);
     if (week == TL_LEARN_TESTED_WEEKS) {
         model = tl_mem_new(1, sizeof *model);
-        tl_fit_make(history, r->today, &model->fit);
+        tl_learn_fit_make(history, r->today, &model->fit);
         judge(r, model);
         tl_model_seal(model);
     }

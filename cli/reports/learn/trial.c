@@ -12,7 +12,7 @@ struct trial {
     int32_t monday;
     int32_t cutoff;
     size_t payments; /* before the cutoff */
-    struct tl_fit fit;
+    struct tl_learn_fit fit;
     struct tl_situation situation;
 };
 
@@ -25,7 +25,7 @@ static void begin_week(struct trial *t, int32_t monday, bool first)
     if (first || monday - t->cutoff >= REFIT_DAYS || payments > t->payments + t->payments / 5) {
         t->cutoff = monday;
         t->payments = payments;
-        tl_fit_make(t->history, monday, &t->fit);
+        tl_learn_fit_make(t->history, monday, &t->fit);
     } else {
         tl_crowd_read(t->history, monday, &t->fit.crowd);
     }
