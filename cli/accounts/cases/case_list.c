@@ -108,8 +108,10 @@ static void filter_stage(struct listing *l, const char *stage)
 
     if (stage == NULL || strcmp(stage, "all") == 0)
         return;
-    if (strcmp(stage, "open") == 0 || strcmp(stage, "ended") == 0)
-        filter(l, " AND c.ended = ?", tl_cell_int(stage[0] == 'e'));
+    if (strcmp(stage, "open") == 0)
+        say(l, " AND c.ended = 0");
+    else if (strcmp(stage, "ended") == 0) /* the condition of its indexes */
+        say(l, " AND c.ended = 1");
     else if (tl_name_find(&tl_stage_names, tl_bytes_str(stage), &known))
         filter(l, l->by_days ? " AND c.stage || '' = ?" : " AND c.stage = ?", tl_cell_text(stage));
     else

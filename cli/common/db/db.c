@@ -182,6 +182,8 @@ bool tl_db_has(struct tl_db *db, const char *name)
 {
     const struct tl_cell cell = tl_cell_text(name);
 
+    if (db->status == TL_OK && db->library->knows != NULL && db->library->knows(db, name))
+        return true;
     return tl_db_number(db, db->library->is_there, &cell, 1, 0) != 0;
 }
 

@@ -27,6 +27,7 @@ struct tl_db_library {
     void (*reconnect)(struct tl_db *db); /* if the connection is lost; may be NULL */
     void (*make)(struct tl_db *db);      /* before the first table is there */
     void (*room)(struct tl_db *db, enum tl_db_room room); /* NULL: nothing to do */
+    bool (*knows)(struct tl_db *db, const char *table);   /* without asking; may be NULL */
     /* Questions about what is there, tables and views: how many, a certain one, which views. */
     const char *how_many;
     const char *is_there;

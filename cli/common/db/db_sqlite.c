@@ -378,6 +378,16 @@ static void make(struct tl_db *db)
     script(db, "PRAGMA journal_mode = WAL"); /* others read while it is written */
 }
 
+/* The query reads the whole schema, and some callers ask for each debt.  What the connection has
+ * parsed can lack another program's new table, but no program drops one. */
+static bool knows(struct tl_db *db, const char *table)
+{
+    struct sqlite *lite = (struct sqlite *)db;
+
+    return catch_up(lite) && sqlite3_table_column_metadata(lite->handle, "main", table, NULL, NULL,
+                                                           NULL, NULL, NULL, NULL) == SQLITE_OK;
+}
+
 static const struct tl_db_library library = {
     .script = script,
     .put = put,
@@ -388,6 +398,7 @@ static const struct tl_db_library library = {
     .rollback = rollback,
     .make = make,
     .room = set_room,
+    .knows = knows,
     .how_many = "SELECT count(*) FROM sqlite_master",
     .is_there = "SELECT count(*) FROM sqlite_master WHERE name = ?",
     .views = "SELECT name FROM sqlite_master WHERE type = 'view' ORDER BY name",

@@ -61,29 +61,38 @@ static void line_write(char *text, const struct tl_roll_line *line)
     }
 }
 
-static void add_to(struct tl_json *row, const char *key, int64_t more)
+void tl_roll_total(struct tl_roll_totals *totals, const struct tl_roll_line *line)
 {
-    tl_json_set_int(row, key, tl_json_get_int(row, key) + more);
-}
-
-void tl_roll_total(struct tl_json *totals, const struct tl_roll_line *line)
-{
-    struct tl_json *row;
     size_t at = 0;
 
     if (line->currency == 0)
         return;
-    while (at < tl_json_count(totals) &&
-           tl_json_get_int(tl_json_at(totals, at), "currency") != line->currency)
+    while (at < totals->count && totals->sum[at].currency != line->currency)
         at++;
-    if (at == tl_json_count(totals))
-        tl_json_add(totals, tl_json_object());
-    row = tl_json_keep(tl_json_at(totals, at));
-    tl_json_set_int(row, "currency", line->currency);
-    add_to(row, "net_minor", line->net_minor);
-    add_to(row, "past_due_minor", line->past_due_minor);
-    add_to(row, "overdue", line->past_due_minor > 0);
-    tl_json_free(row);
+    if (at == totals->count) {
+        totals->sum = tl_mem_grow(totals->sum, &totals->cap, at + 1u, sizeof *totals->sum);
+        totals->sum[totals->count++] = (struct tl_roll_sum){.currency = line->currency};
+    }
+    totals->sum[at].net_minor += line->net_minor;
+    totals->sum[at].past_due_minor += line->past_due_minor;
+    totals->sum[at].overdue += line->past_due_minor > 0;
+}
+
+struct tl_json *tl_roll_totals_end(struct tl_roll_totals *totals)
+{
+    struct tl_json *rows = tl_json_array();
+
+    for (size_t i = 0; i < totals->count; i++) {
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set_int(row, "currency", totals->sum[i].currency);
+        tl_json_set_int(row, "net_minor", totals->sum[i].net_minor);
+        tl_json_set_int(row, "past_due_minor", totals->sum[i].past_due_minor);
+        tl_json_set_int(row, "overdue", totals->sum[i].overdue);
+        tl_json_add(rows, row);
+    }
+    tl_mem_free(totals->sum);
+    return rows;
 }
 
 /* ---- debts ---- */
@@ -239,7 +248,7 @@ static int by_overdue(const void *a, const void *b)
 static struct tl_json *roll_of(struct counting *c, int64_t lag)
 {
     struct tl_json *roll = tl_json_object();
-    struct tl_json *totals = tl_json_array();
+    struct tl_roll_totals totals = {.count = 0};
     char *text = tl_mem_new(c->count * LINE_CHARS + 1u, 1);
 
     sort(c, by_name);
@@ -255,10 +264,10 @@ static struct tl_json *roll_of(struct counting *c, int64_t lag)
     }
     sort(c, by_overdue);
     for (size_t i = 0; i < c->count; i++) {
-        tl_roll_total(totals, &c->entry[i].line);
+        tl_roll_total(&totals, &c->entry[i].line);
         line_write(text + i * LINE_CHARS, &c->entry[i].line);
     }
-    tl_json_set(roll, "totals", totals);
+    tl_json_set(roll, "totals", tl_roll_totals_end(&totals));
     tl_json_set_int(roll, "count", (int64_t)c->count);
     tl_json_set_str(roll, "lines", text);
     tl_mem_free(text);

@@ -62,8 +62,9 @@ struct listing {
     struct tl_json *found;  /* likewise, of the records that match */
     struct tl_json *staff;  /* an array */
     struct tl_json *totals; /* likewise */
-    struct match *match;    /* NULL: all lines, in their order */
-    size_t count;
+    struct match *match;    /* the first that match; NULL: all lines, in their order */
+    size_t kept;
+    size_t count; /* of all that match */
 };
 
 /* ---- choosing ---- */
@@ -143,9 +144,10 @@ static bool is_among(const struct tl_json *ids, const struct tl_roll_line *line)
 
 static int64_t key_of(enum tl_roll_order order, const struct tl_roll_line *line)
 {
-    return order == TL_ROLL_BY_BALANCE ? line->net_minor
-           : order == TL_ROLL_BY_DAYS  ? line->days_past_due
-                                       : -(int64_t)line->rank;
+    return order == TL_ROLL_BY_OVERDUE   ? 0
+           : order == TL_ROLL_BY_BALANCE ? line->net_minor
+           : order == TL_ROLL_BY_DAYS    ? line->days_past_due
+                                         : -(int64_t)line->rank;
 }
 
 static int in_order(const void *a, const void *b)
@@ -158,9 +160,25 @@ static int in_order(const void *a, const void *b)
     return x->at < y->at ? -1 : x->at > y->at;
 }
 
+/* A page needs only the first `wanted`, so it does not sort the others.  After a cut, the last of
+ * those is a bar for the lines to come. */
+static void keep_match(struct listing *l, struct match match, size_t wanted)
+{
+    if (l->count++ >= 2u * wanted && in_order(&match, &l->match[wanted - 1u]) > 0)
+        return;
+    l->match[l->kept++] = match;
+    if (l->kept < 2u * wanted)
+        return;
+    qsort(l->match, l->kept, sizeof *l->match, in_order);
+    l->kept = wanted;
+}
+
 static void choose(struct listing *l, const struct tl_roll_request *r)
 {
     const size_t lines = tl_roll_lines(r->roll);
+    const size_t wanted =
+        r->count != 0 && r->from < lines && r->count < lines ? r->from + r->count : lines;
+    struct tl_roll_totals totals = {.count = 0};
 
     find_ids(l, r);
     if (l->only == NULL && l->found == NULL && r->days_min == 0 && r->flags == 0 && !r->anonymous &&
@@ -169,8 +187,7 @@ static void choose(struct listing *l, const struct tl_roll_request *r)
         l->count = lines;
         return;
     }
-    l->totals = tl_json_array();
-    l->match = tl_mem_new(lines + 1u, sizeof *l->match);
+    l->match = tl_mem_new((2u * wanted < lines ? 2u * wanted : lines) + 1u, sizeof *l->match);
     for (size_t at = 0; at < lines; at++) {
         const struct tl_roll_line line = tl_roll_line_at(l->lines, at);
 
@@ -178,11 +195,11 @@ static void choose(struct listing *l, const struct tl_roll_request *r)
             (r->anonymous && line.currency == 0) || !is_among(l->only, &line) ||
             !is_among(l->found, &line))
             continue;
-        tl_roll_total(l->totals, &line);
-        l->match[l->count++] = (struct match){key_of(r->order, &line), at};
+        tl_roll_total(&totals, &line);
+        keep_match(l, (struct match){key_of(r->order, &line), at}, wanted);
     }
-    if (r->order != TL_ROLL_BY_OVERDUE)
-        qsort(l->match, l->count, sizeof *l->match, in_order);
+    qsort(l->match, l->kept, sizeof *l->match, in_order);
+    l->totals = tl_roll_totals_end(&totals);
 }
 
 /* ---- describing ---- */

@@ -1,7 +1,7 @@
 /* roll.h -- the lines of a roll (tl/customer_roll.h).
  *
  * A roll can have very many, so they are one text with two letters for each byte, in the order
- * TL_ROLL_BY_OVERDUE.  It never leaves the process. */
+ * TL_ROLL_BY_OVERDUE.  Only the release that wrote it reads it. */
 #ifndef TL_ROLL_ROLL_H
 #define TL_ROLL_ROLL_H
 
@@ -22,7 +22,18 @@ struct tl_roll_line {
 size_t tl_roll_lines(const struct tl_json *roll);
 struct tl_roll_line tl_roll_line_at(const char *lines, size_t at);
 
-/* Adds the line to the row of its currency in an array. */
-void tl_roll_total(struct tl_json *totals, const struct tl_roll_line *line);
+/* Of each currency.  Zero it, add each line, and end it, which gives the caller its rows. */
+struct tl_roll_totals {
+    struct tl_roll_sum {
+        int64_t net_minor;
+        int64_t past_due_minor;
+        int64_t overdue;
+        uint16_t currency;
+    } * sum;
+    size_t count;
+    size_t cap;
+};
+void tl_roll_total(struct tl_roll_totals *totals, const struct tl_roll_line *line);
+struct tl_json *tl_roll_totals_end(struct tl_roll_totals *totals);
 
 #endif

@@ -25,7 +25,13 @@ static const char *const steps[] = {
     "CREATE INDEX customer_debts ON customer_debt (customer);"
     "CREATE INDEX customer_unread ON customer_debt (customer) WHERE state = 1;"
     "CREATE INDEX customer_behind ON customer_debt (customer) WHERE behind = 1;"
-    "CREATE TABLE customer_filed (id INTEGER PRIMARY KEY, place INTEGER NOT NULL);"};
+    "CREATE TABLE customer_filed (id INTEGER PRIMARY KEY, place INTEGER NOT NULL);",
+    /* customer_lone has every customer without debts, and can have others. */
+    ("CREATE INDEX customer_staff ON customer_record (staff) WHERE staff <> 0;"
+     "CREATE INDEX customer_changed ON customer_record (revision) WHERE revision > 0;"
+     "CREATE TABLE customer_lone (id TEXT PRIMARY KEY);"
+     "INSERT INTO customer_lone SELECT id FROM customer_record r WHERE NOT EXISTS (SELECT 1 FROM"
+     " customer_debt d WHERE d.customer = r.id);")};
 static const struct tl_records_part part = {"customer_records", steps,
                                             sizeof steps / sizeof steps[0]};
 
@@ -37,6 +43,12 @@ enum tl_status tl_customer_tables_need(struct tl_records *records, struct tl_why
 bool tl_customer_tables_exist(struct tl_records *records)
 {
     return tl_db_has(records->db, "customer_filed");
+}
+
+/* Records of an earlier release lack it until something needs the tables. */
+static bool knows_lone(struct tl_records *records)
+{
+    return tl_db_has(records->db, "customer_lone");
 }
 
 /* ---- ids ---- */
@@ -297,7 +309,7 @@ void tl_customer_records_each(struct tl_records *records, const struct tl_custom
     struct tl_customer_record record = {.stored = true};
     struct tl_cell cells[3];
     size_t count = 0;
-    char sql[400];
+    char sql[500];
 
     if (!tl_customer_tables_exist(records))
         return;
@@ -307,7 +319,12 @@ void tl_customer_records_each(struct tl_records *records, const struct tl_custom
         cells[count++] = tl_cell_int(filter->staff > 0 ? filter->staff : 0);
     if (filter->parent != NULL)
         cells[count++] = tl_cell_text(filter->parent->text);
-    (void)snprintf(sql, sizeof sql, SELECT "sealed IS NOT NULL%s%s%s%s ORDER BY id",
+    (void)snprintf(sql, sizeof sql, SELECT "sealed IS NOT NULL%s%s%s%s%s%s%s ORDER BY id",
+                   filter->group != NULL && filter->group[0] != '\0' ? " AND group_name <> ''" : "",
+                   filter->staff > 0 ? " AND staff <> 0" : "",
+                   filter->without_debts && knows_lone(records)
+                       ? " AND id IN (SELECT id FROM customer_lone)"
+                       : "",
                    filter->group != NULL ? " AND group_name = ?" : "",
                    filter->staff != 0 ? " AND staff = ?" : "",
                    filter->parent != NULL ? " AND parent <> '' AND parent = ?" : "",
@@ -348,6 +365,10 @@ void tl_customer_record_put(struct tl_records *records, const struct tl_customer
               "UPDATE customer_debt SET behind = 1 WHERE customer = ? AND revision < ?"
               " AND behind = 0",
               (const struct tl_cell[]){cells[0], cells[4]}, 2);
+    tl_db_put(records->db,
+              "INSERT INTO customer_lone SELECT CAST(? AS TEXT) WHERE NOT EXISTS (SELECT 1 FROM"
+              " customer_debt WHERE customer = ?) ON CONFLICT DO NOTHING",
+              (const struct tl_cell[]){cells[0], cells[0]}, 2);
     tl_mem_free((void *)cells[5].bytes.ptr);
     tl_json_free(tree);
 }
@@ -464,6 +485,15 @@ struct tl_customer_copy tl_customer_copy_of(struct tl_records *records, const st
     return copy;
 }
 
+/* `cells` are a debt and its next customer.  The present one may have no other. */
+static void note_leaving(struct tl_records *records, const struct tl_cell cells[2])
+{
+    tl_db_put(records->db,
+              "INSERT INTO customer_lone SELECT customer FROM customer_debt WHERE case_id = ? AND"
+              " customer <> ? ON CONFLICT DO NOTHING",
+              cells, 2);
+}
+
 void tl_customer_copy_put(struct tl_records *records, const struct tl_customer_copy *copy)
 {
     char hex[2u * TL_ID_BYTES + 1u];
@@ -476,6 +506,8 @@ void tl_customer_copy_put(struct tl_records *records, const struct tl_customer_c
 
     for (size_t i = 0; i < sizeof held; i++)
         held[i] = (uint8_t)((uint64_t)copy->held[i / 8u] >> (56u - 8u * (i % 8u)));
+    note_leaving(records, cells);
+    tl_db_put(records->db, "DELETE FROM customer_lone WHERE id = ?", &cells[1], 1);
     tl_db_put(records->db,
               "INSERT INTO customer_debt VALUES (?, ?, ?, ?, ?, ?, (SELECT count(*) FROM"
               " customer_record WHERE id = ? AND revision > ?)) ON CONFLICT (case_id) DO UPDATE SET"
@@ -487,9 +519,11 @@ void tl_customer_copy_put(struct tl_records *records, const struct tl_customer_c
 void tl_customer_copy_drop(struct tl_records *records, const struct tl_id *id)
 {
     char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cells[] = {tl_cell_case(hex, id), tl_cell_text("")};
 
-    tl_db_put(records->db, "DELETE FROM customer_debt WHERE case_id = ?",
-              (const struct tl_cell[]){tl_cell_case(hex, id)}, 1);
+    if (knows_lone(records))
+        note_leaving(records, cells);
+    tl_db_put(records->db, "DELETE FROM customer_debt WHERE case_id = ?", cells, 1);
 }
 
 void tl_customer_copy_outdate(struct tl_records *records, const struct tl_id *id, uint64_t leaf)

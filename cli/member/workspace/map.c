@@ -5,12 +5,15 @@
 
 #include "base/mem.h"
 #include "records/label_index.h"
+#include "records/label_salts.h"
 #include "records/on_ledger.h"
 
 #include <string.h>
 
 /* More cases than this with one number are "several" in any event. */
 #define RIVALS_MAX 8u
+/* So many labels can be newer than the stored salts. */
+#define UNREAD_MAX "1000"
 
 struct rival {
     struct tl_id id;
@@ -245,17 +248,67 @@ static bool keep_salt(void *host, const struct tl_label *label)
     return true;
 }
 
-size_t tl_workspace_derived(struct tl_workspace *ws, struct tl_bytes number, struct tl_id id[2])
+/* Gives the place up to which they are those of all labels. */
+static int64_t take_stored_salts(struct tl_workspace *ws, int64_t last)
+{
+    const int64_t place = tl_label_salts_place(&ws->records);
+    struct tl_json *stored =
+        place != 0 && place <= last ? tl_label_salts_get(&ws->records, place) : NULL;
+    const int64_t seen = stored != NULL ? place : 0;
+
+    for (size_t i = 0; i < tl_json_count(stored); i++) {
+        const char *hex = tl_json_chars(tl_json_at(stored, i));
+        const size_t len = hex != NULL ? strlen(hex) / 2u : 0;
+        uint8_t *salt = tl_mem_new(len + 1u, 1);
+
+        if (len > 0 && tl_unhex(salt, len, hex))
+            (void)keep_salt(ws, &(struct tl_label){.salt = tl_bytes(salt, len)});
+        tl_wipe(salt, len);
+        tl_mem_free(salt);
+    }
+    tl_json_free(stored);
+    return seen;
+}
+
+static void read_salts(struct tl_workspace *ws)
 {
     struct tl_workspace_salts *salts = &ws->salts;
     const int64_t last = tl_labels_last(&ws->records);
-    size_t count = 0;
 
     (void)keep_salt(ws, &(struct tl_label){0});
-    tl_labels_after(&ws->records, salts->seen <= last ? salts->seen : 0,
-                    &(struct tl_label_visitor){keep_salt, ws});
+    if (salts->seen == 0 || salts->seen > last)
+        salts->seen = take_stored_salts(ws, last);
+    tl_labels_after(&ws->records, salts->seen, &(struct tl_label_visitor){keep_salt, ws});
     if (tl_db_status(ws->records.db, NULL) == TL_OK)
         salts->seen = last;
+}
+
+/* Without the member's key, some salts are missing. */
+void tl_workspace_store_salts(struct tl_workspace *ws)
+{
+    struct tl_records *records;
+    struct tl_json *all;
+
+    if (tl_workspace_records(ws, &records, &(struct tl_why){0}) != TL_OK || !ws->place.has_key ||
+        tl_db_number(
+            records->db,
+            "SELECT 1 FROM label WHERE place > ? ORDER BY place LIMIT 1 OFFSET " UNREAD_MAX,
+            (const struct tl_cell[]){tl_cell_int(tl_label_salts_place(records))}, 1, 0) == 0)
+        return;
+    read_salts(ws);
+    all = tl_json_array();
+    for (size_t i = 0; i < ws->salts.count; i++)
+        tl_json_add(all, tl_json_hex(tl_bytes(ws->salts.salt[i], ws->salts.len[i])));
+    tl_label_salts_put(records, ws->salts.seen, all);
+    tl_json_free(all);
+}
+
+size_t tl_workspace_derived(struct tl_workspace *ws, struct tl_bytes number, struct tl_id id[2])
+{
+    const struct tl_workspace_salts *salts = &ws->salts;
+    size_t count = 0;
+
+    read_salts(ws);
     /* An erased number has a label still, and must stay unknown. */
     for (size_t i = 0; i < salts->count && count < 2; i++) {
         tl_map_salted_id(&id[count], tl_bytes(salts->salt[i], salts->len[i]), number);

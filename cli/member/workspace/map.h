@@ -25,6 +25,9 @@ void tl_workspace_map_index(struct tl_map *map, struct tl_label_index *index);
 /* tl_workspace_derived gives up to two cases that the node has and whose ids are made of `number`
  * and a salt that the member has used.  The workspace must be connected and its records open. */
 size_t tl_workspace_derived(struct tl_workspace *ws, struct tl_bytes number, struct tl_id id[2]);
+/* It reads every label, unless this has stored their salts.  Call it in the background now and
+ * then.  A failure only costs time. */
+void tl_workspace_store_salts(struct tl_workspace *ws);
 
 struct tl_label;
 /* tl_map_shares_numbers: equal numbers in the mapping's files and in the label are one debt. */

@@ -258,13 +258,28 @@ void tl_journal_move(struct tl_given *given, struct tl_journal_row *row, const c
     (void)snprintf(row->state, sizeof row->state, "%s", state);
 }
 
+/* There can be a waiting step for every debt, so a person's form only leaves word. */
 void tl_journal_wake(struct tl_records *records, bool all)
 {
     const struct tl_cell cell = tl_cell_int(all);
 
-    /* No step has this stamp.  `retry_s` stays, because it tells planned steps from blocked ones.
-     */
-    tl_db_put(records->db, "UPDATE message_wait SET stamp = -1 WHERE lasting <= ?", &cell, 1);
+    tl_db_put(records->db,
+              "INSERT INTO sender VALUES ('wake', ?, '') ON CONFLICT (name) DO UPDATE SET number ="
+              " excluded.number WHERE excluded.number > sender.number",
+              &cell, 1);
+}
+
+/* No step has this stamp.  `retry_s` stays, because it tells planned steps from blocked ones. */
+void tl_journal_wake_now(struct tl_records *records)
+{
+    if (tl_db_number(records->db, "SELECT 1 FROM sender WHERE name = 'wake'", NULL, 0, 0) == 0)
+        return;
+    tl_db_begin(records->db);
+    tl_db_script(records->db, "UPDATE message_wait SET stamp = -1 WHERE lasting <= (SELECT number"
+                              " FROM sender WHERE name = 'wake');"
+                              "DELETE FROM sender WHERE name = 'wake'");
+    tl_db_script(records->db, "COMMIT");
+    tl_db_rollback(records->db);
 }
 
 void tl_journal_stop(struct tl_records *records, const struct tl_alias *address, enum tl_way way,

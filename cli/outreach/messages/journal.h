@@ -115,6 +115,8 @@ void tl_journal_add(struct tl_records *records, const struct tl_journal_row *row
 void tl_journal_move(struct tl_given *given, struct tl_journal_row *row, const char *state);
 /* The next pass looks again at steps that waited; with `all`, also at those that cannot go out. */
 void tl_journal_wake(struct tl_records *records, bool all);
+/* The sender carries that out before it reads the waits.  Not in a transaction. */
+void tl_journal_wake_now(struct tl_records *records);
 void tl_journal_stop(struct tl_records *records, const struct tl_alias *address, enum tl_way way,
                      enum tl_stop cause);
 /* An opt-out for each way that has its bit in `ways`.  It also ends a device's consent. */

@@ -329,6 +329,8 @@ static void arrange(struct loading *l)
     if (p->queued > 0)
         qsort(p->queue, p->queued, sizeof *p->queue, by_step);
     drop_repeats(p);
+    if (p->request->unattended)
+        tl_journal_wake_now(p->records);
     if (p->request->sample == 0)
         tl_db_each(p->records->db,
                    "SELECT case_id, kind, day, retry_s, stamp, lasting FROM message_wait", NULL, 0,

@@ -65,7 +65,7 @@ struct tl_json *tl_caller_cases(struct tl_records *records, int64_t staff)
     if (staff != 0 && tl_db_has(records->db, "customer_debt"))
         tl_db_each(records->db,
                    "SELECT d.case_id FROM customer_record r CROSS JOIN customer_debt d WHERE"
-                   " r.staff = ? AND d.customer = r.id ORDER BY d.case_id",
+                   " r.staff = ? AND r.staff <> 0 AND d.customer = r.id ORDER BY d.case_id",
                    (const struct tl_cell[]){tl_cell_int(staff)}, 1,
                    &(struct tl_db_visitor){take_case, cases});
     return cases;

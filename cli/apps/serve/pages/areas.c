@@ -1,6 +1,8 @@
 /* Lists the areas and the chores. */
 #include "areas.h"
 
+#include "workspace/map.h"
+
 #include "tl/portfolio.h"
 
 /* clang-format off: one a line, so that a new one is one line. */
@@ -37,7 +39,14 @@ static bool note_signers(struct tl_workspace *ws)
     return tl_portfolio_keep_up(ws, &more, &(struct tl_why){0}) == TL_OK && more;
 }
 
-static const struct tl_chore chores[] = {
-    {note_signers}, {tl_index_people}, {tl_make_customer_records}, {tl_see_guests_out}, {NULL}};
+static bool store_salts(struct tl_workspace *ws)
+{
+    tl_workspace_store_salts(ws);
+    return false;
+}
+
+static const struct tl_chore chores[] = {{store_salts},       {note_signers},
+                                         {tl_index_people},   {tl_make_customer_records},
+                                         {tl_see_guests_out}, {NULL}};
 
 const struct tl_web_pages tl_staff_pages = {&tl_staff_gate, areas, chores};

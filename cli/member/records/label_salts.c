@@ -1,0 +1,64 @@
+/* Table label_salts, which has one row. */
+#include "label_salts.h"
+
+#include "messages.h"
+
+#include "base/mem.h"
+
+#define SEALED_FOR "label salts"
+
+static const char *const steps[] = {"CREATE TABLE label_salts (id INTEGER PRIMARY KEY, place"
+                                    " INTEGER NOT NULL, sealed BLOB NOT NULL);"};
+static const struct tl_records_part part = {"label_salts", steps, sizeof steps / sizeof steps[0]};
+
+void tl_label_salts_put(struct tl_records *records, int64_t place, const struct tl_json *salts)
+{
+    struct tl_json *tree = tl_json_object();
+    struct tl_bytes sealed;
+
+    tl_json_set(tree, "salts", tl_json_keep(salts));
+    sealed = tl_sealed_new(records, SEALED_FOR, tree);
+    if (tl_records_need(records, &part, &(struct tl_why){0}) == TL_OK) {
+        tl_db_begin(records->db);
+        tl_db_put(records->db,
+                  "INSERT INTO label_salts VALUES (1, ?, ?) ON CONFLICT (id) DO UPDATE SET place ="
+                  " excluded.place, sealed = excluded.sealed",
+                  (const struct tl_cell[]){tl_cell_int(place), tl_cell_blob(sealed)}, 2);
+        (void)!tl_records_commit(records->db, &(struct tl_why){0});
+    }
+    tl_mem_free((void *)sealed.ptr);
+    tl_json_free(tree);
+}
+
+int64_t tl_label_salts_place(struct tl_records *records)
+{
+    return tl_db_has(records->db, "label_salts")
+               ? tl_db_number(records->db, "SELECT place FROM label_salts", NULL, 0, 0)
+               : 0;
+}
+
+struct reading {
+    struct tl_records *records;
+    struct tl_json *tree;
+};
+
+static bool take(void *host, const struct tl_db_row *row)
+{
+    struct reading *r = host;
+
+    r->tree = tl_sealed_open(r->records, SEALED_FOR, &row->cell[0]);
+    return false;
+}
+
+struct tl_json *tl_label_salts_get(struct tl_records *records, int64_t place)
+{
+    const struct tl_cell cell = tl_cell_int(place);
+    struct reading r = {records, NULL};
+    struct tl_json *salts;
+
+    tl_db_few(records->db, "SELECT sealed FROM label_salts WHERE place >= ?", &cell, 1,
+              &(struct tl_db_visitor){take, &r});
+    salts = tl_json_keep(tl_json_get(r.tree, "salts"));
+    tl_json_free(r.tree);
+    return salts;
+}
