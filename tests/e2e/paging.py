@@ -184,11 +184,16 @@ class Page:
         return next(self.find("dt", label).parent.all("dd")).text
 
 
+def awaited(headers):
+    """Where the page that shows the progress of long work leads on to, or None."""
+    return headers["Refresh"].split("url=")[1] if headers["Refresh"] else None
+
+
 class Visitor:
-    """One person's cookies.  It follows redirects within the site; `status` is that of the last page, or None for any."""
+    """One person's cookies.  It follows redirects within the site and waits for long work; `status` is that of the last page, or None for any."""
 
     def __init__(self, server):
-        self.server, self.cookie = server, ""
+        self.server, self.cookie, self.waits = server, "", True
 
     def send(self, method, path, body=None, status=200, headers=None):
         with contextlib.closing(http.client.HTTPConnection("127.0.0.1", self.server.port, timeout=COMMAND_SECONDS)) as line:
@@ -197,6 +202,8 @@ class Visitor:
         for line in page.headers.get_all("Set-Cookie", ()):
             name = line.split("=")[0] + "="
             self.cookie = "; ".join([one for one in self.cookie.split("; ") if one and not one.startswith(name)] + [line.split(";")[0]])
+        if self.waits and awaited(page.headers):
+            return self.get(awaited(page.headers), status)
         if page.status == 303 and page.headers["Location"].startswith("/"):
             return self.get(page.headers["Location"].split("#")[0], status)
         if status not in (None, page.status):

@@ -1,6 +1,8 @@
 /* Describes payments, credit and terms. */
 #include "input.h"
 
+#include "base/today.h"
+
 #include "tl/agency.h"
 #include "tl/bank.h"
 #include "tl/entry.h"
@@ -27,6 +29,33 @@ static bool again(const struct tl_arguments *in)
     return tl_in_flag(in, "again") && (in->ref == NULL || tl_in(in, "ref") != NULL);
 }
 
+void tl_operation_follow_up(struct tl_workspace *ws, const struct tl_json *row)
+{
+    const struct tl_pay_request paid = {
+        .target.on = {.given = true, .days = (int32_t)tl_json_get_int(row, "paid_on")}};
+
+    if (tl_json_get(row, "paid_on") != NULL)
+        tl_bank_follow_payment(ws, &paid);
+    else
+        tl_bank_follow_return(ws);
+}
+
+/* The bank's entry may wait in the inbox.  `paid` is NULL for a reversal or a refund. */
+static enum tl_status followed(struct tl_workspace *ws, const struct tl_arguments *in,
+                               const struct tl_pay_request *paid, enum tl_status status)
+{
+    struct tl_json *row = tl_json_object();
+
+    if (paid != NULL)
+        tl_json_set_int(row, "paid_on", paid->target.on.given ? paid->target.on.days : tl_today());
+    if (status == TL_OK && in->follow_ups != NULL)
+        tl_json_add(in->follow_ups, tl_json_keep(row));
+    else if (status == TL_OK)
+        tl_operation_follow_up(ws, row);
+    tl_json_free(row);
+    return status;
+}
+
 static const struct tl_param pay_params[] = {
     TL_TARGET_PARAMS,
     TL_AMOUNT_PARAM("what was paid", true),
@@ -49,25 +78,14 @@ static enum tl_status pay(struct tl_workspace *ws, const struct tl_arguments *in
                                            .again = tl_in_flag(in, "again"),
                                            .same_as = tl_in_text(in, "same_as"),
                                            .candidates = in->candidates};
-    const enum tl_status status = tl_pay(ws, &request, sink, why);
 
-    if (status == TL_OK)
-        tl_bank_follow_payment(ws, &request);
-    return status;
+    return followed(ws, in, &request, tl_pay(ws, &request, sink, why));
 }
 
 const struct tl_operation tl_op_pay = {
     TL_ACTION("record_payment", pay, pay_params), .summary = "Record a payment",
     .about = "A customer's payment covers the next installment of a plan, then the oldest "
              "undisputed invoices. The rest becomes credit."};
-
-/* The bank's entry for a reversal or refund may wait in the inbox. */
-static enum tl_status followed(struct tl_workspace *ws, enum tl_status status)
-{
-    if (status == TL_OK)
-        tl_bank_follow_return(ws);
-    return status;
-}
 
 static const struct tl_param reverse_params[] = {
     TL_TARGET_PARAMS,
@@ -92,7 +110,7 @@ static enum tl_status reverse(struct tl_workspace *ws, const struct tl_arguments
 
     request.target.ref = tl_in_text(in, "payment");
     request.target.not_personal = true; /* it must be on the ledger already */
-    return followed(ws, tl_pay_reverse(ws, &request, sink, why));
+    return followed(ws, in, NULL, tl_pay_reverse(ws, &request, sink, why));
 }
 
 const struct tl_operation tl_op_pay_reverse = {
@@ -177,7 +195,7 @@ static enum tl_status refund(struct tl_workspace *ws, const struct tl_arguments 
     const struct tl_credit_use_request request = {
         .target = tl_in_target(in), .amount = tl_in_amount(in), .again = again(in)};
 
-    return followed(ws, tl_refund_credit(ws, &request, sink, why));
+    return followed(ws, in, NULL, tl_refund_credit(ws, &request, sink, why));
 }
 
 const struct tl_operation tl_op_refund = {TL_ACTION("record_refund", refund, refund_params),

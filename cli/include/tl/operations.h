@@ -70,6 +70,9 @@ struct tl_arguments {
     enum tl_doubts doubts;
     bool by_program;            /* it came through the API */
     struct tl_json *candidates; /* optional: an array for the choices that a refusal offers */
+    /* Optional: an array.  After a payment, a reversal or a refund, trying the bank inbox again
+     * reads every debt.  With this it gets a row instead, for tl_operation_follow_up. */
+    struct tl_json *follow_ups;
 };
 
 struct tl_operation {
@@ -128,6 +131,9 @@ unsigned tl_operation_needs(const struct tl_operation *operation, const struct t
  * the node. why->field is the name of a parameter, "sure" (enum tl_doubts), or NULL. */
 TL_MUST_USE enum tl_status tl_operation_run(struct tl_workspace *ws, const struct tl_arguments *in,
                                             struct tl_sink *sink, FILE *file, struct tl_why *why);
+
+/* It only warns of a failure. */
+void tl_operation_follow_up(struct tl_workspace *ws, const struct tl_json *row);
 
 /* tl_result_rules gives the caller an array of the rules that a result names as denying or broken,
  * each {rule, citation, says, found} as far as that is known. */

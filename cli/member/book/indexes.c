@@ -30,6 +30,8 @@ static const struct index {
     {"case_in_credit", "case_now (credit_minor) WHERE credit_minor > 0"},
     {"case_by_owed", "case_now (owed_minor, " LIST_FILTERS ", days_past_due) WHERE party = 1"},
     {"case_by_days", "case_now (days_past_due, " LIST_FILTERS ") WHERE party = 1"},
+    {"ended_by_owed", "case_now (owed_minor, case_id) WHERE party = 1 AND ended = 1"},
+    {"ended_by_days", "case_now (days_past_due, case_id) WHERE party = 1 AND ended = 1"},
     {"case_by_stage", "case_now (stage, owed_minor, case_id) WHERE party = 1"},
 };
 #define INDEXES (sizeof indexes / sizeof indexes[0])

@@ -1,6 +1,8 @@
 /* The book's tables, in the order in which they are made and a case is settled. */
 #include "schema.h"
 
+#include "stored_figures.h"
+
 /* What the book is of, and how far it has come: one row.  `entry`, `author`: struct tl_book_last.
  * `block_height`, `block_hash`: its mark (lineage.h).
  */
@@ -42,6 +44,7 @@ const struct tl_table *const tl_book_tables[] = {
     &tl_table_account,
     &tl_table_name,
     &tl_table_signer,
+    &tl_table_figure,
     &figures,
     NULL};
 /* clang-format on */

@@ -4,6 +4,7 @@
 #include "posting.h"
 #include "rows.h"
 #include "schema.h"
+#include "stored_figures.h"
 
 #include "base/mem.h"
 
@@ -153,6 +154,7 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
     add_unplaced(book->db);
     tl_db_script(book->db, TL_BOOK_MONEY_WAITS_TABLE);
     tl_db_script(book->db, tl_table_signer.tables);
+    tl_db_script(book->db, tl_table_figure.tables);
     if (from < 16)
         add_deadlines(book);
     tl_db_script(book->db, TL_BOOK_PLACED_INDEX "DROP INDEX IF EXISTS case_changed");

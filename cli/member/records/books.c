@@ -95,6 +95,12 @@ static void delete_strays(struct tl_records *records, struct tl_db *book)
     tl_mem_free(u.id);
 }
 
+void tl_books_drop_figures(struct tl_db *book)
+{
+    if (tl_db_has(book, "stored_figure"))
+        tl_db_script(book, "DELETE FROM stored_figure");
+}
+
 static enum tl_status clean(struct tl_records *records, struct tl_db *book, struct tl_why *why)
 {
     enum tl_status status;
@@ -105,6 +111,7 @@ static enum tl_status clean(struct tl_records *records, struct tl_db *book, stru
     tl_db_each(records->db, "SELECT case_id FROM label WHERE sealed IS NULL", NULL, 0,
                &(struct tl_db_visitor){delete_name, book});
     delete_strays(records, book);
+    tl_books_drop_figures(book);
     status = tl_records_commit(book, why);
     if (status == TL_OK)
         status = tl_db_status(records->db, why);

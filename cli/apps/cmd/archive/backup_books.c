@@ -2,6 +2,7 @@
 #include "backup_books.h"
 
 #include "call/say.h"
+#include "records/books.h"
 #include "records/records.h"
 
 #include "tl/keys.h"
@@ -46,6 +47,7 @@ static enum tl_status drop_names(const char *path, struct tl_why *why)
         tl_db_make(db);
         if (tl_db_has(db, "name"))
             tl_db_script(db, "DELETE FROM name");
+        tl_books_drop_figures(db);
         status = tl_records_scrub(db, why);
     }
     tl_db_close(db);

@@ -243,7 +243,7 @@ static void answer_request(struct tl_page *page)
 
 /* A form checks the abilities that it needs. */
 const struct tl_page_route tl_guest_account_routes[] = {
-    {"GET", "/accounts", show_accounts, 0, 0},
+    {"GET", "/accounts", show_accounts, 0, TL_PAGE_LONG},
     {"GET", "/search", search, 0, 0},
     {"GET", "/export", export_accounts, 0, 0},
     {"GET", "/accounts/{case}", show_account, 0, 0},

@@ -186,7 +186,7 @@ static void give_archive(struct tl_page *page)
 }
 
 const struct tl_page_route tl_guest_door_routes[] = {
-    {"GET", "/", show_overview, 0, 0},
+    {"GET", "/", show_overview, 0, TL_PAGE_LONG},
     {"GET", "/welcome/{secret}", show_invitation, 0, TL_PAGE_OPEN},
     {"POST", "/welcome/{secret}", accept_invitation, 0, TL_PAGE_OPEN},
     {"GET", "/settings", show_terms, 0, 0},

@@ -141,6 +141,7 @@ static void run(struct tl_page *page)
         (void)tl_page_fail(page, status, &why);
         return;
     }
+    lease->progress = visit->job;
     page->ws = lease->ws;
     page->ws->impatient = true;
     if (visit->signed_in)

@@ -143,8 +143,8 @@ static void give_evidence(struct tl_page *page)
 const struct tl_page_route tl_guest_money_routes[] = {
     {"GET", "/upload", upload, TL_CAN_COLLECT, 0},
     {"POST", "/upload", upload, TL_CAN_COLLECT, TL_PAGE_UPLOAD},
-    {"GET", "/statements", show_statements, 0, 0},
-    {"GET", "/statements/{month}", show_statement, 0, 0},
+    {"GET", "/statements", show_statements, 0, TL_PAGE_LONG},
+    {"GET", "/statements/{month}", show_statement, 0, TL_PAGE_LONG},
     {"GET", "/statements/{month}/payments", give_payments, 0, 0},
     {"GET", "/statements/{month}/evidence", give_evidence, 0, 0},
     {"GET", "/statements/{month}/agree", agree, TL_CAN_MANAGE, 0},

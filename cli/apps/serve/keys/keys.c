@@ -221,12 +221,20 @@ static void hear(void *host, const struct tl_message *message)
         tl_json_add(lease->warnings, tl_json_str(message->text));
 }
 
+static void hear_progress(void *host, const char *label, uint64_t done, uint64_t total)
+{
+    const struct tl_lease *lease = host;
+
+    if (lease->progress != NULL)
+        lease->progress->progress(lease->progress->host, label, done, total);
+}
+
 static struct tl_lease *lease_new(struct tl_pool *pool)
 {
     struct tl_lease *lease = tl_mem_new(1, sizeof *lease);
     struct tl_workspace_config config = pool->config;
 
-    config.listener = (struct tl_listener){.message = hear, .host = lease};
+    config.listener = (struct tl_listener){hear, hear_progress, lease};
     lease->ws = tl_workspace_new(&config);
     lease->pool = pool;
     return lease;
@@ -262,6 +270,7 @@ void tl_pool_give_back(struct tl_lease *lease)
     struct tl_pool *pool = lease->pool;
 
     lease->warnings = NULL;
+    lease->progress = NULL;
     tl_workspace_act_for(lease->ws, 0);
     (void)pthread_mutex_lock(&pool->lock);
     lease->next = pool->free;

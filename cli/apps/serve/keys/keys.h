@@ -39,6 +39,7 @@ const struct tl_workspace_config *tl_pool_config(const struct tl_pool *pool);
 struct tl_lease {
     struct tl_workspace *ws;
     struct tl_json *warnings; /* an array that gets the library's; the borrower's; may be NULL */
+    const struct tl_listener *progress; /* hears that alone; the borrower's; may be NULL */
     struct tl_pool *pool;
     struct tl_lease *next;
 };

@@ -116,6 +116,7 @@ enum tl_status tl_serve_settings_read_as(struct tl_serve_settings *settings,
         .listen = listen, .connections = 256, .request_ms = 30000, .idle_ms = 75000};
     settings->requests_per_second = 2000;
     settings->workers = 8;
+    settings->large_from = 10000;
     if (root == NULL)
         return TL_OK;
     fields->status = tl_yaml_kind_is(&fields->doc, root, TL_YAML_MAP, &fields->why);
@@ -125,6 +126,8 @@ enum tl_status tl_serve_settings_read_as(struct tl_serve_settings *settings,
         tl_fields_text(fields, root, "listen", &settings->http.listen);
         read_hosts(settings);
         read_limits(settings);
+        tl_fields_number(fields, root, "large_from", (struct tl_field_range){1, 100000000},
+                         &settings->large_from);
         tl_webhook_list_read(fields, &settings->webhooks);
     }
     return fields->status == TL_OK ? TL_OK : tl_why_set(why, TL_ERR_USAGE, "%s", fields->why.text);

@@ -17,6 +17,7 @@ struct tl_serve_settings {
     size_t hosts;
     uint32_t requests_per_second; /* for each token */
     uint32_t workers;             /* for each key */
+    uint32_t large_from;          /* debts */
     struct tl_webhook_list webhooks;
 };
 

@@ -62,12 +62,23 @@ void tl_visit_finish(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
 
+    if (visit->adopted)
+        return;
     close_stream(visit);
     visit->answer->known = visit->signed_in;
     add_header(visit->answer, "Referrer-Policy", "same-origin");
     for (size_t i = 0; i < sizeof visit->set_cookie / sizeof visit->set_cookie[0]; i++)
         if (visit->set_cookie[i][0] != '\0')
             add_header(visit->answer, "Set-Cookie", visit->set_cookie[i]);
+}
+
+void tl_visit_adopt(struct tl_page *page, struct tl_http_answer *take)
+{
+    close_stream(page->visit);
+    tl_mem_free(page->visit->answer->body);
+    *page->visit->answer = *take;
+    take->body = NULL;
+    page->visit->adopted = true;
 }
 
 /* ---- sentences ---- */
@@ -327,6 +338,14 @@ void tl_visit_redirect(struct tl_page *page, const char *location)
     add_header(visit->answer, "Location", location);
     visit->location = tl_mem_copy(location, strlen(location));
     tl_page_tell_later(page);
+}
+
+void tl_visit_refresh(struct tl_page *page, const char *path)
+{
+    struct tl_json *value = tl_say("0; url=%s%s", root_of(page), path);
+
+    add_header(page->visit->answer, "Refresh", tl_json_chars(value));
+    tl_json_free(value);
 }
 
 /* It fits a header, and has none of the characters in `not_these`. */

@@ -1,4 +1,7 @@
 /* Counts figures at once where that is quick, and keeps them where it is slow. */
+#include "figure_count.h"
+#include "packed_json.h"
+#include "progress.h"
 #include "visit.h"
 #include "words.h"
 
@@ -10,148 +13,127 @@
 #include "tl/clock.h"
 
 #include <string.h>
-#include <time.h>
 
 #define KEPT_MAX 64u
-/* Processor time, so that a busy machine does not make a small ledger's figures old. */
-#define QUICK_MS      150u
-#define FIRST_WAIT_MS 20000u
-#define MINUTE_MS     UINT64_C(60000)
-#define IN_USE_MS     (15u * MINUTE_MS)
-#define LIFE_MS       (4u * 24u * 60u * MINUTE_MS)
-
-struct count {
-    char *text;             /* JSON with "figures" and "warnings"; NULL after a failure */
-    struct tl_json *shared; /* the figures, if pages share them; then the text lacks them */
-    enum tl_status status;
-    struct tl_why why;
-    uint64_t cost_ms; /* of the processor */
-    uint64_t took_ms;
-    uint64_t ended_ms; /* 0: it was never counted */
-    int64_t began_s;   /* Unix time */
-    int32_t day;
-};
+/* Only the first renews figures in the background, so that the other is free for a page. */
+#define COUNTERS        2u
+#define QUICK_MS        150u   /* a small ledger's figures are new up to this cost */
+#define SHORT_WAIT_MS   30u    /* of a large ledger's page, for all of its figures */
+#define LONG_WAIT_MS    20000u /* of a small one's, and of a form or a download */
+#define FAILURE_LIFE_MS 15000u /* for a page that does not wait, and so comes after the count */
+#define MINUTE_MS       UINT64_C(60000)
+#define IN_USE_MS       (15u * MINUTE_MS)
+#define LIFE_MS         (4u * 24u * 60u * MINUTE_MS)
 
 struct kept {
-    const struct tl_figures_kind *kind; /* NULL: the place is free */
-    char *args;
-    struct count count;
+    struct tl_figure_order order; /* without a kind, the place is free */
+    struct tl_figure_count count;
+    struct tl_page_progress progress; /* of a counter's count */
     uint64_t asked_ms;
     uint32_t users; /* who are counting it or waiting for it */
-    bool wanted;
-    bool shares;
+    /* A count answers only those who asked before it began. */
+    uint64_t asks;
+    uint64_t answered;
+};
+
+struct counter {
+    struct tl_figures *all;
+    struct tl_workspace *ws;
+    struct tl_json *warnings; /* of its count */
+    struct kept *at;          /* what it counts */
+    pthread_t thread;
 };
 
 struct tl_figures {
-    struct tl_workspace *ws;
-    struct tl_json *warnings; /* of the count on that workspace */
-    pthread_t thread;
-    struct tl_monitor monitor; /* guards what follows */
+    struct counter counter[COUNTERS];
+    struct tl_monitor monitor; /* guards what follows, and each counter's `at` */
     struct kept kept[KEPT_MAX];
     bool stopped;
 };
 
 /* ---- counting ---- */
 
-static uint64_t processor_ms(void)
+static bool costs_at_most(const struct tl_figure_count *count, uint64_t ms)
 {
-    struct timespec spent = {0};
-
-    (void)clock_gettime(CLOCK_THREAD_CPUTIME_ID, &spent);
-    return (uint64_t)spent.tv_sec * 1000u + (uint64_t)spent.tv_nsec / 1000000u;
+    return count->ended_ms != 0 && count->cost_ms <= ms;
 }
 
-static struct tl_json *parse(const char *text)
+static bool is_quick(const struct kept *kept)
 {
-    char cause[120];
-
-    return tl_json_parse(tl_bytes_str(text), cause, sizeof cause);
+    return costs_at_most(&kept->count, kept->order.stores ? TL_FIGURE_INSTANT_MS : QUICK_MS);
 }
 
-/* Catching up with the ledger is not the count's own cost. */
-static struct count count_now(struct tl_workspace *ws, const struct kept *kept,
-                              const struct tl_json *warnings)
+static bool can_be_shown(const struct tl_figure_count *count)
 {
-    struct count count = {.began_s = tl_now_s(), .day = tl_today()};
-    struct tl_json *args = parse(kept->args);
-    struct tl_json *result = tl_json_object();
-    struct tl_json *figures = NULL;
-    struct tl_casebook *book;
-
-    count.status = tl_workspace_book(ws, &book, &count.why);
-    count.cost_ms = processor_ms();
-    count.took_ms = tl_clock_mono_ms();
-    if (count.status == TL_OK)
-        count.status = kept->kind->count(ws, args, &figures, &count.why);
-    count.cost_ms = processor_ms() - count.cost_ms;
-    count.ended_ms = tl_clock_mono_ms();
-    count.took_ms = count.ended_ms - count.took_ms;
-    if (kept->shares)
-        count.shared = figures;
-    else
-        tl_json_set(result, "figures", figures);
-    tl_json_set(result, "warnings", tl_json_keep(warnings));
-    count.text = count.status == TL_OK ? tl_json_dump(result) : NULL;
-    tl_json_free(result);
-    tl_json_free(args);
-    return count;
+    return count->packed.len > 0 && count->day == tl_today();
 }
 
 /* Inside the monitor, which it leaves meanwhile.  A failure does not make a slow count quick. */
 static void renew(struct tl_figures *all, struct kept *kept, struct tl_workspace *ws,
                   const struct tl_json *warnings)
 {
-    struct count count;
+    struct tl_figure_order order = kept->order;
+    const uint64_t asks = kept->asks;
+    struct tl_figure_count count;
 
+    order.stores = order.stores && !is_quick(kept);
     kept->users++;
     tl_monitor_leave(&all->monitor);
-    count = count_now(ws, kept, warnings);
+    count = tl_figure_count_now(ws, &order, warnings);
     tl_monitor_enter(&all->monitor);
     kept->users--;
     if (count.status != TL_OK && kept->count.ended_ms != 0) {
         count.cost_ms = kept->count.cost_ms;
         count.took_ms = kept->count.took_ms;
     }
-    tl_mem_free(kept->count.text);
-    tl_json_free(kept->count.shared);
+    tl_figure_count_free(&kept->count);
     kept->count = count;
-    kept->wanted = false;
+    /* Counting a slow one again for those who came meanwhile would never end on a busy page. */
+    if (!is_quick(kept))
+        kept->answered = kept->asks;
+    else if (asks > kept->answered)
+        kept->answered = asks;
     tl_monitor_wake(&all->monitor);
-}
-
-/* A database server does the work in another process. */
-static bool is_quick(const struct tl_figures *all, const struct count *count)
-{
-    const char *book = all->ws->config.book;
-    const bool remote = book != NULL && tl_db_is_server(book);
-
-    return count->ended_ms != 0 && (remote ? count->took_ms : count->cost_ms) <= QUICK_MS;
-}
-
-static bool can_be_shown(const struct count *count)
-{
-    return count->text != NULL && count->day == tl_today();
 }
 
 /* ---- in the background ---- */
 
 /* Counting takes at most a tenth of the time for a figure in use, and a fiftieth for another. */
-static uint64_t due_ms(const struct tl_figures *all, const struct kept *kept, uint64_t now_ms)
+static uint64_t due_ms(const struct counter *counter, const struct kept *kept, uint64_t now_ms)
 {
     const bool in_use = now_ms - kept->asked_ms < IN_USE_MS;
     const uint64_t least_ms = in_use ? MINUTE_MS / 3u : 5u * MINUTE_MS;
     const uint64_t pause_ms = (in_use ? 10u : 50u) * kept->count.took_ms;
 
-    if (kept->wanted)
-        return 0;
-    if (kept->kind == NULL || is_quick(all, &kept->count) || now_ms - kept->asked_ms > LIFE_MS)
+    if (kept->order.kind == NULL || kept->progress.began_ms != 0)
         return TL_MONITOR_FOREVER;
+    if (kept->answered < kept->asks)
+        return 0;
+    if (counter != counter->all->counter || kept->count.ended_ms == 0 || is_quick(kept) ||
+        now_ms - kept->asked_ms > LIFE_MS)
+        return TL_MONITOR_FOREVER;
+    if (kept->count.found) /* of any age */
+        return 1;
     return kept->count.ended_ms + (pause_ms > least_ms ? pause_ms : least_ms);
+}
+
+static void count_for(struct counter *counter, struct kept *kept)
+{
+    counter->at = kept;
+    counter->warnings = tl_json_array();
+    kept->progress = (struct tl_page_progress){.began_ms = tl_clock_mono_ms(),
+                                               .expected_ms = kept->count.took_ms};
+    renew(counter->all, kept, counter->ws, counter->warnings);
+    kept->progress = (struct tl_page_progress){.began_ms = 0};
+    tl_json_free(counter->warnings);
+    counter->warnings = NULL;
+    counter->at = NULL;
 }
 
 static void *work(void *host)
 {
-    struct tl_figures *all = host;
+    struct counter *counter = host;
+    struct tl_figures *all = counter->all;
 
     tl_monitor_enter(&all->monitor);
     while (!all->stopped) {
@@ -159,16 +141,12 @@ static void *work(void *host)
         struct kept *first = &all->kept[0];
 
         for (size_t i = 1; i < KEPT_MAX; i++)
-            if (due_ms(all, &all->kept[i], now_ms) < due_ms(all, first, now_ms))
+            if (due_ms(counter, &all->kept[i], now_ms) < due_ms(counter, first, now_ms))
                 first = &all->kept[i];
-        if (due_ms(all, first, now_ms) > now_ms) {
-            (void)tl_monitor_wait(&all->monitor, due_ms(all, first, now_ms));
-            continue;
-        }
-        all->warnings = tl_json_array();
-        renew(all, first, all->ws, all->warnings);
-        tl_json_free(all->warnings);
-        all->warnings = NULL;
+        if (due_ms(counter, first, now_ms) > now_ms)
+            (void)tl_monitor_wait(&all->monitor, due_ms(counter, first, now_ms));
+        else
+            count_for(counter, first);
     }
     tl_monitor_leave(&all->monitor);
     return NULL;
@@ -176,10 +154,22 @@ static void *work(void *host)
 
 static void hear(void *host, const struct tl_message *message)
 {
-    const struct tl_figures *all = host;
+    const struct counter *counter = host;
 
-    if (message->warning && all->warnings != NULL)
-        tl_json_add(all->warnings, tl_json_str(message->text));
+    if (message->warning && counter->warnings != NULL)
+        tl_json_add(counter->warnings, tl_json_str(message->text));
+}
+
+static void hear_progress(void *host, const char *label, uint64_t done, uint64_t total)
+{
+    const struct counter *counter = host;
+
+    tl_monitor_enter(&counter->all->monitor);
+    if (counter->at != NULL) {
+        counter->at->progress.done = done;
+        counter->at->progress.total = label != NULL ? total : 0;
+    }
+    tl_monitor_leave(&counter->all->monitor);
 }
 
 struct tl_figures *tl_figures_new(const struct tl_workspace_config *config)
@@ -187,20 +177,22 @@ struct tl_figures *tl_figures_new(const struct tl_workspace_config *config)
     struct tl_figures *all = tl_mem_new(1, sizeof *all);
     struct tl_workspace_config own = *config;
 
-    own.listener = (struct tl_listener){.message = hear, .host = all};
-    all->ws = tl_workspace_new(&own);
-    all->ws->impatient = true;
     tl_monitor_init(&all->monitor);
-    all->thread = tl_thread_start(work, all);
+    for (struct counter *counter = all->counter; counter < all->counter + COUNTERS; counter++) {
+        own.listener = (struct tl_listener){hear, hear_progress, counter};
+        counter->all = all;
+        counter->ws = tl_workspace_new(&own);
+        counter->ws->impatient = true;
+        counter->thread = tl_thread_start(work, counter);
+    }
     return all;
 }
 
 static void forget(struct kept *kept)
 {
-    tl_mem_free(kept->args);
-    tl_mem_free(kept->count.text);
-    tl_json_free(kept->count.shared);
-    *kept = (struct kept){.kind = NULL};
+    tl_mem_free(kept->order.args);
+    tl_figure_count_free(&kept->count);
+    *kept = (struct kept){.users = 0};
 }
 
 void tl_figures_free(struct tl_figures *all)
@@ -209,61 +201,81 @@ void tl_figures_free(struct tl_figures *all)
     all->stopped = true;
     tl_monitor_wake(&all->monitor);
     tl_monitor_leave(&all->monitor);
-    (void)pthread_join(all->thread, NULL);
+    for (size_t i = 0; i < COUNTERS; i++) {
+        (void)pthread_join(all->counter[i].thread, NULL);
+        tl_workspace_free(all->counter[i].ws);
+    }
     for (size_t i = 0; i < KEPT_MAX; i++)
         forget(&all->kept[i]);
     tl_monitor_fini(&all->monitor);
-    tl_workspace_free(all->ws);
     tl_mem_free(all);
 }
 
-/* ---- for a page ---- */
+/* ---- for a page; all of this is inside the monitor ---- */
 
 /* NULL: every place is in use. */
-static struct kept *place_of(struct tl_figures *all, const struct tl_figures_kind *kind,
-                             const char *args, bool shares)
+static struct kept *place_of(struct tl_figures *all, const struct tl_figure_order *order)
 {
     struct kept *oldest = NULL;
 
     for (struct kept *kept = all->kept; kept < all->kept + KEPT_MAX; kept++) {
-        if (kept->kind == kind && strcmp(kept->args, args) == 0)
+        if (kept->order.kind == order->kind && strcmp(kept->order.args, order->args) == 0)
             return kept;
         if (kept->users == 0 && (oldest == NULL || kept->asked_ms < oldest->asked_ms))
             oldest = kept;
     }
     if (oldest != NULL) {
         forget(oldest);
-        *oldest =
-            (struct kept){.kind = kind, .args = tl_mem_copy(args, strlen(args)), .shares = shares};
+        oldest->order = *order;
+        oldest->order.args = tl_mem_copy(order->args, strlen(order->args));
     }
     return oldest;
 }
 
 /* False: the count is still under way. */
-static bool await_count(struct tl_figures *all, struct kept *kept)
+static bool await_count(struct tl_figures *all, struct kept *kept, uint64_t until_ms)
 {
-    const uint64_t until_ms = tl_clock_mono_ms() + FIRST_WAIT_MS;
+    const uint64_t ask = ++kept->asks;
 
-    kept->wanted = true;
     kept->users++;
     tl_monitor_wake(&all->monitor);
-    while (kept->wanted && tl_monitor_wait(&all->monitor, until_ms))
+    while (kept->answered < ask && tl_monitor_wait(&all->monitor, until_ms))
         continue;
     kept->users--;
-    return !kept->wanted;
+    return kept->answered >= ask;
 }
 
-static const struct tl_json *lend(struct tl_page *page, const struct count *count, bool is_new)
+/* It leaves the monitor meanwhile. */
+static void look_in_book(struct tl_figures *all, struct kept *kept, struct tl_workspace *ws)
+{
+    const struct tl_figure_order order = kept->order;
+    struct tl_figure_count found;
+
+    kept->users++;
+    tl_monitor_leave(&all->monitor);
+    found = tl_figure_count_find(ws, &order);
+    tl_monitor_enter(&all->monitor);
+    kept->users--;
+    if (found.found && kept->count.day != found.day) {
+        tl_figure_count_free(&kept->count);
+        kept->count = found;
+    } else {
+        tl_figure_count_free(&found);
+    }
+}
+
+static const struct tl_json *lend(struct tl_page *page, const struct tl_figure_count *count,
+                                  bool is_new)
 {
     struct tl_visit *visit = page->visit;
     const struct tl_json *result;
     const struct tl_json *warnings;
 
-    if (count->text == NULL) {
+    if (count->packed.len == 0) {
         tl_page_error_of(page, count->status, &count->why);
         return NULL;
     }
-    result = tl_visit_lend(visit, parse(count->text));
+    result = tl_visit_lend(visit, tl_json_unpack(count->packed));
     warnings = tl_json_get(result, "warnings");
     for (size_t i = 0; i < tl_json_count(warnings); i++)
         tl_json_add(visit->warnings, tl_json_keep(tl_json_at(warnings, i)));
@@ -271,8 +283,61 @@ static const struct tl_json *lend(struct tl_page *page, const struct count *coun
         visit->as_of_s = count->began_s;
         tl_json_set(visit->says, "as_of", tl_say_clock(count->began_s));
     }
-    return count->shared != NULL ? tl_visit_lend(visit, tl_json_keep(count->shared))
-                                 : tl_json_get(result, "figures");
+    if (count->shared != NULL)
+        return tl_visit_lend(visit, tl_json_keep(count->shared));
+    return tl_json_is_null(tl_json_get(result, "figures")) ? NULL : tl_json_get(result, "figures");
+}
+
+static const struct tl_json *say_counting(struct tl_page *page, const struct kept *kept)
+{
+    struct tl_json *said =
+        tl_say_progress(kept != NULL ? &kept->progress : &(struct tl_page_progress){0});
+
+    if (!tl_visit_is_post(page))
+        tl_json_set_str(said, "again", tl_visit_target(page));
+    tl_json_set(page->visit->says, "counting", said);
+    return NULL;
+}
+
+/* A form or a download is of no use without its figures, and a job has a page for waiting. */
+static uint64_t wait_until_ms(struct tl_page *page, const struct kept *kept)
+{
+    struct tl_visit *visit = page->visit;
+    const bool needs_them = !can_be_shown(&kept->count) &&
+                            (tl_visit_is_post(page) || strstr(visit->route->path, ".csv") != NULL ||
+                             visit->job != NULL);
+
+    if (!kept->order.stores || needs_them)
+        return visit->job != NULL ? TL_MONITOR_FOREVER : tl_clock_mono_ms() + LONG_WAIT_MS;
+    if (visit->figures_until_ms == 0)
+        visit->figures_until_ms = tl_clock_mono_ms() + SHORT_WAIT_MS;
+    return visit->figures_until_ms;
+}
+
+static bool has_just_failed(const struct kept *kept)
+{
+    return kept->order.stores && kept->count.ended_ms != 0 && kept->count.status != TL_OK &&
+           tl_clock_mono_ms() - kept->count.ended_ms < FAILURE_LIFE_MS;
+}
+
+static const struct tl_json *figures_in(struct tl_figures *all, struct kept *kept,
+                                        struct tl_page *page)
+{
+    if (!kept->order.stores && is_quick(kept)) {
+        renew(all, kept, page->ws, NULL);
+        return lend(page, &kept->count, true);
+    }
+    if (kept->order.stores && kept->count.day != tl_today() && kept->progress.began_ms == 0)
+        look_in_book(all, kept, page->ws);
+    if (!is_quick(kept) && can_be_shown(&kept->count)) {
+        tl_monitor_wake(&all->monitor);
+        return lend(page, &kept->count, false);
+    }
+    if (await_count(all, kept, wait_until_ms(page, kept)))
+        return lend(page, &kept->count, kept->count.began_s >= page->visit->began_s);
+    if (can_be_shown(&kept->count) || has_just_failed(kept))
+        return lend(page, &kept->count, false);
+    return say_counting(page, kept);
 }
 
 static const struct tl_json *figures_of(struct tl_page *page, const struct tl_figures_kind *kind,
@@ -280,27 +345,20 @@ static const struct tl_json *figures_of(struct tl_page *page, const struct tl_fi
 {
     struct tl_figures *all = page->visit->web->figures;
     struct tl_json *args = take_args != NULL ? take_args : tl_json_object();
-    char *key = tl_json_dump_sorted(args);
-    const struct tl_json *figures = NULL;
+    const struct tl_figure_order order = {kind, tl_json_dump_sorted(args), shares,
+                                          tl_page_is_large(page)};
+    const struct tl_json *figures;
     struct kept *kept;
 
     tl_monitor_enter(&all->monitor);
-    kept = place_of(all, kind, key, shares);
-    if (kept != NULL)
+    kept = place_of(all, &order);
+    if (kept != NULL) {
         kept->asked_ms = tl_clock_mono_ms();
-    if (kept != NULL && is_quick(all, &kept->count)) {
-        renew(all, kept, page->ws, NULL);
-        figures = lend(page, &kept->count, true);
-    } else if (kept != NULL && can_be_shown(&kept->count)) {
-        tl_monitor_wake(&all->monitor);
-        figures = lend(page, &kept->count, false);
-    } else if (kept != NULL && await_count(all, kept)) {
-        figures = lend(page, &kept->count, true);
-    } else {
-        tl_json_set(page->visit->says, "counting", tl_json_bool(true));
+        kept->order.stores = order.stores;
     }
+    figures = kept != NULL ? figures_in(all, kept, page) : say_counting(page, NULL);
     tl_monitor_leave(&all->monitor);
-    tl_mem_free(key);
+    tl_mem_free(order.args);
     tl_json_free(args);
     return figures;
 }

@@ -44,7 +44,9 @@ static void add_warnings(struct tl_json *to, const struct tl_json *warnings)
 
 static void add_sentences(struct tl_json *layout, struct tl_visit *visit)
 {
-    struct tl_json *left = tl_outcomes_take(visit->web->outcomes, visit->session);
+    /* A progress page is gone before anybody has read it. */
+    struct tl_json *left =
+        visit->waits ? NULL : tl_outcomes_take(visit->web->outcomes, visit->session);
     struct tl_json *warnings = tl_json_array();
 
     tl_json_each(left, copy_member, layout);

@@ -1,6 +1,7 @@
 /* Makes a form's fields from an operation's parameters, and runs the operation with what was typed.
  */
 #include "fields.h"
+#include "visit.h"
 #include "words.h"
 
 #include "base/mem.h"
@@ -143,6 +144,7 @@ enum tl_status tl_form_run(struct tl_page *page, const struct tl_form_field *fie
         .ref = tl_page_ref(page),
         .typed = true,
         .candidates = tl_json_array(),
+        .follow_ups = page->seat != NULL && tl_page_is_large(page) ? tl_json_array() : NULL,
         .doubts = tl_page_value(page, "sure") != NULL ? TL_DOUBTS_CONFIRMED : TL_DOUBTS_ASK};
     enum tl_status status = tl_form_check(page, fields, why);
 
@@ -159,6 +161,11 @@ enum tl_status tl_form_run(struct tl_page *page, const struct tl_form_field *fie
     if (status == TL_OK)
         status = tl_serve_run(page->ws, &in, sink, NULL, why);
     tl_json_set(page->data, TL_FORM_CANDIDATES, in.candidates);
+    for (size_t i = 0; i < tl_json_count(in.follow_ups); i++)
+        tl_chores_add(page->visit->web->chores,
+                      (struct tl_errand){tl_operation_follow_up, page->seat,
+                                         tl_json_keep(tl_json_at(in.follow_ups, i))});
+    tl_json_free(in.follow_ups);
     if (status == TL_ERR_PARTIAL && why->text[0] == '\0')
         return TL_OK;
     if (status == TL_ERR_REFUSED && why->text[0] == '\0')

@@ -24,8 +24,10 @@ enum {
     TL_PAGE_NO_BOOK = 4, /* it works while the reporting database is being built */
     /* For an open page that another server posts to, and whose path or body has its own proof. */
     TL_PAGE_ANY_ORIGIN = 8,
-    TL_PAGE_RAW = 16,       /* the body is not a form: read page->ask->body */
-    TL_PAGE_MANY_FILES = 32 /* with TL_PAGE_UPLOAD: it takes more than four */
+    TL_PAGE_RAW = 16,        /* the body is not a form: read page->ask->body */
+    TL_PAGE_MANY_FILES = 32, /* with TL_PAGE_UPLOAD: it takes more than four */
+    /* It reads every debt, so on a large ledger it runs as a job (jobs.h).  Not with files. */
+    TL_PAGE_LONG = 64
 };
 struct tl_page_route {
     const char *method; /* GET or POST; NULL ends a list */
@@ -139,18 +141,26 @@ const char *tl_page_session(const struct tl_page *page);
 /* Where to go after signing in: the value "next" if that is a path of this server, or "/". */
 const char *tl_page_next(struct tl_page *page);
 
-/* ---- slow figures ---- */
+/* ---- a large ledger (ADR 137) ---- */
+
+/* It has so many debts that no page waits while all of them are read. */
+bool tl_page_is_large(const struct tl_page *page);
+/* TL_PAGE_LONG for a GET that only sometimes needs it.  True: a job has the request, and runs the
+ * handler again, where this is false.  So return at once. */
+bool tl_page_defer(struct tl_page *page);
 
 struct tl_figures_kind {
-    const char *name;
+    const char *name; /* unique */
     /* It may run on another thread, with the server's key.  The result is shared by all staff and
-     * stays in memory, so it must not hold personal data other than account numbers. */
+     * is stored in the reporting database, so it must not hold personal data other than account
+     * numbers. */
     enum tl_status (*count)(struct tl_workspace *ws, const struct tl_json *args,
                             struct tl_json **out, struct tl_why *why);
 };
 /* tl_page_figures lends what `count` gives for these arguments, which it takes and which may be
- * NULL.  A quick count is always new.  A slow one is kept and renewed in the background, and the
- * page says how old it is.  NULL: it failed or is still being counted, and the page says so. */
+ * NULL.  A quick count is always new.  A slow one is kept, also over a restart, and renewed in the
+ * background, and the page says how old it is.  NULL: it failed or is still being counted, and the
+ * page says so. */
 const struct tl_json *tl_page_figures(struct tl_page *page, const struct tl_figures_kind *kind,
                                       struct tl_json *take_args);
 /* The same for a large result, which pages share without a copy: do not change it. */

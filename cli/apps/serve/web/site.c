@@ -2,6 +2,7 @@
 #include "visit.h"
 
 #include "base/mem.h"
+#include "base/today.h"
 
 #include "tl/check.h"
 
@@ -37,7 +38,9 @@ enum tl_status tl_web_open(struct tl_web **out, const struct tl_web_config *conf
 
     web->config = *config;
     web->outcomes = tl_outcomes_new();
-    web->chores = tl_chores_new(config->server, config->pages->chores);
+    web->jobs = tl_jobs_new();
+    web->chores =
+        tl_chores_new(config->server, config->pages->chores, config->settings->large_from);
     status = config->pages->gate->open(web, why);
     if (status == TL_OK)
         status = tl_page_templates_open(&web->templates, config->pages->gate->looks, why);
@@ -61,6 +64,7 @@ enum tl_status tl_web_open_beside(struct tl_web **out, const struct tl_web *firs
                            .sessions = first->sessions,
                            .outcomes = tl_outcomes_new(),
                            .chores = first->chores,
+                           .jobs = tl_jobs_new(),
                            .borrows = true};
     web->config.pages = pages;
     return name_cookie(web, why);
@@ -70,6 +74,7 @@ void tl_web_close(struct tl_web *web)
 {
     if (web == NULL)
         return;
+    tl_jobs_free(web->jobs);
     if (web->config.pages->gate->close != NULL)
         web->config.pages->gate->close(web);
     if (!web->borrows) {
@@ -98,6 +103,11 @@ const char *tl_visit_target(const struct tl_page *page)
     const char *rest = page->ask->target + (root != NULL ? strlen(root) : 0);
 
     return root == NULL || rest[0] == '/' ? rest : "/";
+}
+
+bool tl_page_is_large(const struct tl_page *page)
+{
+    return tl_chores_find_large(page->visit->web->chores);
 }
 
 bool tl_visit_is_post(const struct tl_page *page)
@@ -148,6 +158,9 @@ static void find_route(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
 
+    visit->route = tl_jobs_route(page);
+    if (visit->route != NULL)
+        return;
     visit->route =
         tl_visit_route(visit, strcmp(page->ask->method, "HEAD") == 0 ? "GET" : page->ask->method);
     if (visit->route != NULL)
@@ -234,6 +247,8 @@ static void answer_request(struct tl_page *page)
         return;
     if (is_form && !has_flag(page->visit, TL_PAGE_RAW) && !tl_visit_read_form(page))
         return;
+    if (tl_jobs_answer(page))
+        return;
     if (is_form && page->visit->signed_in)
         handle_once(page);
     else
@@ -245,6 +260,7 @@ void tl_visit_begin(struct tl_page *page, struct tl_visit *visit, struct tl_web 
                     const struct tl_http_ask *ask)
 {
     *visit = (struct tl_visit){.web = web,
+                               .began_s = tl_now_s(),
                                .path = tl_json_object(),
                                .form = tl_json_object(),
                                .lent = tl_json_array(),
@@ -273,11 +289,18 @@ void tl_visit_end(struct tl_page *page)
 
 void tl_web_serve(struct tl_web *web, const struct tl_http_ask *ask, struct tl_http_answer *answer)
 {
+    tl_web_serve_job(web, ask, NULL, answer);
+}
+
+void tl_web_serve_job(struct tl_web *web, const struct tl_http_ask *ask,
+                      const struct tl_listener *progress, struct tl_http_answer *answer)
+{
     struct tl_visit visit;
     struct tl_page page;
 
     tl_visit_begin(&page, &visit, web, ask);
     visit.answer = answer;
+    visit.job = progress;
     answer_request(&page);
     tl_visit_finish(&page);
     tl_visit_end(&page);

@@ -156,6 +156,7 @@ static void handle(struct tl_page *page)
         (void)tl_page_fail(page, status, &why);
         return;
     }
+    lease->progress = visit->job;
     page->ws = lease->ws;
     page->ws->impatient = true;
     page->uploads = visit->web->uploads;

@@ -4,6 +4,7 @@
 
 #include "chores.h"
 #include "figures.h"
+#include "jobs.h"
 #include "outcomes.h"
 #include "site.h"
 #include "templates.h"
@@ -53,6 +54,7 @@ struct tl_web {
     struct tl_keys *sessions;
     struct tl_outcomes *outcomes;
     struct tl_chores *chores;
+    struct tl_jobs *jobs;
     bool borrows; /* the templates, the workspaces and the chores */
     /* Only of the staff's site. */
     struct tl_figures *figures;
@@ -78,6 +80,10 @@ struct tl_visit {
     unsigned language;          /* of the templates, from 0 */
     const struct tl_json *node; /* its state, once it was asked for; in `lent` */
     void *guest;                /* the gate's */
+    int64_t began_s;
+    const struct tl_listener *job; /* hears the progress; NULL: a connection waits for the answer */
+    bool waits;                    /* the page only shows a job's progress */
+    bool adopted;                  /* the answer is a job's */
 
     /* For each name, an array of its texts. */
     struct tl_json *path;
@@ -91,8 +97,9 @@ struct tl_visit {
     /* "notice", "warnings", "error", "invalid", "as_of" and "counting", for the layout. */
     struct tl_json *says;
     struct tl_json *warnings;
-    int64_t as_of_s; /* of the oldest kept figures on the page */
-    unsigned code;   /* of the page that is shown; 0: 200 */
+    int64_t as_of_s;           /* of the oldest kept figures on the page */
+    uint64_t figures_until_ms; /* it waits for them no longer; 0: it has not waited yet */
+    unsigned code;             /* of the page that is shown; 0: 200 */
     char *location;
     char set_cookie[2][200]; /* the session's, and one of the gate */
     char form_origin[200];
@@ -112,6 +119,9 @@ struct tl_visit {
 void tl_visit_begin(struct tl_page *page, struct tl_visit *visit, struct tl_web *web,
                     const struct tl_http_ask *ask);
 void tl_visit_end(struct tl_page *page);
+/* tl_web_serve on a job's thread. */
+void tl_web_serve_job(struct tl_web *web, const struct tl_http_ask *ask,
+                      const struct tl_listener *progress, struct tl_http_answer *answer);
 /* The route that this path has for a method, or NULL. */
 const struct tl_page_route *tl_visit_route(const struct tl_visit *visit, const char *method);
 bool tl_visit_is_post(const struct tl_page *page);
@@ -149,6 +159,10 @@ void tl_web_look_at_health(struct tl_workspace *ws, FILE *to);
 bool tl_visit_refuse(struct tl_page *page, unsigned code, const char *cause);
 void tl_visit_redirect(struct tl_page *page, const char *location);
 void tl_visit_finish(struct tl_page *page);
+/* Takes a finished answer in place of the page's own. */
+void tl_visit_adopt(struct tl_page *page, struct tl_http_answer *take);
+/* After tl_page_show: the browser goes on to that path at once. */
+void tl_visit_refresh(struct tl_page *page, const char *path);
 /* Answers with a style sheet, and lends the stream to write it to.  Browsers keep a lasting one. */
 FILE *tl_visit_style(struct tl_page *page, bool lasting);
 

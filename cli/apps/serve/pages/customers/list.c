@@ -83,6 +83,13 @@ static void add_rows(struct tl_page *page, const struct tl_json *result, int64_t
     tl_json_set(page->data, "at", tl_say("Page %" PRId64, number));
 }
 
+/* These filters open the customers' records.  A job also waits for the first count. */
+static bool reads_all(struct tl_page *page, const struct tl_roll_request *request)
+{
+    return tl_page_is_large(page) && (request->text != NULL || request->group != NULL ||
+                                      request->staff != 0 || tl_page_roll(page) == NULL);
+}
+
 static void show_list(struct tl_page *page)
 {
     const int64_t asked = tl_page_number(page, "page", 1);
@@ -93,7 +100,7 @@ static void show_list(struct tl_page *page)
     struct tl_sink *sink;
     enum tl_status status;
 
-    if (!tl_customers_request(page, &request))
+    if (!tl_customers_request(page, &request) || (reads_all(page, &request) && tl_page_defer(page)))
         return;
     request.from = (uint64_t)(number - 1) * TL_PAGE_ROWS;
     request.count = TL_PAGE_ROWS;
@@ -124,5 +131,5 @@ static void send_list(struct tl_page *page)
 const struct tl_page_route tl_customer_list_routes[] = {
     {"GET", "/customers", show_list, TL_CAN_VIEW, 0},
     {"GET", "/customers.csv", send_list, TL_CAN_VIEW, 0},
-    {"POST", "/customers", tl_many_page, TL_CAN_PERSONAL, 0},
+    {"POST", "/customers", tl_many_page, TL_CAN_PERSONAL, TL_PAGE_LONG},
     {.method = NULL}};

@@ -138,6 +138,8 @@ void tl_desk_outbox(struct tl_page *page)
         !tl_desk_add_sender(page))
         return;
     outbox = outbox_of(page, &now);
+    if (outbox == NULL && tl_page_defer(page))
+        return;
     all = tl_json_get(outbox, "rows");
     rows = tl_json_array();
     for (size_t i = 0; i < tl_json_count(all); i++) {
