@@ -9,7 +9,7 @@ set(more joining pages_every_setting pages_words later_debts portal_contact port
     assistant_answers assistant_collector assistant_talks assistant_recall case_story meant_debts portal_card_charges
     failed_payments paid_twice portal_card_returns report_figures second_words send_crossings tradelines two_creditors work_between
     consent_histories joint_debtor portal_reach card_payouts rules_released payments_released rules_by_plan money_on_way
-    ten_steps phone_line push hosts guests guest_walls state_rules send_batches)
+    ten_steps phone_line push hosts guests guest_walls large_ledger state_rules send_batches)
 
 # tl_e2e([LARGE] [COST seconds] [LABELS label...] TESTS name...)
 # CTest starts tests with a higher COST first. LARGE adds e2e_NAME_large, which runs with --large in `make long`.
@@ -55,6 +55,9 @@ list(TRANSFORM found REPLACE "^test_(.*)\\.py$" "\\1")
 list(REMOVE_ITEM found bank_postgres webhooks_postgres send_postgres staff_postgres options growth lost_people)
 # These run only at the large size.  agency_day, furnisher, month_end and bank_quarter cover their features.
 list(REMOVE_ITEM found half_year quarter portal_half_year)
+# It walks every page on two ledgers.
+list(REMOVE_ITEM found page_work)
+tl_e2e(COST 60 LABELS long TESTS page_work)
 # These need other people's tools, which `make api` installs.
 set(with_tools api_nginx api_schema)
 list(REMOVE_ITEM found ${with_tools})
@@ -125,6 +128,9 @@ target_link_libraries(tally_faults PRIVATE tl_flags ${CMAKE_DL_LIBS})
 add_library(tally_killer SHARED killer.c)
 target_compile_definitions(tally_killer PRIVATE _GNU_SOURCE)
 target_link_libraries(tally_killer PRIVATE tl_flags ${CMAKE_DL_LIBS})
+add_library(tally_meter SHARED meter.c)
+target_compile_definitions(tally_meter PRIVATE _GNU_SOURCE)
+target_link_libraries(tally_meter PRIVATE tl_flags ${CMAKE_DL_LIBS} PkgConfig::SQLITE Threads::Threads)
 add_executable(tally_store_keys store_keys.c)
 target_link_libraries(tally_store_keys PRIVATE tl_flags tl_host tl_panic)
 

@@ -1,0 +1,117 @@
+"""On a large ledger, totals survive a restart and say their age, and long work shows its progress."""
+import contextlib
+import pathlib
+import re
+import sqlite3
+import tempfile
+
+from consortium import expect, wait_until
+from page_ledger import Ledger
+from page_requests import counted
+from paging import Visitor, awaited, sign_in
+from receivables import same
+from serving import Server, today
+
+CASES = 400
+LISTS = ("/customers", "/customers?sort=balance&page=2", "/customers?sort=name&days=31")
+
+
+def in_book(ledger, sql):
+    rows = []
+    for path in pathlib.Path(ledger.node.dir, "records").glob("book-*.db"):
+        with contextlib.closing(sqlite3.connect(path, timeout=60)) as db, db:
+            rows += db.execute(sql).fetchall()
+    return rows
+
+
+def beside(visitor, server):
+    other = Visitor(server)
+    other.cookie = visitor.cookie
+    return other
+
+
+def figures(admin, path):
+    """The page without the note about its age, and whether it has one."""
+    text = wait_until(lambda: counted(admin.get(path)), 60, path).text
+    plain = re.sub(r" Totals and counts are as of .*", "", text)
+    return plain, plain != text
+
+
+def kept_are_as_counted(ledger, rng, admin, fresh):
+    """Kept figures are those of a moment, and only the present ones come without their age."""
+    seen = {path: {figures(fresh, path)[0]} for path in LISTS}
+    for step in range(4):
+        for path in LISTS:
+            now, (kept, aged) = figures(fresh, path)[0], figures(admin, path)
+            seen[path].add(now)
+            expect(kept == now or (aged and kept in seen[path]), f"{path} has other figures than any count: {kept}\n{now}")
+        ledger.node.run(rng.choice(("pay", "credit")), f"INV-{40 * step + rng.randrange(1, 40)}", f"{rng.randrange(1, 99)}.00")
+        if rng.random() < 0.5:
+            admin.server.stop()
+            admin.server.start()
+
+
+def survives_a_restart(ledger, admin, fresh):
+    """A count as slow as a large ledger's is shown from the book, and then renewed."""
+    before = figures(admin, "/customers")[0]
+    admin.server.stop()
+    in_book(ledger, "UPDATE stored_figure SET took_ms = 5000")
+    stored = in_book(ledger, "SELECT 1 FROM stored_figure WHERE name LIKE 'customers %' AND value IS NOT NULL")
+    ledger.node.run("pay", "INV-333", "7.00")
+    admin.server.start()
+    after, aged = figures(admin, "/customers")
+    now = figures(fresh, "/customers")[0]
+    expect(not stored or (aged and after != now), f"the stored figures were not shown: {before}\n{after}")
+    wait_until(lambda: figures(admin, "/customers")[0] == now, 60, "the renewed figures")
+    for spoiled in ("value = substr(value, 1, 40)", "day = day - 1"):
+        admin.server.stop()
+        ledger.node.run("pay", "INV-334", f"{len(spoiled)}.00")
+        in_book(ledger, f"UPDATE stored_figure SET {spoiled}")
+        admin.server.start()
+        same(figures(admin, "/customers")[0], figures(fresh, "/customers")[0], f"figures after {spoiled}")
+
+
+def shows_progress(admin, fresh):
+    entry = next(link for link in admin.get("/money/inbox").links if link.startswith("/money/entries/"))
+    hasty, stranger = beside(admin, admin.server), sign_in(admin.server)
+    hasty.waits = False
+    address = awaited(hasty.post(f"{entry}/aside", 202, **{"as": "other"}).has("Do not send the form again").headers)
+    stranger.get(address, 404).has("no longer here")
+    elsewhere = beside(admin, fresh.server)
+    elsewhere.waits = False
+    same(awaited(elsewhere.get(address, 202).headers), address + "&missed=1", "where another server leads")
+    elsewhere.get(address + "&missed=20", 404).has("may have been saved")
+    admin.get(address + "&missed=1").has("is set aside")
+    admin.get(address, 404)
+    admin.post(f"{entry}/aside", 422, **{"as": "other"}).has("decided about this entry already")
+
+    address = awaited(hasty.get("/customers?find=bakery", 202).headers)
+    same(figures(admin, address)[0], figures(admin, "/customers?find=bakery")[0], "a job's page")
+    expect(beside(admin, fresh.server).get(address).has("Bakery").status == 200, "another server does a GET itself")
+    answer = admin.get("/scrub").submit("Download CSV")
+    expect(answer.headers["Content-Disposition"], f"the job's file did not come: {answer.text}")
+
+
+def follows_a_payment(ledger, admin):
+    """The form does not wait for the inbox, which then hears of the payment all the same."""
+    (ledger.home / "late.csv").write_text(f"Date,Description,Amount\n{today()},DEPOSIT,61.17\n")
+    ledger.command("bank", str(ledger.home / "late.csv"))
+    before = admin.get("/money/inbox").text
+    form = admin.get(admin.get("/search?q=INV-335").path + "/payment")
+    form.submit(next(form.main.all("button")).text, amount_minor="61.17")
+    wait_until(lambda: admin.get("/money/inbox").text != before, 60, "the inbox to hear of the payment")
+
+
+def large_ledger(build, rng):
+    """Beside a server that counts everything anew, one for a large ledger is never silently behind."""
+    with tempfile.TemporaryDirectory(prefix="tally-") as folder, Ledger(build, folder, CASES) as ledger:
+        large = Server(ledger.node)
+        large.settings = ledger.home / "large.yaml"
+        large.settings.write_text("large_from: 100\n")
+        with large, Server(ledger.node) as small:
+            admin = sign_in(large)
+            fresh = beside(admin, small)
+            kept_are_as_counted(ledger, rng, admin, fresh)
+            survives_a_restart(ledger, admin, fresh)
+            shows_progress(admin, fresh)
+            follows_a_payment(ledger, admin)
