@@ -1,9 +1,11 @@
 """Accounts, sessions and the page Compliance work with the records and the reporting database in PostgreSQL."""
 import postgres
+from consortium import expect
 from guesting import invited
 from paging import sign_in
 from serving import Server
 from test_compliance_pages import AGENCY, break_rules, duties, ledger_of, place, reads
+from test_large_ledger import beside, figures
 from test_staff import codes, guessing
 
 
@@ -15,6 +17,24 @@ def a_guest(server):
     sign_in(server, "compliance").get("/compliance/reads")
     server.node.run("guest", "end", "Alder Dental", "--days", "0")
     api.get("/v1/guest/summary", 401)
+
+
+def as_if_large(node, database):
+    """A second server shows the figures that the first has stored."""
+    servers = [Server(node, "large_from: 1\n") for _ in range(2)]
+    for server in servers:
+        server.environment = server.environment | {"TALLY_BOOK": database.connection()}
+    with servers[0], servers[1]:
+        admin = sign_in(servers[0])
+        first = figures(admin, "/portfolio")[0]
+        stored = "SELECT count(*) FROM tallystick.stored_figure WHERE value IS NOT NULL"
+        expect(int(database.psql(stored)) > 0, "no figures are stored")
+        second, aged = figures(beside(admin, servers[1]), "/portfolio")
+        expect(aged and second == first, f"the second server has other figures: {first}\n{second}")
+        for path in ("/", "/search?q=nobody", "/customers?find=a", "/cases?stage=ended", "/queue"):
+            admin.get(path)
+        admin.post("/sending/pause", None)
+        admin.post("/sending/resume", None)
 
 
 def staff_postgres(build, _):
@@ -36,3 +56,4 @@ def staff_postgres(build, _):
             node.run("staff", "remove", "di")
             reads(ledger, server, sign_in(server, "compliance"))
             a_guest(server)
+        as_if_large(node, database)

@@ -51,6 +51,7 @@ struct tl_job {
 };
 
 struct tl_jobs {
+    tl_job_serve *serve;
     char mark[MARK_CHARS + 1u];
     struct tl_monitor monitor; /* guards what follows */
     struct tl_job *job[JOBS_MAX];
@@ -122,7 +123,7 @@ static void *work(void *host)
     struct tl_jobs *jobs = job->jobs;
     struct tl_http_answer answer = {.code = 0};
 
-    tl_web_serve_job(job->web, &job->ask, &job->listener, &answer);
+    jobs->serve(job->web, &job->ask, &job->listener, &answer);
     tl_monitor_enter(&jobs->monitor);
     job->answer = answer;
     job->ended_ms = tl_clock_mono_ms();
@@ -148,10 +149,11 @@ static void drop(struct tl_job **place)
     tl_mem_free(job);
 }
 
-struct tl_jobs *tl_jobs_new(void)
+struct tl_jobs *tl_jobs_new(tl_job_serve *serve)
 {
     struct tl_jobs *jobs = tl_mem_new(1, sizeof *jobs);
 
+    jobs->serve = serve;
     random_digits(jobs->mark, MARK_CHARS);
     tl_monitor_init(&jobs->monitor);
     return jobs;

@@ -9,8 +9,13 @@
 
 #include "page.h"
 
+struct tl_web;
+/* Answers a request on a job's thread. */
+typedef void tl_job_serve(struct tl_web *web, const struct tl_http_ask *ask,
+                          const struct tl_listener *progress, struct tl_http_answer *answer);
+
 struct tl_jobs;
-struct tl_jobs *tl_jobs_new(void);
+struct tl_jobs *tl_jobs_new(tl_job_serve *serve);
 /* It waits for those at work.  Nobody may be asking. */
 void tl_jobs_free(struct tl_jobs *jobs);
 

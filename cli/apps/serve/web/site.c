@@ -11,6 +11,8 @@
 #define LOBBY_WORKERS   2u
 #define SESSION_WORKERS 4u
 
+static tl_job_serve serve_with;
+
 /* ---- the site ---- */
 
 /* Browsers share cookies between ports, so each server on a machine needs a name of its own. */
@@ -38,7 +40,7 @@ enum tl_status tl_web_open(struct tl_web **out, const struct tl_web_config *conf
 
     web->config = *config;
     web->outcomes = tl_outcomes_new();
-    web->jobs = tl_jobs_new();
+    web->jobs = tl_jobs_new(serve_with);
     web->chores =
         tl_chores_new(config->server, config->pages->chores, config->settings->large_from);
     status = config->pages->gate->open(web, why);
@@ -64,7 +66,7 @@ enum tl_status tl_web_open_beside(struct tl_web **out, const struct tl_web *firs
                            .sessions = first->sessions,
                            .outcomes = tl_outcomes_new(),
                            .chores = first->chores,
-                           .jobs = tl_jobs_new(),
+                           .jobs = tl_jobs_new(serve_with),
                            .borrows = true};
     web->config.pages = pages;
     return name_cookie(web, why);
@@ -97,63 +99,6 @@ bool tl_web_has(const struct tl_web *web, const struct tl_http_ask *ask)
                             strchr("/?", ask->target[strlen(root)]) != NULL);
 }
 
-const char *tl_visit_target(const struct tl_page *page)
-{
-    const char *root = page->visit->web->config.pages->gate->root;
-    const char *rest = page->ask->target + (root != NULL ? strlen(root) : 0);
-
-    return root == NULL || rest[0] == '/' ? rest : "/";
-}
-
-bool tl_page_is_large(const struct tl_page *page)
-{
-    return tl_chores_find_large(page->visit->web->chores);
-}
-
-bool tl_visit_is_post(const struct tl_page *page)
-{
-    return strcmp(page->ask->method, "POST") == 0;
-}
-
-static void keep_segment(struct tl_json *values, struct tl_bytes name, const struct tl_json *text)
-{
-    char *key = tl_mem_copy((const char *)name.ptr, name.len);
-    struct tl_json *texts = tl_json_array();
-
-    tl_json_add(texts, tl_json_keep(text));
-    tl_json_set(values, key, texts);
-    tl_mem_free(key);
-}
-
-/* `values` gets those of the path, unless it is NULL. */
-static bool fits(const char *pattern, const struct tl_json *path, struct tl_json *values)
-{
-    size_t i = 0;
-
-    for (; *pattern == '/' && i < tl_json_count(path); i++) {
-        const char *segment = tl_json_chars(tl_json_at(path, i));
-        const size_t len = strcspn(++pattern, "/");
-
-        if (pattern[0] == '{' ? segment[0] == '\0'
-                              : !tl_bytes_eq(tl_bytes(pattern, len), tl_bytes_str(segment)))
-            return false;
-        if (pattern[0] == '{' && values != NULL)
-            keep_segment(values, tl_bytes(pattern + 1, len - 2u), tl_json_at(path, i));
-        pattern += len;
-    }
-    return *pattern == '\0' && i == tl_json_count(path);
-}
-
-const struct tl_page_route *tl_visit_route(const struct tl_visit *visit, const char *method)
-{
-    for (const struct tl_page_route *const *area = visit->web->config.pages->areas; *area != NULL;
-         area++)
-        for (const struct tl_page_route *route = *area; route->method != NULL; route++)
-            if (strcmp(route->method, method) == 0 && fits(route->path, visit->target.path, NULL))
-                return route;
-    return NULL;
-}
-
 static void find_route(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
@@ -164,7 +109,7 @@ static void find_route(struct tl_page *page)
     visit->route =
         tl_visit_route(visit, strcmp(page->ask->method, "HEAD") == 0 ? "GET" : page->ask->method);
     if (visit->route != NULL)
-        (void)fits(visit->route->path, visit->target.path, visit->path);
+        (void)tl_route_fits(visit->route->path, visit->target.path, visit->path);
 }
 
 /* ---- checks ---- */
@@ -225,7 +170,7 @@ static bool give_style(struct tl_page *page)
     struct tl_http_answer *answer = page->visit->answer;
     const struct tl_page_style *style = tl_page_style(page->visit->web->templates);
 
-    if (!fits("/style.css", page->visit->target.path, NULL))
+    if (!tl_route_fits("/style.css", page->visit->target.path, NULL))
         return false;
     answer->code = 200;
     answer->type = "text/css; charset=utf-8";
@@ -287,13 +232,8 @@ void tl_visit_end(struct tl_page *page)
     tl_wipe(visit, sizeof *visit);
 }
 
-void tl_web_serve(struct tl_web *web, const struct tl_http_ask *ask, struct tl_http_answer *answer)
-{
-    tl_web_serve_job(web, ask, NULL, answer);
-}
-
-void tl_web_serve_job(struct tl_web *web, const struct tl_http_ask *ask,
-                      const struct tl_listener *progress, struct tl_http_answer *answer)
+static void serve_with(struct tl_web *web, const struct tl_http_ask *ask,
+                       const struct tl_listener *progress, struct tl_http_answer *answer)
 {
     struct tl_visit visit;
     struct tl_page page;
@@ -304,6 +244,11 @@ void tl_web_serve_job(struct tl_web *web, const struct tl_http_ask *ask,
     answer_request(&page);
     tl_visit_finish(&page);
     tl_visit_end(&page);
+}
+
+void tl_web_serve(struct tl_web *web, const struct tl_http_ask *ask, struct tl_http_answer *answer)
+{
+    serve_with(web, ask, NULL, answer);
 }
 
 bool tl_web_admits_upload(struct tl_web *web, const struct tl_http_ask *ask)

@@ -119,9 +119,9 @@ struct tl_visit {
 void tl_visit_begin(struct tl_page *page, struct tl_visit *visit, struct tl_web *web,
                     const struct tl_http_ask *ask);
 void tl_visit_end(struct tl_page *page);
-/* tl_web_serve on a job's thread. */
-void tl_web_serve_job(struct tl_web *web, const struct tl_http_ask *ask,
-                      const struct tl_listener *progress, struct tl_http_answer *answer);
+
+/* route.c.  `values` gets those of the path, unless it is NULL. */
+bool tl_route_fits(const char *pattern, const struct tl_json *path, struct tl_json *values);
 /* The route that this path has for a method, or NULL. */
 const struct tl_page_route *tl_visit_route(const struct tl_visit *visit, const char *method);
 bool tl_visit_is_post(const struct tl_page *page);
