@@ -43,7 +43,7 @@ struct b32 { /* a hash or a public key */
 
 /* ---- what is asked, and how it ends ---- */
 static struct {
-    const char *command, *file, *genesis, *epochs, *checkpoint;
+    const char *command, *file, *genesis, *epochs, *checkpoint, *arms;
     bool strict;
 } call;
 
@@ -2682,6 +2682,155 @@ static void verify_dossier(struct view file, struct genesis *g)
 /* ---- exports ---- */
 enum { GENESIS_FRAME = 1, BLOCK_FRAME, LEAVES_FRAME, CERT_FRAME, END_FRAME, SEAL_FRAME };
 
+/* ---- the arms of an experiment ---- */
+enum { CUSTOMERS_MAX = 1 << 23, TRIALS_MAX = 1 << 10, ARMS_MAX = 4 };
+
+/* The file of --arms, and what the export says of its customers.  Entries count from 1. */
+static struct {
+    struct view lines; /* of `width` bytes each: 64 hex digits, a comma, the arm */
+    size_t width, count, trials;
+    struct b32 population;
+    uint64_t entries, named_by[CUSTOMERS_MAX]; /* the first entry with each subject */
+    struct trial {                             /* an EXPERIMENT entry with that population */
+        struct view body;
+        struct b32 block;
+        uint64_t entry, height, place, author;
+        bool refused;
+    } trial[TRIALS_MAX];
+} arms;
+
+static struct b32 subject_at(size_t i)
+{
+    const uint8_t *line = arms.lines.at + i * arms.width;
+    struct b32 subject;
+    hold(sodium_hex2bin(subject.b, 32, (const char *)line, 64, NULL, NULL, NULL) == 0 &&
+             line[64] == ',' && line[arms.width - 1] == '\n' &&
+             (arms.width == 67 || line[66] == '\r'),
+         "customer %zu of the arms is not a line of a subject, a comma and an arm", i + 1);
+    return subject;
+}
+
+static void read_arms(struct view file)
+{
+    crypto_hash_sha256_state state;
+    struct b32 last = {{0}};
+    struct view head;
+    if (take_prefix(&file, "subject,arm"))
+        (void)take_until(&file, '\n', &head);
+    arms.lines = file;
+    arms.width = file.len > 66 && file.at[66] == '\r' ? 68 : 67;
+    arms.count = file.len / arms.width;
+    hold(arms.count > 0 && arms.count <= CUSTOMERS_MAX && file.len % arms.width == 0,
+         "the arms must be lines of a subject, a comma and an arm");
+    (void)crypto_hash_sha256_init(&state);
+    (void)crypto_hash_sha256_update(&state, (const uint8_t *)"tallystick/population/v1", 25);
+    for (size_t i = 0; i < arms.count; i++) {
+        struct b32 subject = subject_at(i);
+        hold(memcmp(last.b, subject.b, 32) < 0, "the subjects of the arms do not ascend");
+        (void)crypto_hash_sha256_update(&state, subject.b, 32);
+        last = subject;
+    }
+    (void)crypto_hash_sha256_final(&state, arms.population.b);
+}
+
+static void note_customer(struct view subject)
+{
+    size_t from = 0, to = subject.len == 32 ? arms.count : 0;
+    while (from < to) {
+        size_t middle = from + (to - from) / 2;
+        int order = memcmp(subject_at(middle).b, subject.at, 32);
+        if (order == 0 && arms.named_by[middle] == 0)
+            arms.named_by[middle] = arms.entries;
+        from = order <= 0 ? middle + 1 : from;
+        to = order >= 0 ? middle : to;
+    }
+}
+
+/* `place`: of the entry among those of its block. */
+static void note_for_arms(struct view entry, const struct header *h, uint64_t place,
+                          uint64_t author)
+{
+    struct reader r = read_from(entry, "an entry");
+    struct view id, body, subject;
+    struct b32 population;
+    uint64_t type;
+    arms.entries++;
+    (void)read_fields(&r, "uy-----v+", &type, &id, &body);
+    if (type == 2010 || type == 2014) { /* AGREEMENT, PERSON_MATCH */
+        read_record(body, "a debt's subject", type == 2010 ? "---------y" : "-y-", &subject);
+        struct b32 lone = hash_of("tallystick/lone-subject/v1", id);
+        note_customer(subject.len != 0 ? subject : (struct view){lone.b, 32});
+    }
+    if (type != 1048)
+        return;
+    read_record(body, "an experiment", "----h----", &population);
+    hold(arms.trials < TRIALS_MAX, "there are more experiments than this program can hold");
+    if (equal(population, &arms.population))
+        arms.trial[arms.trials++] =
+            (struct trial){body, h->hash, arms.entries, h->height, place, author, false};
+}
+
+/* The decision comes right after that entry.  14052 is DENIED, and 14055 DEFERRED. */
+static void note_refusal(struct view decision, uint64_t height, uint64_t place)
+{
+    bool refuses = decision.len > 3 && (memcmp(decision.at + 1, "\xcd\x36\xe4", 3) == 0 ||
+                                        memcmp(decision.at + 1, "\xcd\x36\xe7", 3) == 0);
+    for (size_t i = 0; refuses && i < arms.trials; i++)
+        arms.trial[i].refused |= arms.trial[i].height == height && arms.trial[i].place == place;
+}
+
+/* How many customers, from the first on, the file has in the arm that the trial's block draws. */
+static size_t drawn_alike(const struct trial *t)
+{
+    uint64_t share[ARMS_MAX] = {0};
+    struct view list;
+    read_record(t->body, "the experiment", "--v------", &list);
+    struct reader r = read_from(list, "the experiment's arms");
+    for (uint64_t i = 0, count = read_count(&r, ARMS_MAX); i < count; i++)
+        (void)read_fields(&r, "-u", &share[i]);
+    for (size_t i = 0; i < arms.count; i++) {
+        struct b32 subject = subject_at(i);
+        struct b32 drawn = hash(join("zhh", "tallystick/experiment/v1", &t->block, &subject));
+        uint64_t draw = get_be(drawn.b, 8) % 10000, arm = 0;
+        for (uint64_t sum = share[0]; arm + 1 < ARMS_MAX && draw >= sum;)
+            sum += share[++arm];
+        if (arms.lines.at[i * arms.width + 65] != '0' + arm)
+            return i;
+    }
+    return arms.count;
+}
+
+static const struct trial *check_arms(size_t *plans)
+{
+    const struct trial *found = NULL;
+    size_t most = 0;
+    uint64_t size;
+    for (const struct trial *t = arms.trial; t < arms.trial + arms.trials; t++) {
+        size_t alike = t->refused ? 0 : drawn_alike(t);
+        *plans += !t->refused;
+        found = alike == arms.count ? t : found;
+        most = alike > most ? alike : most;
+    }
+    hold(*plans != 0, "no experiment that took effect has exactly the customers of the arms");
+    hold(found != NULL, "customer %zu of the arms is not in the arm that was drawn", most + 1);
+    read_record(found->body, "the experiment", "-----u---", &size);
+    hold(size == arms.count, "the plan names %" PRIu64 " customers, not %zu", size, arms.count);
+    for (size_t i = 0; i < arms.count; i++)
+        hold(arms.named_by[i] != 0 && arms.named_by[i] < found->entry,
+             "customer %zu of the arms had no debt before the plan", i + 1);
+    return found;
+}
+
+static void say_arms(const struct genesis *g, const struct trial *t, size_t plans)
+{
+    struct view name;
+    read_record(t->body, "the experiment", "t--------", &name);
+    say("arms", "valid: %zu customers, drawn by block %" PRIu64, arms.count, t->height);
+    say_view("experiment", name);
+    say_view("planned by", g->member[t->author].id);
+    say("plans", "%zu with exactly these customers", plans);
+}
+
 /* A ledger on its way past: the last block, and the log up to it. */
 struct ledger {
     struct genesis *g;
@@ -2750,6 +2899,8 @@ static void read_envelope(struct ledger *l, struct view bytes)
         read_fields(&r, "y", &entry);
         hold(entry.len <= ENTRY_MAX && l->entries < BLOCK_ENTRIES_MAX, "entries exceed the limit");
         tree_add(&tree, tree_leaf(entry));
+        if (call.arms != NULL)
+            note_for_arms(entry, &l->tip, l->entries, author->member);
         l->entry[l->entries++] = entry_leaf(&id, i, entry);
         keep_plan(l, entry);
     }
@@ -2814,6 +2965,7 @@ static void read_block(struct ledger *l, struct view bytes)
     hold(h.view > l->tip.view && h.time_ms > l->tip.time_ms, "the block is out of order");
     check_leader(l->g, &h, leader_sig);
     check_justification(l->g, justification, &h);
+    l->tip = l->sealed = h;
     for (l->entries = l->placed = 0; envelopes != 0; envelopes--) {
         struct view envelope;
         read_fields(&r, "y", &envelope);
@@ -2822,7 +2974,6 @@ static void read_block(struct ledger *l, struct view bytes)
     }
     read_end(&r);
     hold(equal(tree_root(&body), &h.body_root), "the envelopes do not match the header");
-    l->tip = l->sealed = h;
 }
 
 /* The end of an epoch may be final through a repetition (A.10-1 of docs/internals/protocol.md). */
@@ -2849,8 +3000,11 @@ static void read_decisions(struct ledger *l, struct view bytes)
         struct view leaf = {bytes.at + 12, bytes.len < 12 ? SIZE_MAX : get_be(bytes.at + 8, 4)};
         hold(leaf.len <= LEAF_MAX && leaf.len <= bytes.len - 12, "a frame is malformed");
         hold(read_leaf(leaf).kind == LEAF_DECISION, "an entry appears among the decisions");
+        size_t placed = l->placed;
         while (l->log.size < index && l->placed < l->entries)
             tree_add(&l->log, l->entry[l->placed++]);
+        if (l->placed != placed)
+            note_refusal(read_leaf(leaf).bytes, l->tip.height, l->placed - 1);
         hold(l->log.size == index, "a decision is out of place");
         tree_add(&l->log, tree_leaf(leaf));
         l->decisions++;
@@ -2930,6 +3084,8 @@ static void verify_export(struct view file, struct genesis *g)
     bool trusted = g->count != 0;
     memset(&ledger, 0, sizeof ledger);
     ledger.g = g;
+    if (call.arms != NULL)
+        read_arms(map_file(call.arms));
     hold(take_prefix(&file, "TALLYEX1"), "this is not a ledger export");
     while (ledger.last != END_FRAME) {
         uint8_t kind = read_frame(&ledger, &file, &payload);
@@ -2944,6 +3100,8 @@ static void verify_export(struct view file, struct genesis *g)
          "blocks are missing: it has %" PRIu64 " records, and '%s' has %" PRIu64, ledger.log.size,
          checkpoint, ledger.wanted.size);
     hold(checkpoint == NULL || ledger.reached, "its log is not the log of '%s'", checkpoint);
+    size_t plans = 0;
+    const struct trial *trial = call.arms != NULL ? check_arms(&plans) : NULL;
     say("export", "valid");
     say("blocks", "%" PRIu64, ledger.tip.height);
     say("epochs", "%" PRIu64, g->epoch + 1);
@@ -2954,6 +3112,8 @@ static void verify_export(struct view file, struct genesis *g)
     say_b32("state root", &ledger.tip.state_root);
     say_b32("contract", &ledger.tip.contract);
     say_final(g, &ledger.tip);
+    if (trial != NULL)
+        say_arms(g, trial, plans);
     if (!trusted)
         say("trust", "used the export's own genesis file: compare the chain id, or use --genesis");
 }
@@ -2962,7 +3122,7 @@ static void verify_export(struct view file, struct genesis *g)
 static const char usage[] =
     "usage: tally-verify receipt|dossier|promise|breach FILE --genesis FILE\n"
     "       tally-verify checkpoint FILE --genesis FILE [--epochs FILE] [--strict]\n"
-    "       tally-verify export FILE [--genesis FILE] [--checkpoint FILE]\n"
+    "       tally-verify export FILE [--genesis FILE] [--checkpoint FILE] [--arms FILE]\n"
     "--strict also rejects checkpoint signatures by keys that belong to no member.\n"
     "exit codes: 0 valid; 2 usage error; 4 not valid; 13 a file cannot be read, or uses\n"
     "a later rules version than this program supports\n";
@@ -2979,6 +3139,8 @@ static bool parse_call(int argc, char **argv)
             call.epochs = argv[++i];
         else if (strcmp(argv[i], "--checkpoint") == 0 && i + 1 < argc)
             call.checkpoint = argv[++i];
+        else if (strcmp(argv[i], "--arms") == 0 && i + 1 < argc)
+            call.arms = argv[++i];
         else if (argv[i][0] != '-' && call.file == NULL)
             call.file = argv[i];
         else
@@ -3000,8 +3162,8 @@ static bool perform(void)
     size_t i = 0, count = sizeof commands / sizeof commands[0];
     while (i < count && strcmp(call.command, commands[i].name) != 0)
         i++;
-    if (i == count ||
-        (commands[i].verify != verify_export && (call.genesis == NULL || call.checkpoint != NULL)))
+    if (i == count || (commands[i].verify != verify_export &&
+                       (call.genesis == NULL || call.checkpoint != NULL || call.arms != NULL)))
         return false;
     if (call.genesis != NULL)
         read_genesis(&genesis, map_file(call.genesis), 0);

@@ -16,7 +16,7 @@ tally-verify, tally-verify-tiles - independently verify evidence from a Tallysti
 
 *tally-verify checkpoint* _FILE_ --genesis _FILE_ [--epochs _FILE_] [--strict]
 
-*tally-verify export* _FILE_ [--genesis _FILE_] [--checkpoint _FILE_]
+*tally-verify export* _FILE_ [--genesis _FILE_] [--checkpoint _FILE_] [--arms _FILE_]
 
 *tally-verify-tiles* _DIR_ [--policy _FILE_] [--strict]
 
@@ -78,6 +78,11 @@ the rules; *tally audit* checks that.
 	A checkpoint whose records must all be in the export. Without one, an export that lacks its last blocks is
 	valid. The default for the _ledger.export_ of an archive or audit package is the checkpoint that comes with
 	it. Check its signatures with *tally-verify checkpoint*.
+
+*--arms* _FILE_
+	An experiment's assignment: a line _SUBJECT_,_ARM_ for each customer, in ascending order. Check that the
+	export has a plan with exactly these customers, that each had a debt before it, and that the plan's block
+	draws these arms.
 
 *--epochs* _FILE_
 	The epoch history, from *tally members history --out* or from an archive.

@@ -481,6 +481,8 @@ static void guard_make(struct feed *feed, struct tl_rule *rule)
 
         rig_clause(rule, feature, op, TL_FEATURE_NONE,
                    amounts[take(feed, sizeof amounts / sizeof amounts[0])]);
+    } else if (tl_feature_targets(feature)) {
+        rig_clause(rule, feature, TL_OP_NE, TL_FEATURE_NONE, 1);
     }
 }
 

@@ -98,7 +98,8 @@ enum lie {
 #define DRAW_SMALL  3u /* ledgers of two or three, lost machines, clocks that leap */
 #define DRAW_RULES  4u /* ledgers that begin under rules 15 */
 #define DRAW_GUESTS 5u /* members host guests */
-#define DRAW_NOW    5u
+#define DRAW_TRIALS 6u /* members rate debts and run experiments */
+#define DRAW_NOW    6u
 
 #define RULES_UNGUARDED 15u /* the last under which anybody could pay on any debt */
 

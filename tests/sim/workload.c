@@ -176,6 +176,26 @@ static void write_guest(struct writing *w, uint32_t client, uint64_t sequence, i
     w->guest = 0;
 }
 
+/* Whether a plan takes effect depends on its block's leader, and the state on that block's hash. */
+static void write_trial(struct writing *w, uint32_t client, uint64_t sequence, int32_t date)
+{
+    uint8_t room[32];
+    struct tl_buf arms = tl_buf(room, sizeof room);
+    struct tl_body_experiment body = {.name = tl_bytes_str("trial"),
+                                      .varies = TL_VARIES_TIMING,
+                                      .size = CASES,
+                                      .measure_days = 30,
+                                      .ends_on = date + 1};
+
+    for (int i = 0; i < 2; i++)
+        tl_list_add(&body.arms, &arms, &tl_arm_record, &(struct tl_arm){body.name, 5000});
+    if (sequence % 3 == 2)
+        write_entry(w, TL_ENTRY_RISK_BAND, client + sequence - 1, date, NULL,
+                    &(struct tl_body_risk_band){.band = (uint8_t)(sequence % 4)});
+    else
+        write_entry(w, TL_ENTRY_EXPERIMENT, 0, date, NULL, &body);
+}
+
 static void write_day(struct writing *w, int32_t date)
 {
     struct tl_body_day body = {date};
@@ -219,6 +239,8 @@ struct tl_list workload_write(struct sim *sim, uint32_t client, struct tl_buf *m
         write_payment(&w, client + sequence - 1, date, client, sequence + 2000, 100);
     if (guarded && sim->options.version >= DRAW_GUESTS)
         write_guest(&w, client, sequence, date);
+    if (guarded && sim->options.version >= DRAW_TRIALS)
+        write_trial(&w, client, sequence, date);
     if (guarded && sequence == 3 && shape_of(&sim->options, sim->epoch).count > 1)
         write_day(&w, TODAY); /* too early */
     if (sim->options.epochs != 0)

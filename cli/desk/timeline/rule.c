@@ -97,6 +97,19 @@ static bool add_flag(struct tl_line *line, const struct tl_clause *clause)
     return true;
 }
 
+/* "risk = 3" becomes "the risk of late payment is high". */
+static bool add_risk(struct tl_line *line, const struct tl_clause *clause)
+{
+    if (clause->left_count != 1 || clause->left[0] != TL_FEATURE_RISK || clause->right_count != 0 ||
+        (clause->op != TL_OP_EQ && clause->op != TL_OP_NE) || clause->constant < TL_RISK_LOW ||
+        clause->constant > TL_RISK_HIGH)
+        return false;
+    tl_line_add(line, "the risk of late payment is ");
+    tl_line_add(line, clause->op == TL_OP_NE ? "not " : "");
+    tl_line_add(line, tl_name_of(&tl_risk_names, (uint8_t)clause->constant));
+    return true;
+}
+
 static void add_constant(struct tl_line *line, const struct tl_clause *clause)
 {
     const enum tl_feature_kind kind = tl_feature_kind(
@@ -128,7 +141,7 @@ static void add_clause(struct tl_line *line, const struct tl_clause *clause)
         }
         return;
     }
-    if (add_flag(line, clause))
+    if (add_flag(line, clause) || add_risk(line, clause))
         return;
     add_side(line, clause->left, clause->share_bp[0], clause->left_count);
     tl_line_add(line, clause->left_count == 0 ? "0" : "");

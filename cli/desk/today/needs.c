@@ -366,6 +366,8 @@ enum tl_status tl_today_needs(struct tl_workspace *ws, const struct tl_json *sur
     if (status == TL_OK)
         status = tl_today_bounced(ws, needs, why);
     if (status == TL_OK)
+        status = tl_today_slower(ws, needs, why);
+    if (status == TL_OK)
         tl_json_set(needs, "taken_back", tl_books_taken_back(&ws->records));
     for (size_t i = 0; i < r.count; i++) {
         tl_json_free(r.need[i].row);

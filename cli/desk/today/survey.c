@@ -6,6 +6,7 @@
 #include "base/today.h"
 #include "client/business_date.h"
 #include "messages/journal.h"
+#include "records/money_at_risk.h"
 #include "work/work_words.h"
 #include "workspace/inside.h"
 
@@ -148,6 +149,13 @@ static int by_leaf(const void *a, const void *b)
     return x->leaf < y->leaf ? -1 : x->leaf > y->leaf;
 }
 
+static const struct tl_due *call_of(const struct sorting *s, uint64_t leaf)
+{
+    return s->calls.count == 0 ? NULL
+                               : bsearch(&(struct tl_due){.leaf = leaf}, s->calls.item,
+                                         s->calls.count, sizeof *s->calls.item, by_leaf);
+}
+
 static bool take_written(void *host, const struct tl_db_row *row)
 {
     char hex[2u * TL_ID_BYTES + 1u];
@@ -162,7 +170,7 @@ static bool take_work(void *host, const struct tl_db_row *row)
 {
     struct sorting *s = host;
     struct tl_item item = {.leaf = (uint64_t)row->cell[3].number};
-    const struct tl_due *call = NULL;
+    const struct tl_due *call;
     struct kind *kind = s->kind;
     char day[TL_DATE_TEXT];
     char hex[2u * TL_ID_BYTES + 1u];
@@ -182,9 +190,7 @@ static bool take_work(void *host, const struct tl_db_row *row)
         (kind->unwritten++ == 0 || strcmp(day, kind->oldest_unwritten) < 0))
         (void)memcpy(kind->oldest_unwritten, day, sizeof day);
     kind->near += tl_date_parse(row->cell[4].bytes, &deadline) && deadline <= s->near_on;
-    if (s->calls.count > 0)
-        call = bsearch(&(struct tl_due){.leaf = item.leaf}, s->calls.item, s->calls.count,
-                       sizeof *call, by_leaf);
+    call = call_of(s, item.leaf);
     if (call != NULL && call->places > 0) {
         item.has_place = true;
         item.place = call->place[0];
@@ -216,6 +222,38 @@ static struct tl_json *due_by(const struct sorting *s, enum tl_way way)
     if (oldest != NULL)
         tl_json_set_str(due, "oldest_on", oldest);
     return due;
+}
+
+/* `kind` is a list of the survey. */
+static void calls_order(struct tl_json *kind, const struct sorting *s, struct tl_records *records)
+{
+    const size_t count = (size_t)tl_items_count(kind);
+    struct tl_call_turn *turns = tl_mem_new(count + 1u, sizeof *turns);
+    struct tl_items items = {.count = 0};
+
+    for (size_t i = 0; i < count; i++) {
+        const struct tl_item item = tl_items_at(kind, i);
+        const struct tl_due *call = call_of(s, item.leaf);
+
+        turns[i] = (struct tl_call_turn){.case_id = item.case_id,
+                                         .owed_minor = call != NULL ? call->sums.owed_minor : 0,
+                                         .item = i};
+    }
+    if (tl_calls_order(records, turns, count)) {
+        for (size_t i = 0; i < count; i++) {
+            const struct tl_item item = tl_items_at(kind, turns[i].item);
+
+            tl_items_add(&items, &item);
+        }
+        tl_items_put(&items, kind);
+    }
+    tl_mem_free(turns);
+}
+
+static bool is_call(const char *word)
+{
+    return strcmp(word, "call") == 0 || strcmp(word, TL_BROKEN_PROMISE) == 0 ||
+           strcmp(word, "campaign") == 0;
 }
 
 static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl_records *records)
@@ -255,6 +293,8 @@ static void add_work(struct tl_json *survey, struct tl_casebook *book, struct tl
             tl_json_set_str(kind, "oldest_on", s->kind[i].oldest);
         tl_json_set_int(kind, "near", s->kind[i].near);
         tl_items_put(&s->kind[i].items, kind);
+        if (is_call(s->kind[i].word))
+            calls_order(kind, s, records);
         tl_json_add(kinds, kind);
     }
     tl_json_set(survey, "kinds", kinds);

@@ -71,5 +71,9 @@ TL_MUST_USE enum tl_status tl_today_unbooked(struct tl_workspace *ws, struct tl_
  * since_s}.  It looks at the last 300 addresses that bounced. */
 TL_MUST_USE enum tl_status tl_today_bounced(struct tl_workspace *ws, struct tl_json *needs,
                                             struct tl_why *why);
+/* slower.c: adds the newest few as `slower`: {case, record, earlier_days, recent_days}, and
+ * `more_slower` if there are others. */
+TL_MUST_USE enum tl_status tl_today_slower(struct tl_workspace *ws, struct tl_json *needs,
+                                           struct tl_why *why);
 
 #endif

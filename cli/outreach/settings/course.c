@@ -149,14 +149,28 @@ static const char *fee_words(char out[WHEN_TEXT], const struct tl_rule *rule)
     return out;
 }
 
+/* For whom a rule is, in the two ways in which a schedule says so. */
+static const char *whom_words(const struct tl_rule *rule)
+{
+    for (const struct tl_clause *at = rule->guard; at < rule->guard + rule->guard_count; at++) {
+        if (at->left_count != 1 || at->right_count != 0 || at->left[0] != TL_FEATURE_RISK)
+            continue;
+        if (at->op == TL_OP_EQ && at->constant == TL_RISK_HIGH)
+            return ", only for risky customers";
+        if (at->op == TL_OP_NE && at->constant == TL_RISK_LOW)
+            return ", except for reliable customers";
+    }
+    return tl_rule_is_targeted(rule) ? ", for some customers" : "";
+}
+
 static struct tl_json *step_row(const struct tl_rule *rule, int32_t days, int32_t due_on)
 {
     struct tl_json *row = tl_json_object();
     char when[WHEN_TEXT];
 
+    (void)snprintf(when, sizeof when, "%s%s", step_words(rule), whom_words(rule));
     tl_json_set_str(row, "what",
-                    strstr(rule->id, ".late-fee-") != NULL ? fee_words(when, rule)
-                                                           : step_words(rule));
+                    strstr(rule->id, ".late-fee-") != NULL ? fee_words(when, rule) : when);
     tl_json_set_str(row, "when", when_words(when, days, anchor_words(rule)));
     tl_json_set_str(row, "source", source_of(rule));
     tl_json_set(row, "agency", tl_json_bool(needs_agency(rule)));

@@ -18,8 +18,9 @@ const struct tl_names tl_ready_made_names = {words, sizeof words / sizeof words[
 void tl_schedule_ready_made(struct tl_json *values, enum tl_ready_made like)
 {
     static const char *const dropped[] = {
-        "remind_before_due", "call",     "demand", "demand_deadline",
-        "handoff",           "fee_kind", "fee",    "fee_grace"};
+        "remind_before_due", "call",           "demand",        "demand_deadline",
+        "handoff",           "fee_kind",       "fee",           "fee_grace",
+        "risky_before_due",  "risky_reminder", "spare_reliable"};
     const bool gentle = like == TL_READY_GENTLE;
 
     if (like == TL_READY_STANDARD)

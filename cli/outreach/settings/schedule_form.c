@@ -235,6 +235,22 @@ static void campaign_read(struct reading *r, struct schedule *s)
         s->campaign_days = CAMPAIGN_DAYS;
 }
 
+static void risk_read(struct reading *r, struct schedule *s)
+{
+    const char *spares = tl_json_get_str(r->values, "spare_reliable");
+    const char *fault;
+    const char *key;
+
+    s->risky_before_due_days = days_read(r, "risky_before_due", PERIOD_DAYS_MAX, true);
+    s->risky_reminder = days_read(r, "risky_reminder", PERIOD_DAYS_MAX, true);
+    s->spares_reliable = strcmp(spares, "yes") == 0;
+    if (spares[0] != '\0' && !s->spares_reliable)
+        refuse(r, "spare_reliable", "choose yes, or leave it empty");
+    fault = tl_schedule_risk_fault(s, &key);
+    if (fault != NULL)
+        refuse(r, key, fault);
+}
+
 static void schedule_read(struct reading *r, struct schedule *s)
 {
     s->before_due_days = days_read(r, "remind_before_due", PERIOD_DAYS_MAX, true);
@@ -256,6 +272,7 @@ static void schedule_read(struct reading *r, struct schedule *s)
         refuse(r, "charge_off", "consumer debts are charged off by day 180; enter 180 or less");
     fee_read(r, s);
     campaign_read(r, s);
+    risk_read(r, s);
 }
 
 static void day_write(FILE *to, const char *key, int32_t day)
@@ -318,6 +335,9 @@ static enum tl_status compile(struct tl_policy *out, const struct schedule *s, s
     day_write(to, "demand_deadline", s->deadline_days);
     day_write(to, "follow_up_every", s->follow_up_days);
     day_write(to, "charge_off", s->charge_off);
+    day_write(to, "risky_before_due", s->risky_before_due_days);
+    day_write(to, "risky_reminder", s->risky_reminder);
+    (void)fputs(s->spares_reliable ? "spare_reliable: true\n" : "", to);
     fee_write(to, s);
     campaign_write(to, s);
     tl_decimal_print(amount, s->handoff_minor, 2);
@@ -543,6 +563,21 @@ static void campaign_set(struct tl_json *values, const struct tl_policy *policy)
         rate_set(values, "campaign_offer", rule->rate_bp);
 }
 
+/* A schedule without these steps has no such values. */
+static void risk_set(struct tl_json *values, const struct tl_policy *policy)
+{
+    const struct tl_rule *predue = tl_schedule_rule(policy, "predue");
+    const struct tl_rule *first = tl_schedule_rule(policy, "reminder-1");
+
+    if (day_of(policy, "risky-predue") != SCHEDULE_NONE)
+        number_set(values, "risky_before_due", -(int64_t)day_of(policy, "risky-predue"));
+    if (day_of(policy, "risky-reminder") != SCHEDULE_NONE)
+        number_set(values, "risky_reminder", day_of(policy, "risky-reminder"));
+    if ((predue != NULL && tl_rule_is_targeted(predue)) ||
+        (first != NULL && tl_rule_is_targeted(first)))
+        tl_json_set_str(values, "spare_reliable", "yes");
+}
+
 static struct tl_json *values_of(const struct tl_policy *policy)
 {
     struct tl_json *values = tl_json_object();
@@ -568,6 +603,7 @@ static struct tl_json *values_of(const struct tl_policy *policy)
     number_set(values, "charge_off", day_of(policy, "charge-off"));
     hundredths_set(values, "minimum_balance", tl_schedule_smallest(policy));
     fee_set(values, policy);
+    risk_set(values, policy);
     handoff_set(values, policy);
     if (demands)
         campaign_set(values, policy);

@@ -16,7 +16,7 @@
 
 const char *const *tl_setting_keys(enum tl_setting setting)
 {
-    static const char *const keys[][24] = {
+    static const char *const keys[][28] = {
         [TL_SETTING_FORM] = {NULL},
         [TL_SETTING_MAIL] = {"from", "smtp", "user", "password", "mailbox", "mailbox_user",
                              "mailbox_password"},
@@ -43,7 +43,10 @@ const char *const *tl_setting_keys(enum tl_setting setting)
                                  "campaign",
                                  "campaign_after",
                                  "campaign_minimum",
-                                 "campaign_offer"},
+                                 "campaign_offer",
+                                 "risky_before_due",
+                                 "risky_reminder",
+                                 "spare_reliable"},
         [TL_SETTING_TEST_EMAIL] = {"to"},
         [TL_SETTING_COUNT] = {NULL},
         [TL_SETTING_LOGIN] = {"login", "account", "client_id", "tenant", "client_password"},

@@ -7,6 +7,8 @@
 #include "base/tell.h"
 #include "customer/copies.h"
 #include "import/runs.h"
+#include "records/money_at_risk.h"
+#include "records/predictions.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 #include "workspace/outgoing_guard.h"
@@ -93,6 +95,50 @@ static void warn_of_unfinished_import(const struct tl_outgoing *o)
                 run);
 }
 
+static void due_put(struct tl_outgoing *o, size_t at, struct tl_due due)
+{
+    *tl_due_edit(&o->due, at) = due;
+    tl_shelf_tidy(o->due.shelf);
+}
+
+/* Follows each cycle of the new order, as a list is too large to copy. */
+static void dues_move(struct tl_outgoing *o, struct tl_call_turn *turns)
+{
+    for (size_t start = 0; start < o->due.count; start++) {
+        struct tl_due kept;
+        size_t at = start;
+
+        if (turns[start].item == start)
+            continue;
+        kept = *tl_due_at(&o->due, start);
+        for (size_t from; (from = turns[at].item) != start; at = from) {
+            due_put(o, at, *tl_due_at(&o->due, from));
+            turns[at].item = at;
+        }
+        due_put(o, at, kept);
+        turns[at].item = at;
+    }
+}
+
+static void calls_order(struct tl_outgoing *o)
+{
+    struct tl_call_turn *turns;
+
+    if (tl_predictions_day(o->records) == TL_DATE_NONE)
+        return;
+    turns = tl_mem_new(o->due.count + 1u, sizeof *turns);
+    for (size_t i = 0; i < o->due.count; i++) {
+        const struct tl_due *due = tl_due_at(&o->due, i);
+
+        turns[i] = (struct tl_call_turn){
+            .case_id = due->case_id, .owed_minor = due->sums.owed_minor, .item = i};
+        tl_shelf_tidy(o->due.shelf);
+    }
+    if (tl_calls_order(o->records, turns, o->due.count))
+        dues_move(o, turns);
+    tl_mem_free(turns);
+}
+
 static enum tl_status gather(struct tl_outgoing *o, struct tl_why *why)
 {
     uint32_t kinds = o->request.filter.kinds;
@@ -104,6 +150,8 @@ static enum tl_status gather(struct tl_outgoing *o, struct tl_why *why)
     tl_db_roomy(o->book->db, true);
     tl_db_roomy(o->records->db, true);
     tl_due_load(&o->due, o->book, o->request.way, kinds);
+    if (o->request.way == TL_WAY_CALLS)
+        calls_order(o);
     if ((kinds & TL_WORK_KIND(TL_DUE_NOTICE)) != 0)
         status = tl_outgoing_debit_notices(o, why);
     if ((kinds & TL_WORK_KIND(TL_DUE_NOTICE)) != 0 && status == TL_OK)

@@ -1,9 +1,12 @@
-/* Whom to call first: customers by a score that the row explains (docs/reference/reports.md). */
+/* Whom to call first: customers by their money at risk, or without predictions by a score that the
+ * row explains (docs/reference/reports.md). */
 #include "report.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
 #include "book/receivables.h"
+#include "records/money_at_risk.h"
+#include "records/predictions.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 
@@ -22,6 +25,8 @@ static const struct tl_column columns[] = {
     TL_COLUMN("customer", "customer", TEXT, .rank = 1, .personal = true),
     TL_COLUMN("currency", "currency", CURRENCY),
     TL_COLUMN("past_due_minor", "past due", MONEY, .rank = 2),
+    TL_COLUMN("at_risk_minor", "at risk", MONEY, .rank = 2, .sparse = true),
+    TL_COLUMN("expected_gain_minor", "expected gain", MONEY, .rank = 4, .sparse = true),
     TL_COLUMN("days_past_due", "days past due", NUMBER, .in = TL_IN_DATA),
     TL_COLUMN("broken_promises", "broken promises", NUMBER, .in = TL_IN_DATA),
     TL_COLUMN("contacted_on", "last contact", DATE, .in = TL_IN_DATA),
@@ -45,6 +50,7 @@ struct call {
     struct tl_receivable_sums sums;
     struct conduct conduct;
     int64_t score;
+    int64_t at_risk_minor; /* 0 without predictions */
 };
 
 struct calls {
@@ -55,7 +61,8 @@ struct calls {
     bool alone;
     struct conduct conduct;
     uint32_t member;
-    int64_t held; /* customers left out */
+    struct tl_records *records; /* NULL: nothing is predicted */
+    int64_t held;               /* customers left out */
     int64_t promised;
 };
 
@@ -109,6 +116,15 @@ static void add_conduct(struct conduct *conduct, const struct tl_receivable *ite
         conduct->contacted_on = item->contacted_on;
 }
 
+static void add_debt(const struct calls *calls, struct call *call, const struct tl_receivable *item)
+{
+    const int64_t past_due = tl_receivable_past_due(item);
+
+    tl_receivable_add(&call->sums, item);
+    if (calls->records != NULL && past_due > 0)
+        call->at_risk_minor += tl_money_at_risk(calls->records, &item->c.id, past_due);
+}
+
 static bool see(void *host, const struct tl_receivable *item)
 {
     struct calls *calls = host;
@@ -128,7 +144,7 @@ static bool see(void *host, const struct tl_receivable *item)
     calls->alone = item->alone;
     add_conduct(&calls->conduct, item);
     if (item->c.holder == calls->member || item->net_minor < 0) /* an agency calls about its own */
-        tl_receivable_add(&calls->call[calls->count - 1u].sums, item);
+        add_debt(calls, &calls->call[calls->count - 1u], item);
     return true;
 }
 
@@ -147,6 +163,7 @@ static void weigh(struct tl_casebook *book, struct call *call)
     if (broken > call->conduct.broken)
         call->conduct.broken = broken;
     call->score = score_of(call, book->closed_on);
+    call->at_risk_minor = at_most(call->at_risk_minor, tl_receivable_demand(&call->sums));
 }
 
 static int by_rank(const void *left, const void *right)
@@ -156,6 +173,8 @@ static int by_rank(const void *left, const void *right)
 
     if (a->sums.currency != b->sums.currency)
         return a->sums.currency < b->sums.currency ? -1 : 1;
+    if (a->at_risk_minor != b->at_risk_minor)
+        return a->at_risk_minor > b->at_risk_minor ? -1 : 1;
     if (a->score != b->score)
         return a->score > b->score ? -1 : 1;
     return strcmp(a->customer, b->customer);
@@ -192,6 +211,8 @@ static enum tl_status send(const struct tl_report_job *job, const struct calls *
         tl_json_set_str(row, "customer", call->customer);
         tl_report_set_currency(row, call->sums.currency);
         tl_json_set_int(row, "past_due_minor", tl_receivable_demand(&call->sums));
+        if (calls->records != NULL)
+            tl_json_set_int(row, "at_risk_minor", call->at_risk_minor);
         tl_json_set_int(row, "days_past_due", call->sums.days_past_due);
         tl_json_set_int(row, "broken_promises", call->conduct.broken);
         tl_report_set_date(row, "contacted_on", call->conduct.contacted_on);
@@ -200,6 +221,19 @@ static enum tl_status send(const struct tl_report_job *job, const struct calls *
         status = tl_emit_row(job->sink, 0, row, job->why);
     }
     return status == TL_OK ? tl_emit_end(job->sink, job->why) : status;
+}
+
+/* The report needs no records, and must not make any for a user who has none. */
+static struct tl_records *predictions_of(struct tl_workspace *ws)
+{
+    struct tl_records *records;
+    struct tl_why ignored = {0};
+
+    if (tl_workspace_place(ws, &ignored) != TL_OK ||
+        (ws->place.folder[0] == '\0' && ws->config.records == NULL && ws->records.db == NULL) ||
+        tl_workspace_records(ws, &records, &ignored) != TL_OK)
+        return NULL;
+    return tl_predictions_day(records) != TL_DATE_NONE ? records : NULL;
 }
 
 static enum tl_status run(const struct tl_report_job *job)
@@ -212,6 +246,7 @@ static enum tl_status run(const struct tl_report_job *job)
         status = tl_client_place(book->client, &calls.member, job->why);
     if (status != TL_OK)
         return status;
+    calls.records = predictions_of(job->ws);
     tl_receivables_each(book, &(struct tl_receivables_query){.contacts = true}, see, &calls);
     end_customer(&calls);
     for (size_t i = 0; i < calls.count; i++)
@@ -219,6 +254,8 @@ static enum tl_status run(const struct tl_report_job *job)
     if (calls.count > 0)
         qsort(calls.call, calls.count, sizeof *calls.call, by_rank);
     status = tl_casebook_status(book, job->why);
+    if (status == TL_OK && calls.records != NULL)
+        status = tl_db_status(calls.records->db, job->why);
     if (status == TL_OK)
         status = send(job, &calls);
     if (status == TL_OK)

@@ -250,6 +250,7 @@ static void jobs_do(const struct tl_round *round)
     tl_job_disputes(round);
     tl_job_retention(round);
     tl_job_backup(round);
+    tl_job_bands(round);
 }
 
 static enum tl_status problems_show(const struct routine *r, struct tl_why *why)

@@ -288,6 +288,47 @@ static enum tl_status read_campaign(const struct compile *c, struct schedule *s)
     return status;
 }
 
+const char *tl_schedule_risk_fault(const struct schedule *s, const char **key)
+{
+    const int32_t first = s->reminders > 0 ? s->reminder[0] : s->demand;
+
+    *key = "risky_before_due";
+    if (s->risky_before_due_days != SCHEDULE_NONE && s->risky_before_due_days <= s->before_due_days)
+        return "this reminder must come before everybody's early reminder; give it more days";
+    *key = "risky_reminder";
+    if (s->risky_reminder != SCHEDULE_NONE && first != SCHEDULE_NONE && s->risky_reminder >= first)
+        return "this reminder must come before everybody's first letter; give it fewer days";
+    *key = "spare_reliable";
+    if (s->spares_reliable && s->before_due_days == SCHEDULE_NONE && s->reminders < 2)
+        return "there is nothing to leave out without an early reminder or a second reminder";
+    return NULL;
+}
+
+static enum tl_status read_risk(const struct compile *c, struct schedule *s)
+{
+    static const struct days_key before = {"risky_before_due", "14", PERIOD_DAYS_MAX, true};
+    static const struct days_key past = {"risky_reminder", "1", PERIOD_DAYS_MAX, true};
+    static const char *const words[] = {"false", "true"};
+    const struct tl_yaml_node *root = c->doc->root;
+    enum tl_status status = TL_OK;
+    const char *fault;
+    const char *key;
+    uint8_t spares = 0;
+
+    if (tl_yaml_get(root, before.key) != NULL)
+        status = read_days(c, root, &before, &s->risky_before_due_days);
+    if (status == TL_OK && tl_yaml_get(root, past.key) != NULL)
+        status = read_days(c, root, &past, &s->risky_reminder);
+    if (status == TL_OK && tl_yaml_get(root, "spare_reliable") != NULL)
+        status = tl_compile_word(c, tl_yaml_get(root, "spare_reliable"),
+                                 &(struct tl_names){words, 2}, &spares);
+    s->spares_reliable = spares == 1;
+    fault = status == TL_OK ? tl_schedule_risk_fault(s, &key) : NULL;
+    return fault == NULL ? status
+                         : tl_yaml_fail(c->doc, tl_yaml_get(root, key), TL_ERR_RANGE, c->why,
+                                        "\"%s\": %s", key, fault);
+}
+
 static enum tl_status read_steps(const struct compile *c, struct schedule *s)
 {
     const struct {
@@ -380,6 +421,9 @@ enum tl_status tl_schedule_read(const struct compile *c, struct schedule *s)
                                        "charge_off",
                                        "late_fee",
                                        "campaign",
+                                       "risky_before_due",
+                                       "risky_reminder",
+                                       "spare_reliable",
                                        NULL};
     enum tl_status status = tl_yaml_only(c->doc, c->doc->root, keys, c->why);
 
@@ -396,5 +440,7 @@ enum tl_status tl_schedule_read(const struct compile *c, struct schedule *s)
         status = read_fee(c, s);
     if (status == TL_OK)
         status = read_campaign(c, s);
+    if (status == TL_OK)
+        status = read_risk(c, s);
     return status == TL_OK ? check_order(c, s) : status;
 }

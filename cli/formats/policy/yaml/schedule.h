@@ -35,6 +35,10 @@ struct schedule {
     int32_t fee_day;   /* of the first late fee: the day after the grace */
     int64_t fee_minor; /* charged once; or */
     uint32_t fee_bp;   /* of the unpaid principal, every 30 days */
+    /* By a debt's risk band: two more reminders for a high one, and fewer for a low one. */
+    int32_t risky_before_due_days;
+    int32_t risky_reminder;
+    bool spares_reliable;
     /* The campaign.  Where a figure is 0, the shipped policy's holds. */
     bool no_campaign;
     int32_t campaign_days; /* after the charge-off */
@@ -42,6 +46,9 @@ struct schedule {
     uint32_t campaign_bp;
     bool campaign_payers; /* only debts on which something was paid */
 };
+
+/* What the schedule's steps by risk lack, in words without a key's name; NULL: nothing. */
+const char *tl_schedule_risk_fault(const struct schedule *s, const char **key);
 
 /* The text of us-commercial.yaml and us-consumer.yaml, zero terminated. */
 extern const unsigned char tl_schedule_base_commercial[];

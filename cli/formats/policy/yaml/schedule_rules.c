@@ -255,12 +255,50 @@ static void set_campaign(struct tl_policy *policy, const struct schedule *s)
     }
 }
 
+/* ---- steps by risk (ADR 133) ---- */
+
+static void risky_add(struct tl_policy *policy, const struct tl_rule *like, const char *name,
+                      int32_t days)
+{
+    struct tl_rule *rule = &policy->rule[policy->rule_count++];
+
+    TL_CHECK(policy->rule_count <= TL_RULES_MAX);
+    *rule = *like;
+    memset(rule->id, 0, sizeof rule->id);
+    (void)snprintf(rule->id, sizeof rule->id, "%.*s.%s", (int)strcspn(like->id, "."), like->id,
+                   name);
+    set_days(rule, days,
+             days < 0 ? "reminder of a risky debt before the due date"
+                      : "reminder of a risky debt after the due date");
+    (void)guard_add(rule, TL_FEATURE_RISK, TL_OP_EQ, TL_RISK_HIGH);
+}
+
+/* A schedule's only reminder after the due date is never left out: the demand would be the first
+ * word that a reliable customer gets. */
+static void set_risk(struct tl_policy *policy, const struct schedule *s,
+                     const struct tl_rule *predue, const struct tl_rule *reminder)
+{
+    if (s->risky_before_due_days != SCHEDULE_NONE)
+        risky_add(policy, predue, "risky-predue", -s->risky_before_due_days);
+    if (s->risky_reminder != SCHEDULE_NONE)
+        risky_add(policy, reminder, "risky-reminder", s->risky_reminder);
+    if (s->spares_reliable && s->before_due_days != SCHEDULE_NONE)
+        (void)guard_add(shipped(policy, "predue"), TL_FEATURE_RISK, TL_OP_NE, TL_RISK_LOW);
+    if (s->spares_reliable && s->reminders > 1)
+        (void)guard_add(shipped(policy, "reminder-1"), TL_FEATURE_RISK, TL_OP_NE, TL_RISK_LOW);
+}
+
 void tl_schedule_apply(struct tl_policy *policy, const struct schedule *s)
 {
+    struct tl_rule predue;
+    struct tl_rule reminder;
+
     memcpy(policy->name, s->name, sizeof policy->name);
     memcpy(policy->title, s->title, sizeof policy->title);
     policy->version = s->version;
     set_minimum(policy, s->minimum_minor);
+    predue = *shipped(policy, "predue");
+    reminder = *shipped(policy, "reminder-1");
     set_step(policy, "predue", -s->before_due_days, "reminder before the due date");
     if (s->consumer)
         set_step(policy, "predue-stage", -s->before_due_days, "reminder before the due date");
@@ -279,4 +317,5 @@ void tl_schedule_apply(struct tl_policy *policy, const struct schedule *s)
         set_fee(policy, s);
     if (s->no_campaign || s->campaign_days != SCHEDULE_NONE)
         set_campaign(policy, s);
+    set_risk(policy, s, &predue, &reminder);
 }

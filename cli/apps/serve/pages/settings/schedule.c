@@ -136,6 +136,7 @@ static void form_set(struct tl_page *page, const struct tl_json *schedule, bool 
         tl_json_free(agency);
     }
     tl_json_set(form, "payers", tl_json_bool(tl_json_has_str(form, "campaign", "paid_before")));
+    tl_json_set(form, "spares", tl_json_bool(tl_json_has_str(form, "spare_reliable", "yes")));
     tl_json_set(form, "no_campaign", tl_json_bool(tl_json_has_str(form, "campaign", "none")));
     tl_json_set(form, "flat", tl_json_bool(tl_json_has_str(form, "fee_kind", "flat")));
     tl_json_set(form, "monthly", tl_json_bool(tl_json_has_str(form, "fee_kind", "monthly")));

@@ -226,6 +226,18 @@ static void fill_taken_back(struct tl_page *page, struct tl_json *to, const stru
                 tl_say_amount(tl_json_get(row, "amount_minor"), tl_json_get(row, "currency")));
 }
 
+static struct tl_json *lateness_words(int64_t days)
+{
+    return days <= 0 ? tl_json_str("on time") : tl_say_count(days, "day late", "days late");
+}
+
+static void fill_slower(struct tl_page *page, struct tl_json *to, const struct tl_json *row)
+{
+    (void)page;
+    tl_json_set(to, "earlier", lateness_words(tl_json_get_int(row, "earlier_days")));
+    tl_json_set(to, "recent", lateness_words(tl_json_get_int(row, "recent_days")));
+}
+
 static bool add_needs(struct tl_page *page, const struct tl_json *survey)
 {
     struct tl_why why = {0};
@@ -250,6 +262,9 @@ static bool add_needs(struct tl_page *page, const struct tl_json *survey)
     add_troubles(page, survey, needs);
     add_unbooked(page, needs);
     add_bounces(page, needs);
+    tl_json_set(page->data, "slower",
+                tl_desk_rows(page, tl_json_get(needs, "slower"), fill_slower));
+    tl_json_set(page->data, "more_slower", tl_json_keep(tl_json_get(needs, "more_slower")));
     tl_json_set(page->data, "taken_back",
                 tl_desk_rows(page, tl_json_get(needs, "taken_back"), fill_taken_back));
     tl_json_free(needs);
