@@ -43,7 +43,7 @@ static const char frame[] =
 static const char idempotency_key[] =
     "{'name': 'Idempotency-Key', 'in': 'header', 'description': 'A repeat of the request with this"
     " key has no effect, and gets the first answer.', 'schema': {'type': 'string', 'minLength': 1,"
-    " 'maxLength': 255, 'pattern': '^[!-~]+$'}}";
+    " 'maxLength': 255, 'pattern': '^[ -~]*[!-~][ -~]*$', 'not': {'enum': ['\\\"\\\"']}}}";
 
 static const struct {
     const char *code;
