@@ -610,6 +610,60 @@ static void no_cut_file_passes_for_a_whole_one(void **state)
     }
 }
 
+/* The sample, with `piece` put so often before `at`. */
+static enum tl_status read_stretched(const char *sample, const char *at, const char *piece,
+                                     size_t count)
+{
+    const char *place = strstr(sample, at);
+    char *text = NULL;
+    size_t len = 0;
+    FILE *to = open_memstream(&text, &len);
+    enum tl_status status;
+
+    assert_non_null(place);
+    (void)fwrite(sample, 1, (size_t)(place - sample), to);
+    for (size_t i = 0; i < count; i++)
+        (void)fputs(piece, to);
+    (void)fputs(place, to);
+    assert_int_equal(fclose(to), 0);
+    status = read_part(text, len);
+    free(text);
+    return status;
+}
+
+static void a_long_text_is_kept_whole_or_refused(void **state)
+{
+    static const struct {
+        const char *sample;
+        const char *at;
+        const char *piece;
+    } rows[] = {
+        {sample_camt, "RE 7</Ustrd>", "invoice "},
+        {sample_camt, "<Ustrd>RE 7", "<Ustrd>invoice invoice invoice invoice invoice</Ustrd>"},
+        {sample_mt940, "plain\r\n", "invoice "},
+        {sample_mt940, "text\r\n", "invoice invoice invoice\r\n"},
+        {sample_bai2, "more, text/", "invoice "},
+        {sample_bai2, "88,more", "88,invoice invoice invoice invoice invoice\n"},
+        {sample_ofx, "ALDER & SONS <INV", "invoice "},
+        {sample_nacha, "799R10",
+         "705invoice invoice invoice invoice invoice invoice invoice invoice invoice invoice 00010000011\n"}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        const size_t count = TL_BANK_TEXT_MAX / strlen(rows[i].piece);
+        size_t longest = 0;
+
+        if (read_stretched(rows[i].sample, rows[i].at, rows[i].piece, count / 16u) != TL_OK)
+            has(why.text, "control"); /* more records than the sample's trailer counts */
+        for (size_t k = 0; k < file.lines; k++)
+            longest = strlen(file.line[k].text) > longest ? strlen(file.line[k].text) : longest;
+        assert_true(longest > TL_BANK_TEXT_MAX / 24u);
+        assert_int_equal(read_stretched(rows[i].sample, rows[i].at, rows[i].piece, count * 3u / 2u),
+                         TL_ERR_LIMIT);
+        has(why.text, "more than 1 MiB");
+    }
+}
+
 static void too_many_rows_are_refused(void **state)
 {
     static const char head[] = "Date,Amount\n";
@@ -655,6 +709,7 @@ int main(void)
         TEST(a_payer_may_write_previous_balance),
         TEST(a_row_that_is_not_final_never_posts),
         TEST(no_cut_file_passes_for_a_whole_one),
+        TEST(a_long_text_is_kept_whole_or_refused),
         TEST(too_many_rows_are_refused)};
     int failed;
 

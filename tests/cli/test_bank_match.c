@@ -155,6 +155,38 @@ static void each_line_posts_or_says_why_not(void **state)
     }
 }
 
+static void a_text_that_is_not_read_in_full_says_so(void **state)
+{
+    static const struct {
+        const char *start;
+        const char *piece;
+        size_t count;
+        int64_t minor;
+        const char *wanted;
+    } rows[] = {{"ALDER CAFE INV-1001", " word", 2000, 120000, "INV-1001=120000"},
+                {"ALDER CAFE INV-1001", " word", 2000, 90000, "too long"},
+                {"ALDER CAFE INV-1001", " word", 2000, 210000, "too long"},
+                {"ALDER CAFE", " word", 2000, 90000, "too long"},
+                {"PAYMENT", " word", 2000, 90000, "too long"},
+                {"ALDER CAFE", " for 1001", 450, 210000, "too long"}};
+    static char text[12000];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        size_t len = (size_t)snprintf(text, sizeof text, "%s", rows[i].start);
+        const struct tl_item *item;
+
+        for (size_t k = 0; k < rows[i].count; k++)
+            len += (size_t)snprintf(text + len, sizeof text - len, "%s", rows[i].piece);
+        (void)snprintf(text + len, sizeof text - len, " and 1002");
+        customers();
+        item = world_line(&all, text, rows[i].minor, 1);
+        world_match(&all);
+        check(item, rows[i].wanted);
+        tl_items_free(&all);
+    }
+}
+
 static void a_reference_posts_any_amount_and_a_typo_none(void **state)
 {
     char reference[TL_PAY_REFERENCE_TEXT];
@@ -658,6 +690,7 @@ int main(void)
         cmocka_unit_test(each_line_posts_or_says_why_not),
         cmocka_unit_test(a_reference_posts_any_amount_and_a_typo_none),
         cmocka_unit_test(an_installment_goes_to_every_debt_of_the_plan),
+        cmocka_unit_test(a_text_that_is_not_read_in_full_says_so),
         cmocka_unit_test(lists_confirm_and_contradict),
         cmocka_unit_test(a_list_does_not_make_own_money_a_payment),
         cmocka_unit_test(what_a_list_may_have_shown_waits),

@@ -1,4 +1,6 @@
 /* docs/reference/limits.md states the limits that the code has, and all of tl/input_limits.h. */
+#include "bank/clues.h"
+#include "bank/tokens.h"
 #include "mapping/map.h"
 
 #include "tl/case_receipt.h"
@@ -44,6 +46,10 @@ static const struct limit {
     LIMIT(TL_BANK_BYTES_MAX, "bank file, unpacked"),
     LIMIT(TL_BANK_LINES_MAX, "entries, details or rows of a bank file"),
     LIMIT(TL_BANK_ELEMENTS_MAX, "XML elements in one entry"),
+    LIMIT(TL_BANK_TEXT_MAX, "one field, or all text of one entry"),
+    LIMIT(TL_TOKENS_MAX, "words and numbers that are read"),
+    LIMIT(TL_TOKENS_BYTES, "their bytes"),
+    LIMIT(TL_CLUE_MENTIONS, "invoice numbers among them"),
     LIMIT(TL_BOOK_BYTES_MAX, "workbook file"),
     LIMIT(TL_BOOK_SHEETS_MAX, "sheets"),
     LIMIT(TL_BOOK_STYLES_MAX, "cell styles, and date formats"),

@@ -98,6 +98,7 @@ static void record_take(struct bai2 *b)
            (b->line.ptr[end] != '/' ||
             !record_follows(b->line, end, code == 16 || code == 88 || code < 0)))
         end++;
+    (void)tl_bank_text_fits(b->r, end);
     b->width = end;
     b->fields = tl_bank_from(tl_bank_part(b->line, 0, end + 1u), code > 0 ? 3 : 0);
     b->line = tl_trimmed(tl_bank_from(b->line, end + 1u), " ", "");

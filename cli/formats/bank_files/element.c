@@ -46,8 +46,9 @@ static void on_text(void *context, struct tl_bytes text)
 {
     struct gathering *g = context;
 
-    if (g->depth > 0)
+    if (g->depth > 0 && tl_bank_text_fits(g->r, g->text.len + text.len))
         tl_bank_buffer_put(&g->text, text);
+    g->xml.status = g->r->status;
 }
 
 static void element_close(struct gathering *g)

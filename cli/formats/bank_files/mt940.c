@@ -412,14 +412,16 @@ void tl_mt940_read(struct tl_bank_reading *r, struct tl_bytes text)
         const struct tl_bytes line = without_blocks(raw);
         char tag[4];
         const size_t len = tag_of(line, tag);
+        struct tl_bytes field;
 
         r->at = ++lines;
         if (ends_message(raw) && m.interim)
             statement_end(&m, true);
         unended = len == 0 &&
                   (unended || tl_bank_find(raw, "{1:") < raw.len || tl_bank_begins(line, ":"));
-        if (len > 0)
-            field_read(&m, tag, field_take(tl_bank_from(line, len), &text, &lines));
+        field = len > 0 ? field_take(tl_bank_from(line, len), &text, &lines) : raw;
+        if (tl_bank_text_fits(r, field.len) && len > 0)
+            field_read(&m, tag, field);
     }
     statement_end(&m, false);
     if (unended)

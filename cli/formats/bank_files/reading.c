@@ -36,6 +36,17 @@ void tl_bank_limit(struct tl_bank_reading *r, size_t count, size_t max, const ch
             what);
 }
 
+bool tl_bank_text_fits(struct tl_bank_reading *r, size_t len)
+{
+    if (len > TL_BANK_TEXT_MAX && r->status == TL_OK)
+        r->status = tl_why_set(r->why, TL_ERR_LIMIT,
+                               "line %zu: a field or an entry's text has more than %u MiB, the "
+                               "limit for a bank's file; download the file again, or without the "
+                               "remittance details",
+                               r->at > 0 ? r->at : 1u, TL_BANK_TEXT_MAX >> 20);
+    return len <= TL_BANK_TEXT_MAX;
+}
+
 /* A person who accepts the file should know of more than its first fault. */
 void tl_bank_hold(struct tl_bank_reading *r, const char *format, ...)
 {

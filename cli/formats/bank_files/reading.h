@@ -44,6 +44,8 @@ void tl_bank_refuse(struct tl_bank_reading *r, const char *format, ...) TL_PRINT
 /* The request must fill `field`. */
 void tl_bank_ask(struct tl_bank_reading *r, const char *field, const char *question);
 void tl_bank_limit(struct tl_bank_reading *r, size_t count, size_t max, const char *what);
+/* False: a field, or an entry's joined text, of that many bytes is too long, and was refused. */
+bool tl_bank_text_fits(struct tl_bank_reading *r, size_t len);
 void tl_bank_hold(struct tl_bank_reading *r, const char *format, ...) TL_PRINTF(2, 3);
 /* Notes one check; a difference stays. */
 void tl_bank_checked(enum tl_bank_check *check, bool agrees);

@@ -11,6 +11,9 @@
 #include "tl/listener.h"
 #include "tl/why.h"
 
+/* Bytes of one field, and of an entry's joined text.  The 9,999 addenda of an ACH entry fit. */
+#define TL_BANK_TEXT_MAX (1u << 20)
+
 enum tl_bank_format {
     TL_BANK_CAMT052,
     TL_BANK_CAMT053,

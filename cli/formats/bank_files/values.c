@@ -9,7 +9,8 @@
 
 void tl_bank_glue(struct tl_bank_reading *r, struct tl_bytes piece)
 {
-    tl_bank_buffer_put(&r->joined, piece);
+    if (tl_bank_text_fits(r, r->joined.len + piece.len))
+        tl_bank_buffer_put(&r->joined, piece);
 }
 
 void tl_bank_join(struct tl_bank_reading *r, const char *piece)
@@ -55,7 +56,7 @@ static size_t clean(char *out, struct tl_bytes text, bool blanks)
 
 static const char *cleaned(struct tl_bank_reading *r, struct tl_bytes text, bool blanks)
 {
-    const size_t len = clean(NULL, text, blanks);
+    const size_t len = tl_bank_text_fits(r, text.len) ? clean(NULL, text, blanks) : 0;
     char *out;
 
     if (len == 0)

@@ -227,6 +227,18 @@ static void options_add(struct tl_mention *mention, const struct tl_index *index
         mention->option[mention->options++] = index->key[i].debt;
 }
 
+static bool mention_keep(struct tl_clues *clues, const struct tl_mention *mention)
+{
+    if (mention->options == 0)
+        return false;
+    if (clues->mentions == TL_CLUE_MENTIONS) {
+        clues->strangers = clues->too_long = true;
+        return false;
+    }
+    clues->mention[clues->mentions++] = *mention;
+    return true;
+}
+
 /* Of a number that many debts have, only the payer's own count. */
 static size_t mention_add(struct scan *s, struct tl_mention mention, struct tl_places span,
                           size_t next)
@@ -238,8 +250,7 @@ static size_t mention_add(struct scan *s, struct tl_mention mention, struct tl_p
         options_add(&mention, index, span);
     for (size_t i = 0; span.to - span.from > TL_CLUE_OPTIONS && i < clues->payers; i++)
         options_add(&mention, index, tl_index_of_party(index, span, clues->payer[i].party));
-    if (mention.options > 0 && clues->mentions < TL_CLUE_MENTIONS) {
-        clues->mention[clues->mentions++] = mention;
+    if (mention_keep(clues, &mention)) {
         clues->strong = clues->strong || mention.strong;
     } else if (mention.strong) {
         clues->strangers = true;
@@ -482,8 +493,7 @@ static void masked_at(struct scan *s, size_t at)
     span = tl_index_find(index, key, false);
     for (size_t i = 0; span.from < span.to && i < clues->payers; i++)
         options_add(&mention, index, tl_index_of_party(index, span, clues->payer[i].party));
-    if (mention.options > 0 && clues->mentions < TL_CLUE_MENTIONS)
-        clues->mention[clues->mentions++] = mention;
+    (void)mention_keep(clues, &mention);
 }
 
 static size_t number_at(struct scan *s, size_t at)
@@ -636,7 +646,7 @@ void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,
     if (strcmp(line->our_ref, line->check) != 0)
         tl_tokens_add(&t, line->our_ref);
     tl_tokens_add(&t, line->payer); /* some banks have no other field for the payer's words */
-    clues->strangers = t.cut;
+    clues->strangers = clues->too_long = t.cut;
     clues->nameless = line->payer_account[0] == '\0';
     for (size_t at = 0; at < t.count; at++) {
         clues->remitted += opens_remittance(&t, at);

@@ -35,6 +35,7 @@ struct tl_clues {
     bool crowded;    /* more customers have the name than `payer` holds */
     bool strong;     /* it has a strong mention */
     bool strangers;  /* it names an invoice that the member does not have, or is too long */
+    bool too_long;   /* only the beginning of its text was read */
 };
 
 void tl_clues_find(struct tl_clues *clues, const struct tl_bank_debts *d,

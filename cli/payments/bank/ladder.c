@@ -21,6 +21,8 @@ static const char taken_by_payment[] = "your list's decrease of this amount was 
                                        "payment; leave it, and a later list will settle it";
 static const char reads_as_refund[] =
     "it reads like a refund to you, and may be no payment of a debt";
+static const char too_long[] =
+    "its text is too long to read in full; choose the invoices from the remittance advice";
 /* A list that has shown the payment causes each of these. */
 static const char is_closed[] = "the invoice that it names is closed";
 static const char nothing_open[] = "the customer has nothing open";
@@ -44,6 +46,11 @@ static void wait_for(struct climb *c, const char *reason)
 {
     if (c->waits == NULL)
         c->waits = reason;
+}
+
+static const char *stranger_in(const struct climb *c)
+{
+    return c->clues->too_long ? too_long : "it names an invoice that you do not have yet";
 }
 
 static bool is_named_here(const struct climb *c, const struct tl_bank_debt *debt)
@@ -310,7 +317,7 @@ static const char *misfit_of(struct climb *c, int64_t whole)
     for (size_t i = 0; i < c->names; i++)
         open += c->named[i]->open_minor;
     if (c->clues->strangers && (c->minor > whole || whole == 0))
-        return "it names an invoice that you do not have yet";
+        return stranger_in(c);
     if (whole == 0)
         return is_closed;
     if (c->names > 1 && open > 0)
@@ -367,6 +374,8 @@ static void weigh(struct climb *c, struct reading *r)
     if (r->reference)
         r->choice.reason = "payment reference";
     r->choice.named = r->strong || named;
+    if (c->clues->too_long && c->minor != whole) /* the rest of the text may say what it pays */
+        doubt = too_long;
     r->doubt = r->doubt != NULL ? r->doubt : doubt;
 }
 
@@ -588,7 +597,7 @@ static void by_name(struct climb *c)
         suggest_payer(c, &clues->payer[i]);
     (void)payers_first(c);
     if (clues->strangers)
-        wait_for(c, "it names an invoice that you do not have yet");
+        wait_for(c, stranger_in(c));
     if (clues->payers > 1)
         wait_for(c, "the name fits several customers");
     wait_for(c, fits > 0 ? "several invoices fit the amount" : nothing_fits);
@@ -650,7 +659,7 @@ static void by_amount(struct climb *c)
         tl_item_suggest(c->item, choice);
     }
     if (c->clues->strangers)
-        wait_for(c, "it names an invoice that you do not have yet");
+        wait_for(c, stranger_in(c));
     if (c->clues->own_money)
         wait_for(c, "it names no customer, and may be your own money or the bank's");
     wait_for(c, "it names no customer or invoice of yours");
@@ -719,7 +728,8 @@ static bool is_before_lists(const struct climb *c)
 {
     return c->d->first_list_on != TL_DATE_NONE && c->on <= c->d->first_list_on &&
            !c->item->manual &&
-           (tl_bank_lists_cover(c->d, c->on) || (c->clues->strangers && !c->clues->strong));
+           (tl_bank_lists_cover(c->d, c->on) ||
+            (c->clues->strangers && !c->clues->too_long && !c->clues->strong));
 }
 
 void tl_ladder_climb(struct tl_items *all, struct tl_item *item, const struct tl_clues *clues)
