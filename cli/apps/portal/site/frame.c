@@ -178,6 +178,11 @@ struct tl_excuse tl_portal_excuse(struct tl_page *page, unsigned code)
                         "smaller, sign in again."},
           {"Demasiado grande", "No se guardó nada. Sus archivos pueden sumar 20 MB. Si son más "
                                "pequeños, vuelva a entrar."}}},
+        {429,
+         {{"Too many attempts", "Too many links or answers from your network were wrong. Wait a "
+                                "minute, and try again."},
+          {"Demasiados intentos", "Hubo demasiados enlaces o respuestas incorrectos desde su red. "
+                                  "Espere un minuto e inténtelo de nuevo."}}},
         {503,
          {{"Please try again soon",
            "We cannot reach our records right now, so we cannot confirm anything. Reload this page "

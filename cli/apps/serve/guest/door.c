@@ -187,8 +187,8 @@ static void give_archive(struct tl_page *page)
 
 const struct tl_page_route tl_guest_door_routes[] = {
     {"GET", "/", show_overview, 0, TL_PAGE_LONG},
-    {"GET", "/welcome/{secret}", show_invitation, 0, TL_PAGE_OPEN},
-    {"POST", "/welcome/{secret}", accept_invitation, 0, TL_PAGE_OPEN},
+    {"GET", "/welcome/{secret}", show_invitation, 0, TL_PAGE_OPEN | TL_PAGE_SIGN_IN},
+    {"POST", "/welcome/{secret}", accept_invitation, 0, TL_PAGE_OPEN | TL_PAGE_SIGN_IN},
     {"GET", "/settings", show_terms, 0, 0},
     {"POST", "/settings/terms", accept_terms, TL_CAN_ADMIN, 0},
     {"GET", "/settings/license", use_license_form, TL_CAN_MANAGE, 0},

@@ -6,6 +6,8 @@
 #ifndef TL_SERVE_HTTP_H
 #define TL_SERVE_HTTP_H
 
+#include "client_address.h"
+
 #include "tl/bytes.h"
 #include "tl/why.h"
 
@@ -46,6 +48,7 @@ struct tl_http_ask {
     bool (*has_left)(const struct tl_http_ask *ask);
     /* Splits a multipart/form-data body.  False: it is not one, or the taker stopped. */
     bool (*pieces)(const struct tl_http_ask *ask, struct tl_http_piece_taker taker);
+    struct tl_client_address (*client)(const struct tl_http_ask *ask);
     void *connection;
 };
 

@@ -74,6 +74,27 @@ static const char *lend_header(const struct tl_http_ask *ask, const char *name)
     return header_of(ask->connection, name);
 }
 
+static enum MHD_Result keep_forwarded(void *last, enum MHD_ValueKind kind, const char *name,
+                                      const char *value)
+{
+    (void)kind;
+    if (strcasecmp(name, "X-Forwarded-For") == 0)
+        *(const char **)last = value;
+    return MHD_YES;
+}
+
+/* Some proxies add a second header behind the client's own. */
+static struct tl_client_address client_of(const struct tl_http_ask *ask)
+{
+    const union MHD_ConnectionInfo *info =
+        MHD_get_connection_info(ask->connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS);
+    const char *last = NULL;
+
+    (void)MHD_get_connection_values(ask->connection, MHD_HEADER_KIND, keep_forwarded,
+                                    (void *)&last);
+    return tl_client_address_of(info != NULL ? info->client_addr : NULL, last);
+}
+
 static bool has_left(const struct tl_http_ask *ask)
 {
     const int fd =
@@ -117,6 +138,7 @@ static struct tl_http_ask ask_of(const struct exchange *x, struct MHD_Connection
                                 .header = lend_header,
                                 .has_left = has_left,
                                 .pieces = give_pieces,
+                                .client = client_of,
                                 .connection = mhd};
 }
 

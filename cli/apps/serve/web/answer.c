@@ -58,6 +58,17 @@ static void begin_answer(struct tl_visit *visit, unsigned code, const char *type
     add_header(visit->answer, "Content-Security-Policy", policy);
 }
 
+void tl_visit_refuse_attempt(struct tl_page *page, uint32_t wait_s)
+{
+    char seconds[16];
+
+    (void)tl_visit_refuse(page, 429,
+                          "too many sign-ins from your network have failed.  Wait a minute, and "
+                          "try again");
+    (void)snprintf(seconds, sizeof seconds, "%u", wait_s);
+    add_header(page->visit->answer, "Retry-After", seconds);
+}
+
 void tl_visit_finish(struct tl_page *page)
 {
     struct tl_visit *visit = page->visit;
@@ -270,8 +281,10 @@ static const char *title_of(unsigned code)
     static const struct {
         unsigned code;
         const char *title;
-    } titles[] = {{401, "Signed out"}, {403, "Not allowed"},          {404, "Not found"},
-                  {413, "Too large"},  {500, "Something went wrong"}, {503, "Not available now"}};
+    } titles[] = {{401, "Signed out"},        {403, "Not allowed"},
+                  {404, "Not found"},         {413, "Too large"},
+                  {429, "Too many attempts"}, {500, "Something went wrong"},
+                  {503, "Not available now"}};
 
     for (size_t i = 0; i < sizeof titles / sizeof titles[0]; i++)
         if (titles[i].code == code)

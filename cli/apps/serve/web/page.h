@@ -27,7 +27,8 @@ enum {
     TL_PAGE_RAW = 16,        /* the body is not a form: read page->ask->body */
     TL_PAGE_MANY_FILES = 32, /* with TL_PAGE_UPLOAD: it takes more than four */
     /* It reads every debt, so on a large ledger it runs as a job (jobs.h).  Not with files. */
-    TL_PAGE_LONG = 64
+    TL_PAGE_LONG = 64,
+    TL_PAGE_SIGN_IN = 128 /* it checks a secret, so a status from 400 to 499 costs an attempt */
 };
 struct tl_page_route {
     const char *method; /* GET or POST; NULL ends a list */

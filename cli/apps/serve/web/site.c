@@ -1,10 +1,12 @@
 /* Takes a request for a page through its checks, to its handler. */
+#include "attempts.h"
 #include "visit.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 
 #include "tl/check.h"
+#include "tl/clock.h"
 
 #include <string.h>
 
@@ -43,6 +45,7 @@ enum tl_status tl_web_open(struct tl_web **out, const struct tl_web_config *conf
     web->jobs = tl_jobs_new(serve_with);
     web->chores =
         tl_chores_new(config->server, config->pages->chores, config->settings->large_from);
+    web->attempts = tl_attempts_new();
     status = config->pages->gate->open(web, why);
     if (status == TL_OK)
         status = tl_page_templates_open(&web->templates, config->pages->gate->looks, why);
@@ -67,6 +70,7 @@ enum tl_status tl_web_open_beside(struct tl_web **out, const struct tl_web *firs
                            .outcomes = tl_outcomes_new(),
                            .chores = first->chores,
                            .jobs = tl_jobs_new(serve_with),
+                           .attempts = first->attempts,
                            .borrows = true};
     web->config.pages = pages;
     return name_cookie(web, why);
@@ -81,6 +85,7 @@ void tl_web_close(struct tl_web *web)
         web->config.pages->gate->close(web);
     if (!web->borrows) {
         tl_chores_free(web->chores);
+        tl_attempts_free(web->attempts);
         tl_keys_close(web->sessions);
         tl_keys_close(web->lobby);
         tl_page_templates_close(web->templates);
@@ -165,6 +170,21 @@ static void handle_once(struct tl_page *page)
     tl_mem_free(location);
 }
 
+static void handle_attempt(struct tl_page *page)
+{
+    struct tl_visit *visit = page->visit;
+    const struct tl_client_address client = page->ask->client(page->ask);
+    const uint32_t wait_s = tl_attempt_take(visit->web->attempts, &client, tl_clock_mono_ms());
+
+    if (wait_s > 0) {
+        tl_visit_refuse_attempt(page, wait_s);
+        return;
+    }
+    visit->web->config.pages->gate->run(page);
+    if (visit->answer->code / 100u != 4u)
+        tl_attempt_give_back(visit->web->attempts, &client);
+}
+
 static bool give_style(struct tl_page *page)
 {
     struct tl_http_answer *answer = page->visit->answer;
@@ -194,7 +214,9 @@ static void answer_request(struct tl_page *page)
         return;
     if (tl_jobs_answer(page))
         return;
-    if (is_form && page->visit->signed_in)
+    if (has_flag(page->visit, TL_PAGE_SIGN_IN))
+        handle_attempt(page);
+    else if (is_form && page->visit->signed_in)
         handle_once(page);
     else
         gate->run(page);

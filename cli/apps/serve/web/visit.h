@@ -55,7 +55,8 @@ struct tl_web {
     struct tl_outcomes *outcomes;
     struct tl_chores *chores;
     struct tl_jobs *jobs;
-    bool borrows; /* the templates, the workspaces and the chores */
+    struct tl_attempts *attempts;
+    bool borrows; /* the templates, the workspaces, the chores and the attempts */
     /* Only of the staff's site. */
     struct tl_figures *figures;
     struct tl_uploads *uploads;
@@ -158,6 +159,7 @@ void tl_web_look_at_health(struct tl_workspace *ws, FILE *to);
  * tl_visit_finish adds what every answer has. */
 bool tl_visit_refuse(struct tl_page *page, unsigned code, const char *cause);
 void tl_visit_redirect(struct tl_page *page, const char *location);
+void tl_visit_refuse_attempt(struct tl_page *page, uint32_t wait_s);
 void tl_visit_finish(struct tl_page *page);
 /* Takes a finished answer in place of the page's own. */
 void tl_visit_adopt(struct tl_page *page, struct tl_http_answer *take);

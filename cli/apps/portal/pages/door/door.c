@@ -193,11 +193,12 @@ static void show_privacy(struct tl_page *page)
     tl_page_show(page, "door/privacy", TL_IN(page, "Privacy", "Privacidad"));
 }
 
-const struct tl_page_route tl_door_routes[] = {{"GET", "/", show_start, 0, TL_PAGE_OPEN},
-                                               {"POST", "/", take_code, 0, TL_PAGE_OPEN},
-                                               {"GET", "/l/{link}", show_link, 0, TL_PAGE_OPEN},
-                                               {"POST", "/l/{link}", take_answer, 0, TL_PAGE_OPEN},
-                                               {"POST", "/sign-out", sign_out, 0, TL_PAGE_OPEN},
-                                               {"GET", "/rights", show_rights, 0, 0},
-                                               {"GET", "/privacy", show_privacy, 0, 0},
-                                               {.method = NULL}};
+const struct tl_page_route tl_door_routes[] = {
+    {"GET", "/", show_start, 0, TL_PAGE_OPEN},
+    {"POST", "/", take_code, 0, TL_PAGE_OPEN | TL_PAGE_SIGN_IN},
+    {"GET", "/l/{link}", show_link, 0, TL_PAGE_OPEN | TL_PAGE_SIGN_IN},
+    {"POST", "/l/{link}", take_answer, 0, TL_PAGE_OPEN | TL_PAGE_SIGN_IN},
+    {"POST", "/sign-out", sign_out, 0, TL_PAGE_OPEN},
+    {"GET", "/rights", show_rights, 0, 0},
+    {"GET", "/privacy", show_privacy, 0, 0},
+    {.method = NULL}};

@@ -119,8 +119,8 @@ static void sign_out(struct tl_page *page)
 
 const struct tl_page_route tl_sign_in_routes[] = {
     {"GET", "/sign-in", show_sign_in, 0, TL_PAGE_OPEN},
-    {"POST", "/sign-in", sign_in, 0, TL_PAGE_OPEN},
-    {"GET", "/welcome/{secret}", show_welcome, 0, TL_PAGE_OPEN},
-    {"POST", "/welcome/{secret}", welcome, 0, TL_PAGE_OPEN},
+    {"POST", "/sign-in", sign_in, 0, TL_PAGE_OPEN | TL_PAGE_SIGN_IN},
+    {"GET", "/welcome/{secret}", show_welcome, 0, TL_PAGE_OPEN | TL_PAGE_SIGN_IN},
+    {"POST", "/welcome/{secret}", welcome, 0, TL_PAGE_OPEN | TL_PAGE_SIGN_IN},
     {"POST", "/sign-out", sign_out, 0, TL_PAGE_OPEN},
     {.method = NULL}};
