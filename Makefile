@@ -143,7 +143,7 @@ dovecot: ## the mailbox on a real IMAP server, which the test starts for itself
 	$(call built,dev,dovecot,,programs tally_faults mail_driver)
 	cd build/dev && $(CTEST) --label-regex '^dovecot$$'
 
-api: ## the HTTP API against other people's tools: validators, a generated client, nginx, promtool
+api: ## the HTTP API against other people's tools: validators, a generated client, nginx, Caddy, promtool
 	$(call built,dev,api,,programs tally_faults)
 	cd build/dev && TALLY_NEED_TOOLS=1 $(CTEST) --label-regex '^tools$$'
 

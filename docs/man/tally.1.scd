@@ -47,6 +47,22 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	is the user tallystick, and systemd runs the node, the pages and the daily routine (docs/guides/routine.md).
 	To add members later, see: tally members invite.
 
+*tally https* [--pages NAME] [--portal NAME] [--local]
+	Put the pages and the portal on their names, with TLS.
+
+	Caddy gets and renews the certificates, which means that you accept the terms of its certificate authorities.
+	The command writes one file for each site into the folder 'tallystick' beside the Caddyfile, and adds one line
+	to that. It puts the names into serve.yaml, portal.yaml and send.yaml. As root, it reloads Caddy and restarts
+	the member's services. You can run it again, and a site that you leave out stays as it is.
+
+*tally doctor*
+	Check the installation, and say how to mend each finding.
+
+	It checks the services, clock, disk, last backup, mail logins, DNS records, certificates and connections. It
+	sends no message, and works while the node is down. Run it on the member's machine, as root.
+	Status 13 means that a check failed. Status 8 means that none failed, but one has a warning or could not be
+	made.
+
 *tally context add* NAME --dir DIR | --node ADDRESS --genesis FILE --key FILE
 	Save a node, its ledger and your key under a name.
 
@@ -1231,8 +1247,8 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	Serve the page on which debtors help themselves.
 
 	Debtors see their balance, pay, choose a plan, dispute and stop messages there. It signs with the key
-	author-portal.key, and runs until it gets SIGINT or SIGTERM. It speaks plain HTTP, so put a proxy with TLS in
-	front of it. See docs/operate/portal.md.
+	author-portal.key, and runs until it gets SIGINT or SIGTERM. It speaks plain HTTP, so put it behind a proxy
+	with: tally https. See docs/operate/portal.md.
 
 *tally portal setup* URL
 	Set up the portal, and link messages to it.

@@ -59,7 +59,7 @@ list(REMOVE_ITEM found half_year quarter portal_half_year)
 list(REMOVE_ITEM found page_work)
 tl_e2e(COST 60 LABELS long TESTS page_work)
 # These need other people's tools, which `make api` installs.
-set(with_tools api_nginx api_schema)
+set(with_tools api_nginx api_schema https)
 list(REMOVE_ITEM found ${with_tools})
 tl_e2e(COST 60 LABELS long tools part-servers TESTS ${with_tools})
 # These need Dovecot, which `make dovecot` installs.
@@ -94,7 +94,7 @@ tl_e2e(COST 30 TESTS options growth lost_people)
 tl_e2e(COST 5 TESTS ${found})
 
 # The tests that can show more at a large size: see sized() in consortium.py.
-tl_e2e(LARGE COST 60 TESTS api_nginx books_growth documents month_end run_consumers options real_imap shared_mailbox)
+tl_e2e(LARGE COST 60 TESTS api_nginx doctor books_growth documents month_end run_consumers options real_imap shared_mailbox)
 tl_e2e(LARGE COST 60 TESTS demo tour life fines policydiff reimport metro2 metro2_vault acdv reports accounts segments
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers
        flip replay archive opinions censor censorepochs join liars newcomer pruned prunekill remittances library

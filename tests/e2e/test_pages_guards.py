@@ -27,7 +27,7 @@ MAY_POST = (
     (r"/compliance/bureaus/", "compliance manager admin"),
     (r"/(sign-in|sign-out|welcome|account)", f"viewer {STAFF}"),
     (r"/settings/connections/(add|finish|return|accounts|remove)", "admin"),
-    (r"/settings/(staff|tokens|sending/mail|test|backups|joining)|/compliance/erasures|/cases/.*/(erase|document-withdrawal)$", "admin"),
+    (r"/settings/(staff|tokens|sending/mail|test|backups|doctor|joining)|/compliance/erasures|/cases/.*/(erase|document-withdrawal)$", "admin"),
     (r"/outbox/(approval|thanks|.*/approve)$", "manager admin"),
     (r"/outbox|/cases/.*/skip$", "clerk collector manager admin"),
     (r"/replies/.*/accept|/customers$", STAFF),

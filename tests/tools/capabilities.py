@@ -7,6 +7,7 @@ CASE = "/cases/{id}"
 # Each must exist.  One that is made from its operation needs no line here.
 BY_HAND = {
     "get_readiness": ("status", "/node"),
+    "check_installation": ("doctor", "/settings/doctor"),
     "list_events": ("feed", ""),
     "list_customers": ("customer list", "/customers"),
     "get_customer": ("customer show", "/customers/{id}"),
@@ -177,7 +178,7 @@ OTHER_COMMANDS = (
     ("Adopt state rule tables", "law adopt, law approve", "/settings/state-rules", "They need the governing key."),
     ("Invite and approve members", "members invite, members joining, members admit, members withdraw", "/settings/joining",
      "A token must not open the ledger to another business."),
-    ("Found or join a ledger", "demo, init, join, keygen, genesis create, genesis show, run setup", "", "No server runs yet."),
+    ("Found or join a ledger", "demo, init, join, keygen, genesis create, genesis show, run setup, https", "", "No server runs yet."),
     ("Run the programs", ("serve, portal, run, send, day close, version, context add, context use, context list, context show, "
                           "context remove"), "", "They start, or belong to, a program on one machine."),
     ("Manage keys", "key grant, key revoke, staff seats, person key, webhook secret", "",

@@ -34,7 +34,7 @@ LAYERS = {
     "cli/payments": ("debits", "cards", "bank", "reconcile", "uploads", "feeds", "connections"),
     "cli/desk": ("assistant", "phone", "today", "timeline", "scrub", "operations", "guests", "hosting", "events", "health"),
     "cli/apps/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",
-                "policy", "vault", "work", "send", "serve", "setup", "join", "adopt", "actions", "bank", "demo", ""),
+                "policy", "vault", "work", "send", "serve", "setup", "doctor", "join", "adopt", "actions", "bank", "demo", ""),
     "cli/apps/send": ("paper", "mail", "provider", "settings", "deliver", "referral", "run", ""),
     "cli/apps/serve": ("threads", "charts", "http", "settings", "keys", "request", "events", "health", "api", "manual",
                        "web", "pages", "guest", ""),

@@ -4,12 +4,12 @@
 # Usage: check_packages.sh SUITE       (as root)
 #   SUITE       bookworm (Debian 12) or trixie (Debian 13)
 #   WORK=DIR    where its roots are made and left (default build/packages); some 3 GB
-#   BEFORE=REV  the build that is upgraded from (default: the last commit that is older than HEAD)
+#   BEFORE=REV  the build that is upgraded from (default: the last release)
 #   ROOTS, MIRROR: see bare_root.sh
 #
 # One fresh root builds the packages of both commits, by `make deb` in a clone.  Another one boots
 # its own systemd, installs them and types what README.md says; members join, and the packages are
-# upgraded, removed and purged.  Last, an installation without packages works with its source gone.
+# upgraded, put behind Caddy, removed and purged.  Last, an installation without packages works with its source gone.
 # With CMAKE_C_COMPILER_LAUNCHER=ccache the builds use this machine's cache.
 set -eu
 
@@ -19,6 +19,7 @@ work=${WORK:-$source/build/packages}/$suite
 builder=$work/builder
 machine=$work/machine
 members=/var/lib/tallystick
+released=d0711702
 compiler=
 booted=
 init=
@@ -119,6 +120,9 @@ boot() {
     root_mount "$machine"
     fetched "$machine" systemd-sysv dbus man-db python3-aiosmtpd curl
     holds "what the packages depend on is fetched" root_run "$machine" sh -c 'apt-get install --download-only /root/build/deb/*.deb'
+    cp -r "$work/now" "$machine/root/now"
+    holds "and what the upgrade needs, and Caddy" root_run "$machine" sh -c 'apt-get install --download-only /root/now/*.deb caddy'
+    rm -r "$machine/root/now"
     "$(dirname -- "$0")/boot_root.sh" "$machine" </dev/null >"$work/boot.log" 2>&1 &
     booted=$!
     holds "it boots" soon pgrep -P "$booted" -x systemd
@@ -267,6 +271,83 @@ portal() {
     on systemctl disable -q --now tally-portal@acme
 }
 
+# secure NAME PATH OPTION...: a request through Caddy, which trusts only the copy of its authority.
+secure() {
+    url=https://$1.office.internal$2
+    shift 2
+    on curl -sS --cacert "$members/acme/https-root.crt" "$@" "$url"
+}
+
+# replies TEXT NAME PATH OPTION...: the reply has it, in a header or in the page.
+replies() {
+    text=$1
+    name=$2
+    path=$3
+    shift 3
+    secure "$name" "$path" -i "$@" | grep -qi "$text"
+}
+
+# finds CHECK STATE: every finding of the doctor about it has that state.
+finds() {
+    on tally doctor --csv >"$work/findings" || true
+    cat "$work/findings"
+    [ "$(grep "^$1," "$work/findings" | cut -d , -f 2 | sort -u)" = "$2" ]
+}
+
+set_up_https() {
+    on tally https --pages ledger.office.internal --portal pay.office.internal --local "$@"
+}
+
+caddy_files() {
+    on sh -c 'find /etc/caddy -type f | sort | xargs sha256sum'
+}
+
+is_limited() {
+    for attempt in $(seq 25); do
+        if replies '^HTTP/[0-9.]* 429' ledger "/welcome/wrong$attempt" --interface 127.0.0.2; then return 0; fi
+    done
+    return 1
+}
+
+https() {
+    section "HTTPS, with Caddy's own certificate authority"
+    echo '127.0.0.1 ledger.office.internal pay.office.internal' >>"$machine/etc/hosts"
+    holds "without Caddy, the command says how to get it" on sh -c \
+        'tally https --pages ledger.office.internal --local 2>&1 | grep "apt install caddy"'
+    holds "apt installs Caddy" on apt install caddy
+    cp "$machine/etc/caddy/Caddyfile" "$work/Caddyfile"
+    caddy_files >"$work/caddy"
+    holds "a dry run" set_up_https --dry-run
+    holds "changes nothing" [ "$(caddy_files)" = "$(cat "$work/caddy")" ]
+    holds "one command sets up both names" set_up_https
+    holds "and keeps the Caddyfile's text" cmp -n "$(wc -c <"$work/Caddyfile")" "$work/Caddyfile" "$machine/etc/caddy/Caddyfile"
+    caddy_files >"$work/caddy"
+    holds "it can be repeated" set_up_https
+    holds "without a change" [ "$(caddy_files)" = "$(cat "$work/caddy")" ]
+    holds "root leaves no files of its own" says "" find "$members/acme" -maxdepth 1 -user root '(' -name '*.yaml' -o -name '*.crt' ')'
+    holds "the pages answer" soon replies 'name="password"' ledger /sign-in
+    holds "the portal answers" soon replies 'name="code"' pay /
+    holds "with HSTS" replies '^strict-transport-security' pay /
+    holds "plain HTTP leads there" on sh -c 'curl -sI http://pay.office.internal/ | grep -i "^location: https://pay.office.internal/"'
+    holds "the API answers" secure ledger /v1/cases/API-1 -f -H "Authorization: Bearer $token"
+    holds "the probes do not" replies '^HTTP/[0-9.]* 404' ledger /readyz
+    link=$(on tally staff add pat --role admin --json | grep -o 'https://ledger.office.internal/welcome/[^"]*') || true
+    holds "a sign-in link has the name" [ -n "$link" ]
+    holds "failed sign-ins are limited" is_limited
+    holds "but another client signs in" replies '^set-cookie:.*Secure' ledger "${link#*.internal}" \
+        -H 'Origin: https://ledger.office.internal' -d 'name=Pat&password=a+long+walk+by+the+river'
+    for check in node services pages portal https certificate; do
+        holds "the doctor is content with: $check" finds "$check" ok
+    done
+    holds "and misses a backup" finds backup failed
+    on systemctl stop tallyd@acme caddy
+    holds "it works while the node is down" finds node failed
+    holds "and misses Caddy" finds https failed
+    on systemctl start tallyd@acme
+    on systemctl disable -q --now tally-portal@acme
+    holds "all four are up again" soon up 4
+}
+
 again() {
     [ "$(on systemctl show -p NRestarts --value "tallyd@ends-$1")" -gt 0 ]
 }
@@ -338,7 +419,7 @@ remove() {
     cp "$work/said" "$work/purged"
     holds "and says what stays" grep -q "keeping the ledgers and keys" "$work/purged"
     holds "ledgers and keys are there still" unchanged
-    holds "nothing else is" says "" sh -c 'ls -d /etc/tallystick /usr/bin/tally* /usr/share/tallystick \
+    holds "nothing else is" says "" sh -c 'ls -d /etc/tallystick /etc/caddy/tallystick /usr/bin/tally* /usr/share/tallystick \
         /etc/systemd/system/*/tally*@* 2>/dev/null'
     holds "installed once more" on sh -c 'apt install /root/build/deb/*.deb'
     on systemctl start tallyd@acme tallyd@agency-a tallyd@agency-b
@@ -395,9 +476,7 @@ trap 'exit 1' HUP INT TERM
 root_copy "$builder"
 root_mount "$builder"
 cached
-# A package's version has its commit's time, which several commits can share.
-earlier=$(($(git -C "$source" log -1 --format=%ct) - 1))
-build "${BEFORE:-$(git -C "$source" rev-list -1 --before="@$earlier" HEAD)}" before
+build "${BEFORE:-$released}" before
 build HEAD now
 lint
 boot
@@ -408,6 +487,7 @@ upgrade
 routine
 serve
 portal
+https
 remove
 installed
 section "all $held hold"

@@ -12,6 +12,8 @@ const struct tl_subject tl_subjects[] = {
      "setup",
      {
          &tl_cmd_init,
+         &tl_cmd_https,
+         &tl_cmd_doctor,
          &tl_cmd_context_add,
          &tl_cmd_context_use,
          &tl_cmd_context_list,

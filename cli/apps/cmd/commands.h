@@ -287,6 +287,8 @@ extern const struct tl_cmd tl_cmd_rejoin;
 extern const struct tl_cmd tl_cmd_clock_accept;
 extern const struct tl_cmd tl_cmd_resume;
 extern const struct tl_cmd tl_cmd_init;
+extern const struct tl_cmd tl_cmd_https;
+extern const struct tl_cmd tl_cmd_doctor;
 extern const struct tl_cmd tl_cmd_context_add;
 extern const struct tl_cmd tl_cmd_context_use;
 extern const struct tl_cmd tl_cmd_context_list;

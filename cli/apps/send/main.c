@@ -2,11 +2,13 @@
 #include "deliver/office.h"
 #include "dispatch.h"
 #include "referral/referral.h"
+#include "run/probes.h"
 #include "run/run.h"
 
 int main(int argc, char **argv)
 {
     static const struct tl_program_act acts[] = {{"run", tl_run_act},
+                                                 {"doctor", tl_doctor_act},
                                                  {"send", tl_send_act},
                                                  {"send preview", tl_send_preview_act},
                                                  {"send check", tl_send_check_act},

@@ -11,7 +11,7 @@
 /* clang-format off */
 #define TL_CURL_FUNCTIONS(X) \
     X(global_init) X(easy_init) X(easy_setopt) X(easy_perform) X(easy_getinfo) X(easy_strerror) \
-    X(easy_cleanup) X(slist_append) X(slist_free_all)
+    X(easy_cleanup) X(slist_append) X(slist_free_all) X(getdate)
 /* clang-format on */
 
 struct tl_curl_functions {

@@ -408,6 +408,7 @@ const struct tl_setting_task tl_setting_tasks[] = {
     {"portal-test", "portal", "Test the portal", "Tested the portal"},
     {"cards-test", "cards", "Test the key", "Tested the card processor’s key"},
     {"bureaus-test", "bureaus", "Test the servers", "Tested the bureaus’ servers"},
+    {"doctor", "doctor", "Check now", "Checked the installation"},
     {"backup", "backups", "Back up now", "Made a backup"},
     {"backup-key", "backups", "Start backups", "Set the key of the backups"},
     {"debit-sent", "debits", "The bank has it", "Gave a debit file to the bank"},

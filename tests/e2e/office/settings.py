@@ -29,3 +29,4 @@ def with_routine(admin):
     admin.go("/settings/backups").press("Back up now")
     settled(admin.visitor, "/settings")
     admin.go("/settings/backups").sees("Last backup", "Download the backup").check("settings-backups-on")
+    admin.go("/settings/doctor").sees("Not checked").check("settings-doctor")

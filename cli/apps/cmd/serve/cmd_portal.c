@@ -18,7 +18,7 @@ const struct tl_cmd tl_cmd_portal = {
     .more =
         "Debtors see their balance, pay, choose a plan, dispute and stop messages there. It "
         "signs with the key author-portal.key, and runs until it gets SIGINT or SIGTERM. It "
-        "speaks plain HTTP, so put a proxy with TLS in front of it. See docs/operate/portal.md.",
+        "speaks plain HTTP, so put it behind a proxy with: tally https. See docs/operate/portal.md.",
     .example = "tally portal",
     .options = portal_options,
     .program = PROGRAM};

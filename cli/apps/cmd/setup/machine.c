@@ -55,14 +55,12 @@ bool tl_machine_starts(void)
 }
 
 /* `now` is an option, or NULL. */
-static enum tl_status systemctl(const char *verb, const char *now, const char *name,
-                                const char *member, struct tl_why *why)
+static enum tl_status unit_command(const char *verb, const char *now, const char *unit,
+                                   struct tl_why *why)
 {
-    char unit[320];
     int code = 0;
     pid_t child;
 
-    (void)snprintf(unit, sizeof unit, "%s@%s.service", name, member);
     (void)fflush(stdout);
     child = fork();
     if (child == 0) {
@@ -75,6 +73,22 @@ static enum tl_status systemctl(const char *verb, const char *now, const char *n
         return tl_why_set(why, TL_ERR_IO, "systemd did not start \"%s\"; see: systemctl status %s",
                           unit, unit);
     return TL_OK;
+}
+
+static enum tl_status systemctl(const char *verb, const char *now, const char *name,
+                                const char *member, struct tl_why *why)
+{
+    char unit[320];
+
+    (void)snprintf(unit, sizeof unit, "%s@%s.service", name, member);
+    return unit_command(verb, now, unit, why);
+}
+
+enum tl_status tl_machine_reload(const char *unit, struct tl_why *why)
+{
+    const enum tl_status status = unit_command("reload-or-restart", NULL, unit, why);
+
+    return status == TL_OK ? unit_command("enable", NULL, unit, why) : status;
 }
 
 enum tl_status tl_machine_start(const char *name, const char *member, struct tl_why *why)

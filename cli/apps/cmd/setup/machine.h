@@ -27,6 +27,8 @@ TL_MUST_USE enum tl_status tl_machine_start(const char *name, const char *member
 /* tl_machine_restart does the same, and also restarts a unit that runs. */
 TL_MUST_USE enum tl_status tl_machine_restart(const char *name, const char *member,
                                               struct tl_why *why);
+/* tl_machine_reload starts or reloads another package's unit, and enables it. */
+TL_MUST_USE enum tl_status tl_machine_reload(const char *unit, struct tl_why *why);
 
 /* tl_machine_backups makes a member's folder below this one, which its routine may write to. */
 #define TL_MACHINE_BACKUPS "/var/backups/tallystick"

@@ -75,7 +75,9 @@ static enum tl_status first_write(const struct tl_portal_setup *setup, const cha
     char listen[64];
     enum tl_status status = TL_OK;
 
-    if (strncmp(setup->url, "http://", 7) == 0) {
+    if (setup->listen != NULL) {
+        (void)snprintf(listen, sizeof listen, "%s", setup->listen);
+    } else if (strncmp(setup->url, "http://", 7) == 0) {
         const char *port = strrchr(setup->url, ':') + 1;
 
         (void)snprintf(listen, sizeof listen, "127.0.0.1:%.*s", (int)strcspn(port, "/"), port);
@@ -154,6 +156,6 @@ void tl_portal_setup_tell(const struct tl_portal_setup *setup)
         (void)printf("\nstart the portal\n  tally portal\n");
     if (strncmp(setup->url, "https://", 8) == 0)
         (void)printf("\nput a proxy with TLS at %s before messages go out\n"
-                     "  see docs/operate/portal.md\n",
-                     setup->url);
+                     "  %stally https --portal %s\n",
+                     setup->url, setup->member != NULL ? "sudo " : "", setup->url + 8);
 }

@@ -12,6 +12,7 @@ struct tl_portal_setup {
     const char *url;    /* as debtors reach it; NULL: the member gets no portal */
     const char *dir;    /* the member's */
     const char *member; /* if it is one of the machine's, which systemd runs; else NULL */
+    const char *listen; /* for a first portal.yaml; NULL: the first free port */
     bool runs;          /* set by tl_portal_setup_start */
 };
 

@@ -276,7 +276,8 @@ static const char *domain_of(const struct tl_email_settings *settings, const cha
     return at + 1;
 }
 
-void tl_domain_check(const struct tl_email_settings *settings, const struct tl_finding_taker *taker)
+enum tl_domain_checked tl_domain_check(const struct tl_email_settings *settings,
+                                       const struct tl_finding_taker *taker)
 {
     struct checking c = {.settings = settings, .taker = taker};
     const char *domain = domain_of(settings, settings->from);
@@ -287,6 +288,9 @@ void tl_domain_check(const struct tl_email_settings *settings, const struct tl_f
         check_spf(&c, envelope);
     if (domain != NULL)
         check_dkim(&c, domain, check_dmarc(&c, domain));
+    if (c.unanswered)
+        return TL_DOMAIN_UNANSWERED;
+    return envelope != NULL && domain != NULL ? TL_DOMAIN_CHECKED : TL_DOMAIN_SKIPPED;
 }
 
 void tl_domain_settings_read(struct tl_email_settings *out, struct tl_fields *fields,

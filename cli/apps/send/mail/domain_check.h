@@ -13,8 +13,13 @@ struct tl_finding_taker {
 
 /* Unless the settings name a resolver, it asks nothing about a reserved name such as example.com,
  * or when email goes to a Maildir or a loopback address. */
-void tl_domain_check(const struct tl_email_settings *settings,
-                     const struct tl_finding_taker *taker);
+enum tl_domain_checked {
+    TL_DOMAIN_CHECKED,
+    TL_DOMAIN_SKIPPED,
+    TL_DOMAIN_UNANSWERED /* the last finding says so */
+};
+enum tl_domain_checked tl_domain_check(const struct tl_email_settings *settings,
+                                       const struct tl_finding_taker *taker);
 
 /* Reads `dkim_selector` and `resolver` from the section `email`.  A failure stays in `fields`. */
 void tl_domain_settings_read(struct tl_email_settings *out, struct tl_fields *fields,

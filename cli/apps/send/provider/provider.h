@@ -49,6 +49,11 @@ TL_MUST_USE enum tl_status tl_provider_ask(struct tl_provider *provider,
                                            const struct tl_provider_sent *sent,
                                            const struct tl_inbound_taker *taker, bool *final,
                                            struct tl_why *why);
+/* tl_provider_try logs in by asking for replies, and keeps none.  It asks nothing of a provider
+ * that cannot be tried so. */
+bool tl_provider_can_try(const struct tl_provider *provider);
+TL_MUST_USE enum tl_status tl_provider_try(struct tl_provider *provider, struct tl_why *why);
+
 /* tl_provider_replies shows every text that came in since that Unix time, and maybe older ones.
  * After a failure some may be missing, so ask again from the same time. */
 TL_MUST_USE enum tl_status tl_provider_replies(struct tl_provider *provider, int64_t since_s,

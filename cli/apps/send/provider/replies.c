@@ -4,6 +4,7 @@
 
 #include "base/ascii.h"
 #include "base/date_read.h"
+#include "base/today.h"
 
 #include "tl/intents.h"
 
@@ -142,4 +143,24 @@ enum tl_status tl_provider_replies(struct tl_provider *provider, int64_t since_s
                       "incoming texts at %s without a readable id, sender, text or time: %zu; "
                       "read them there, and check 'replies' in the description",
                       provider->host, fetching.unreadable);
+}
+
+bool tl_provider_can_try(const struct tl_provider *provider)
+{
+    return provider->api.replies.list.request.node != NULL;
+}
+
+/* The sender fetches them again. */
+static enum tl_status reply_ignore(void *host, const struct tl_inbound *inbound, struct tl_why *why)
+{
+    (void)host;
+    (void)inbound;
+    (void)why;
+    return TL_OK;
+}
+
+enum tl_status tl_provider_try(struct tl_provider *provider, struct tl_why *why)
+{
+    return tl_provider_replies(provider, tl_now_s(), &(struct tl_inbound_taker){reply_ignore, NULL},
+                               why);
 }

@@ -4,11 +4,11 @@
 #include "jobs.h"
 #include "joining.h"
 #include "metro2_delivery.h"
+#include "probes.h"
 
 #include "base/mem.h"
 #include "base/today.h"
 #include "base/write_all.h"
-#include "http/http_client.h"
 #include "settings/backups.h"
 #include "settings/forms.h"
 #include "setup/portal.h"
@@ -24,21 +24,10 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define PAGE_BYTES   ((size_t)1 << 20)
-#define PAGE_WAIT_MS 8000u
 #define HANDOUT_S    86400
 #define DEBIT_FIELDS 16u
 
 /* ---- servers ---- */
-
-/* The sender fetches them again. */
-static enum tl_status reply_ignore(void *host, const struct tl_inbound *inbound, struct tl_why *why)
-{
-    (void)host;
-    (void)inbound;
-    (void)why;
-    return TL_OK;
-}
 
 static enum tl_status provider_try(const struct tl_task *t, struct tl_why *why)
 {
@@ -46,9 +35,10 @@ static enum tl_status provider_try(const struct tl_task *t, struct tl_why *why)
 
     if (!tl_provider_has(provider, TL_WAY_TEXTS))
         return tl_why_set(why, TL_ERR_USAGE, "the test needs a provider of texts; save one first");
-    tl_run_append(t->outcome, "The provider accepts your login. No text was sent.");
-    return tl_provider_replies(provider, tl_now_s(), &(struct tl_inbound_taker){reply_ignore, NULL},
-                               why);
+    tl_run_append(t->outcome, "%s No text was sent.",
+                  tl_provider_can_try(provider) ? "The provider accepts your login."
+                                                : "This provider's login cannot be tried.");
+    return tl_provider_try(provider, why);
 }
 
 static enum tl_status portal_open(const struct tl_task *t, struct tl_fields *fields,
@@ -61,35 +51,38 @@ static enum tl_status portal_open(const struct tl_task *t, struct tl_fields *fie
     return tl_fields_open(fields, path, why);
 }
 
-/* Nothing of the answer is passed on, because the address may be anybody's. */
-static enum tl_status page_try(const char *url, struct tl_why *why)
-{
-    char *page = tl_mem_new(PAGE_BYTES + 1u, 1);
-    struct tl_http_response response = {.body = tl_buf((uint8_t *)page, PAGE_BYTES)};
-    enum tl_status status =
-        tl_http_send(&(struct tl_http_request){.url = url, .get = true, .timeout_ms = PAGE_WAIT_MS},
-                     &response, why);
-
-    if (status == TL_OK && (response.code != 200 || strstr(page, "name=\"code\"") == NULL))
-        status = tl_why_set(why, TL_ERR_REFUSED, "something else is at that address");
-    tl_mem_free(page);
-    return tl_why_wrap(why, status,
-                       "the portal does not answer, so ask your operator to install it");
-}
-
 static enum tl_status portal_try(const struct tl_task *t, struct tl_why *why)
 {
-    struct tl_fields fields = {.status = TL_OK};
-    const char *url = NULL;
-    enum tl_status status = portal_open(t, &fields, why);
+    struct tl_site_answer answer;
+    struct tl_site site;
+    char dir[TL_PATH_MAX];
+    enum tl_status status;
 
+    if (!tl_round_beside(dir, t->host->round, "."))
+        return tl_why_set(why, TL_ERR_LIMIT, "the path of the settings is too long");
+    status = tl_site_read(&site, dir, TL_SITE_PORTAL, why);
     if (status != TL_OK)
         return status;
-    tl_fields_text(&fields, fields.doc.root, "url", &url);
-    status = url != NULL ? page_try(url, why)
-                         : tl_why_set(why, TL_ERR_USAGE, "first save the portal's address");
+    if (site.url[0] == '\0')
+        return tl_why_set(why, TL_ERR_USAGE, "first save the portal's address");
     tl_run_append(t->outcome, "The portal answers at its address.");
-    tl_fields_close(&fields);
+    if (tl_probe_site(&answer, dir, TL_SITE_PORTAL, site.url))
+        return TL_OK;
+    return tl_why_set(
+        why, TL_ERR_REFUSED, "the portal does not answer, so ask your operator to install it: %s",
+        answer.end == TL_PROBE_ANSWERED ? "something else is at that address" : answer.cause);
+}
+
+static enum tl_status doctor_probe(const struct tl_task *t, struct tl_why *why)
+{
+    struct tl_doctor doctor;
+    enum tl_status status = tl_doctor_init(&doctor, t->host->ws, why);
+
+    if (status == TL_OK) {
+        tl_probes_run(&doctor, t->host->round->config);
+        status = tl_doctor_keep(&doctor, t->host->ws, why);
+    }
+    tl_doctor_fini(&doctor);
     return status;
 }
 
@@ -272,15 +265,11 @@ enum tl_status tl_task_do(const struct tl_task *t, struct tl_why *why)
     static const struct {
         const char *name;
         enum tl_status (*act)(const struct tl_task *t, struct tl_why *why);
-    } tasks[] = {{"provider-test", provider_try},
-                 {"portal-test", portal_try},
-                 {"cards-test", cards_try},
-                 {"bureaus-test", bureaus_try},
-                 {"backup", back_up},
-                 {"state-tables", tables_decide},
-                 {"state-approval", tables_decide},
-                 {"placing", tl_placing_task},
-                 {"debit-sent", debit_file_delete}};
+    } tasks[] = {{"provider-test", provider_try}, {"portal-test", portal_try},
+                 {"cards-test", cards_try},       {"bureaus-test", bureaus_try},
+                 {TL_DOCTOR_TASK, doctor_probe},  {"backup", back_up},
+                 {"state-tables", tables_decide}, {"state-approval", tables_decide},
+                 {"placing", tl_placing_task},    {"debit-sent", debit_file_delete}};
 
     for (size_t i = 0; i < sizeof tasks / sizeof tasks[0]; i++)
         if (strcmp(tasks[i].name, t->change->subject) == 0)

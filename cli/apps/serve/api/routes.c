@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "operations/input.h"
 
+#include "doctor/doctor.h"
 #include "events/events.h"
 #include "health/health.h"
 
@@ -42,6 +43,7 @@ static const struct tl_route routes[] = {
     ROUTE(GET, "/readyz", server, tl_op_ready, TL_ROUTE_OPEN, .handle = tl_ready_handle,
           .describe = tl_ready_describe),
     ROUTE(GET, "/metrics", server, tl_op_metrics, 0, .handle = tl_metrics_handle),
+    ROUTE(GET, "/v1/doctor", server, tl_op_doctor, 0, .handle = tl_doctor_handle),
 
     ROUTE(GET, "/v1/events", events, tl_op_events, 0, .handle = tl_events_handle,
           .describe = tl_events_describe),

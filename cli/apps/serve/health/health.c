@@ -4,6 +4,7 @@
 #include "probe.h"
 
 #include "base/mem.h"
+#include "doctor/doctor.h"
 #include "events/events.h"
 #include "operations/input.h"
 #include "request/describe.h"
@@ -165,6 +166,16 @@ void tl_ready_describe(struct tl_json *operation, struct tl_json *document)
     tl_doc_put(operation, "responses 200 content application/json schema", tl_json_keep(schema));
     tl_doc_put(operation, "responses 503",
                tl_doc_content("A check fails", "application/json", schema));
+}
+
+void tl_doctor_handle(struct tl_api_request *r)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_doctor_run(tl_pool_config(r->pool), sink, &why);
+
+    tl_api_conclude(r, status, &why, tl_sink_tree_value(sink));
+    tl_sink_free(sink);
 }
 
 const struct tl_operation tl_op_metrics = {.name = "get_metrics",

@@ -17,5 +17,7 @@ void tl_live_handle(struct tl_api_request *r);
 void tl_ready_handle(struct tl_api_request *r);
 void tl_ready_describe(struct tl_json *operation, struct tl_json *document);
 void tl_metrics_handle(struct tl_api_request *r);
+/* Unlike other operations, it answers while the node is down. */
+void tl_doctor_handle(struct tl_api_request *r);
 
 #endif

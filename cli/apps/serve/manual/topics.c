@@ -121,6 +121,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/settings/cards", "/help/guides/cards#set-up-stripe"},
     {"/settings/debits", "/help/guides/debits#set-up"},
     {"/settings/bureaus", "/help/guides/credit-reporting#set-up"},
+    {"/settings/doctor", "/help/staff/settings#check-the-installation"},
     {"/settings/backups*", "/help/staff/settings#keep-backups"},
     {"/settings/save/*", "/help/staff/settings"},
     {"/settings/test/*", "/help/staff/settings"},

@@ -48,6 +48,8 @@ const struct tl_page_route tl_settings_routes[] = {
     {"POST", "/settings/backups/key", tl_backup_key_post, TL_CAN_ADMIN, 0},
     {"POST", "/settings/backups/start", tl_backup_start_post, TL_CAN_ADMIN, TL_PAGE_UPLOAD},
     {"POST", "/settings/backups/now", tl_backup_now_post, TL_CAN_ADMIN, 0},
+    {"GET", "/settings/doctor", tl_doctor_page, TL_CAN_ADMIN, TL_PAGE_NO_BOOK},
+    {"POST", "/settings/doctor", tl_doctor_post, TL_CAN_ADMIN, TL_PAGE_NO_BOOK},
     {"GET", "/money/debit-files", tl_debit_files_page, TL_CAN_BOOKKEEP | TL_CAN_PERSONAL, 0},
     {"POST", "/money/debit-files/sent", tl_debit_file_sent_post, TL_CAN_BOOKKEEP | TL_CAN_PERSONAL,
      0},

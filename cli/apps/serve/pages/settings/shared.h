@@ -46,6 +46,9 @@ void tl_backup_key_post(struct tl_page *page);
 void tl_backup_start_post(struct tl_page *page);
 void tl_backup_now_post(struct tl_page *page);
 
+void tl_doctor_page(struct tl_page *page);
+void tl_doctor_post(struct tl_page *page);
+
 void tl_debit_files_page(struct tl_page *page);
 void tl_debit_file_sent_post(struct tl_page *page);
 

@@ -1,0 +1,255 @@
+/* The findings that the node and the member's records give. */
+#include "doctor.h"
+
+#include "base/today.h"
+#include "members/routine_status.h"
+#include "members/webhook_status.h"
+#include "setup/machine.h"
+#include "workspace/inside.h"
+#include "workspace/outgoing_guard.h"
+#include "workspace/witness.h"
+
+#include "tl/connection_list.h"
+#include "tl/health.h"
+
+#include <inttypes.h>
+#include <string.h>
+#include <sys/statvfs.h>
+
+#define HOUR_S       3600
+#define BACKUP_OLD_S ((int64_t)48 * HOUR_S)
+/* As the node's own warnings. */
+#define DISK_LOW_BYTES  (INT64_C(2) << 30)
+#define DISK_LOW_DAYS   14
+#define DISK_LAST_BYTES (INT64_C(512) << 20)
+#define DISK_LAST_DAYS  3
+
+static const char after_node[] = "mend the node first";
+
+/* ---- the node ---- */
+
+static void node_check(struct tl_doctor *doctor, const struct tl_json *node)
+{
+    const char *cause = tl_json_get_str(node, "cause");
+    char command[TL_PATH_MAX + 8u];
+
+    doctor->check = "node";
+    (void)snprintf(command, sizeof command, "tallyd %s", doctor->dir);
+    if (tl_json_has_str(node, "state", "up"))
+        tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "it runs version %s, and records entries",
+                      tl_json_get_str(node, "version"));
+    else if (tl_json_has_str(node, "state", "no_quorum"))
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED, "tell the operators of the members that are down",
+                      "too few members are up, so nothing is recorded");
+    else if (tl_json_has_str(node, "state", "stopped"))
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED,
+                      "run 'tally status', and see docs/operate/repair.md",
+                      "an alarm has stopped its voting");
+    else if (tl_json_has_str(node, "state", "behind"))
+        tl_doctor_add(doctor, TL_DOCTOR_WARNING, "if this lasts, see docs/operate/repair.md",
+                      "it is waiting for: %s", cause);
+    else
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED,
+                      tl_doctor_start_remedy(doctor, TL_UNIT_NODE, command),
+                      tl_json_has_str(node, "state", "slow") ? "it does not answer in time"
+                                                             : "it is down, or refuses this key");
+}
+
+static void members_check(struct tl_doctor *doctor, const struct tl_json *node)
+{
+    const struct tl_json *members = tl_json_get(node, "members");
+
+    doctor->check = "members";
+    for (size_t i = 0; i < tl_json_count(members); i++)
+        if (tl_json_has_str(tl_json_at(members, i), "state", "down"))
+            tl_doctor_add(
+                doctor, TL_DOCTOR_WARNING, "tell its operator, and check the firewalls between you",
+                "the node cannot reach %s", tl_json_get_str(tl_json_at(members, i), "member"));
+}
+
+/* A full disk is a likely cause of a node that is down, so it is looked at without the node too. */
+static void disk_check(struct tl_doctor *doctor, const struct tl_json *node, const char *genesis)
+{
+    static const char remedy[] = "add space, or prune old blocks: docs/operate/backup.md";
+    const int64_t days = tl_json_get_int_or(node, "free_days", INT64_MAX);
+    int64_t bytes = tl_json_get_int_or(node, "free_bytes", -1);
+    const char *which =
+        bytes >= 0 ? "the node's fullest disk" : "the disk of the member's directory";
+    enum tl_doctor_state state = TL_DOCTOR_OK;
+    struct statvfs disk;
+    char more[64] = "";
+
+    doctor->check = "disk";
+    if (bytes < 0 && statvfs(genesis, &disk) == 0)
+        bytes = (int64_t)((uint64_t)disk.f_bavail * disk.f_frsize);
+    if (bytes < 0) {
+        tl_doctor_add(doctor, TL_DOCTOR_UNCHECKED, after_node, "the free space is not known");
+        return;
+    }
+    if (bytes < DISK_LAST_BYTES || days < DISK_LAST_DAYS)
+        state = TL_DOCTOR_FAILED;
+    else if (bytes < DISK_LOW_BYTES || days < DISK_LOW_DAYS)
+        state = TL_DOCTOR_WARNING;
+    if (days < DISK_LOW_DAYS)
+        (void)snprintf(more, sizeof more, ", enough for about %" PRId64 " days", days);
+    tl_doctor_add(doctor, state, state != TL_DOCTOR_OK ? remedy : NULL,
+                  "%s has %" PRId64 ".%" PRId64 " GiB free%s", which, bytes >> 30,
+                  (bytes >> 20) % 1024 * 10 / 1024, more);
+}
+
+static void backup_check(struct tl_doctor *doctor, const struct tl_json *node)
+{
+    static const char remedy[] =
+        "start nightly backups under Settings, Backups, or see docs/operate/backup.md";
+    const int64_t made_s = tl_json_get_int_or(node, "backup_s", -1);
+    const int64_t age_s = tl_now_s() - made_s;
+
+    doctor->check = "backup";
+    if (made_s < 0)
+        tl_doctor_add(doctor, TL_DOCTOR_UNCHECKED, after_node,
+                      "only the node knows the last backup");
+    else if (made_s == 0)
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED, remedy, "no backup was ever made");
+    else if (age_s > BACKUP_OLD_S)
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED, remedy, "the last backup is %" PRId64 " days old",
+                      age_s / HOUR_S / 24);
+    else if (age_s < -HOUR_S)
+        tl_doctor_add(doctor, TL_DOCTOR_WARNING, "correct the clock, and make a new backup",
+                      "the last backup is dated in the future");
+    else
+        tl_doctor_add(doctor, TL_DOCTOR_OK, NULL,
+                      "the last one is less than %" PRId64 " hour%s old", age_s / HOUR_S + 1,
+                      age_s < HOUR_S ? "" : "s");
+}
+
+/* ---- the records ---- */
+
+static bool records_check(struct tl_doctor *doctor, struct tl_workspace *ws)
+{
+    static const char as_root[] = "run this on the member's machine, as root";
+    struct tl_records *records = NULL;
+    struct tl_why why = {0};
+    enum tl_status status = tl_workspace_records_examine(ws, &why);
+
+    doctor->check = "records";
+    if (status == TL_OK)
+        status = tl_workspace_records(ws, &records, &why);
+    if (status == TL_OK && records->apart)
+        status = tl_why_set(&why, TL_ERR_DENIED, "this user cannot reach the member's records");
+    if (status == TL_OK)
+        tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "they can be read");
+    else if (tl_records_are_lost(&why))
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED, "run: tally records recover", "%s", why.text);
+    else if (tl_status_fault(status) == TL_FAULT_CALLER)
+        tl_doctor_add(doctor, TL_DOCTOR_UNCHECKED, as_root, "%s", why.text);
+    else
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED,
+                      "check their disk or their database server: docs/operate/databases.md", "%s",
+                      why.text);
+    return status == TL_OK;
+}
+
+/* Rows as `tally status` has them. */
+static void problems_add(struct tl_doctor *doctor, const struct tl_json *problems)
+{
+    for (size_t i = 0; i < tl_json_count(problems); i++) {
+        const struct tl_json *problem = tl_json_at(problems, i);
+        const char *command = tl_json_get_str(problem, "command");
+        char remedy[TL_PROBLEM_TEXT];
+
+        (void)snprintf(remedy, sizeof remedy, "run: %s",
+                       command[0] != '\0' ? command : "tally run --summary");
+        tl_doctor_add(doctor,
+                      tl_json_get_bool(problem, "failed") ? TL_DOCTOR_FAILED : TL_DOCTOR_WARNING,
+                      remedy, "%s", tl_json_get_str(problem, "text"));
+    }
+}
+
+static void routine_check(struct tl_doctor *doctor, struct tl_workspace *ws)
+{
+    struct tl_json *row = tl_json_object();
+    const char *start = tl_doctor_start_remedy(doctor, TL_UNIT_ROUTINE, "tally run");
+
+    tl_routine_status(row, ws);
+    tl_webhook_status(row, ws);
+    doctor->check = "routine";
+    if (tl_json_has_str(row, "routine_state", "running"))
+        tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "it %s", tl_json_get_str(row, "routine"));
+    else if (tl_json_has_str(row, "routine_state", "stopped"))
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED, start, "%s", tl_json_get_str(row, "routine"));
+    else if (tl_json_has_str(row, "routine_state", "unknown"))
+        tl_doctor_add(doctor, TL_DOCTOR_UNCHECKED, "mend the records first", "%s",
+                      tl_json_get_str(row, "routine"));
+    else
+        tl_doctor_add(doctor, TL_DOCTOR_WARNING, start,
+                      "it has never run, so no message goes out and no backup is made by itself");
+    problems_add(doctor, tl_json_get(row, "routine_problems"));
+    doctor->check = "webhooks";
+    problems_add(doctor, tl_json_get(row, "webhook_problems"));
+    tl_json_free(row);
+}
+
+/* By its last poll: another one would use up the vendor's requests, and take minutes. */
+static void connection_check(struct tl_doctor *doctor, const struct tl_json *row)
+{
+    const char *name = tl_json_get_str(row, "name");
+    const char *problem = tl_json_get_chars(row, "problem");
+    const char *advice = tl_json_get_str(row, "advice");
+    const bool broken =
+        tl_json_has_str(row, "state", "failing") || tl_json_has_str(row, "state", "disconnected");
+    char remedy[TL_PROBLEM_TEXT];
+
+    (void)snprintf(remedy, sizeof remedy,
+                   "%s%s Settings, Connections, or run: tally connect show %s", advice,
+                   advice[0] != '\0' ? "; see" : "see", name);
+    if (tl_json_has_str(row, "state", "working"))
+        tl_doctor_add(doctor, TL_DOCTOR_OK, NULL, "'%s' was last read at %s", name,
+                      tl_json_get_str(row, "read_at"));
+    else if (tl_json_has_str(row, "state", "new"))
+        tl_doctor_add(doctor, TL_DOCTOR_UNCHECKED, remedy, "'%s' was never read", name);
+    else
+        tl_doctor_add(doctor, broken ? TL_DOCTOR_FAILED : TL_DOCTOR_WARNING, remedy,
+                      "'%s' is in the state '%s'%s%s", name, tl_json_get_str(row, "state"),
+                      problem != NULL ? ": " : "", problem != NULL ? problem : "");
+}
+
+static void connections_check(struct tl_doctor *doctor, struct tl_workspace *ws)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_connect_list(ws, sink, &why);
+    const struct tl_json *rows = tl_sink_tree_value(sink);
+
+    if (tl_json_is_object(rows))
+        rows = tl_json_get(rows, tl_connect_list_shape.section[0].key);
+    doctor->check = "connections";
+    if (status != TL_OK)
+        tl_doctor_add(doctor, TL_DOCTOR_UNCHECKED, "run: tally connect list", "%s", why.text);
+    else if (tl_json_count(rows) == 0)
+        tl_doctor_add(doctor, TL_DOCTOR_UNUSED, "to add one, see Settings, Connections",
+                      "no accounting system or bank is connected");
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        connection_check(doctor, tl_json_at(rows, i));
+    tl_sink_free(sink);
+}
+
+void tl_doctor_check_member(struct tl_doctor *doctor, struct tl_workspace *ws)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    const struct tl_json *node =
+        tl_node_overview(ws, sink, &(struct tl_why){0}) == TL_OK ? tl_sink_tree_value(sink) : NULL;
+
+    node_check(doctor, node);
+    members_check(doctor, node);
+    disk_check(doctor, node, ws->config.genesis);
+    backup_check(doctor, node);
+    tl_sink_free(sink);
+    if (records_check(doctor, ws)) {
+        routine_check(doctor, ws);
+        connections_check(doctor, ws);
+        return;
+    }
+    doctor->check = "routine";
+    tl_doctor_add(doctor, TL_DOCTOR_UNCHECKED, "mend the records first",
+                  "only the records tell of the routine, the connections and the webhooks");
+}

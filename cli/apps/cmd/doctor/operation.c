@@ -1,0 +1,95 @@
+/* The doctor for a server, which shows the routine's last findings beside its own. */
+#include "doctor.h"
+
+#include "base/today.h"
+#include "operations/input.h"
+#include "settings/changes.h"
+#include "settings/checks.h"
+#include "workspace/inside.h"
+
+#define KEPT_S 86400
+
+enum tl_status tl_doctor_keep(const struct tl_doctor *doctor, struct tl_workspace *ws,
+                              struct tl_why *why)
+{
+    struct tl_records *records;
+    const enum tl_status status = tl_settings_records(ws, &records, why);
+    struct tl_json *copy;
+
+    if (status != TL_OK)
+        return status;
+    copy = tl_json_object();
+    tl_json_set_int(copy, "at_s", tl_now_s());
+    tl_json_set(copy, "findings", tl_json_keep(doctor->rows));
+    tl_settings_copy_keep(records, TL_DOCTOR_TASK, copy);
+    tl_json_free(copy);
+    return tl_db_status(records->db, why);
+}
+
+/* Gives their time, or 0.  Old ones are left out, because they may no longer hold. */
+static int64_t kept_add(struct tl_doctor *doctor, struct tl_workspace *ws)
+{
+    struct tl_records *records;
+    struct tl_json *copy = tl_settings_records(ws, &records, &(struct tl_why){0}) == TL_OK
+                               ? tl_settings_copy(records, TL_DOCTOR_TASK)
+                               : NULL;
+    const struct tl_json *rows = tl_json_get(copy, "findings");
+    const int64_t at_s = tl_json_get_int(copy, "at_s");
+    const bool fresh =
+        tl_json_count(rows) > 0 && at_s > tl_now_s() - KEPT_S && at_s < tl_now_s() + KEPT_S;
+
+    for (size_t i = 0; fresh && i < tl_json_count(rows); i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+
+        doctor->check = tl_json_get_str(row, "check");
+        tl_doctor_add(doctor, tl_doctor_state_of(row), tl_json_get_chars(row, "remedy"), "%s",
+                      tl_json_get_str(row, "text"));
+    }
+    doctor->check = "servers";
+    if (!fresh)
+        tl_doctor_add(doctor, TL_DOCTOR_UNCHECKED,
+                      "press 'Check now' under Settings, or run: sudo tally doctor",
+                      "the clock, mail logins, DNS records and certificates were not checked from "
+                      "here in the last day");
+    tl_json_free(copy);
+    return fresh ? at_s : 0;
+}
+
+enum tl_status tl_doctor_run(const struct tl_workspace_config *config, struct tl_sink *sink,
+                             struct tl_why *why)
+{
+    struct tl_workspace_config own = *config;
+    struct tl_workspace *ws;
+    struct tl_doctor doctor;
+    enum tl_status status;
+
+    own.timeout_ms = TL_DOCTOR_WAIT_MS;
+    own.listener = (struct tl_listener){.message = NULL};
+    ws = tl_workspace_new(&own);
+    status = tl_doctor_init(&doctor, ws, why);
+    if (status == TL_OK) {
+        tl_doctor_check_member(&doctor, ws);
+        status = tl_doctor_emit(&doctor, kept_add(&doctor, ws), sink, why);
+    }
+    tl_doctor_fini(&doctor);
+    tl_workspace_free(ws);
+    return status;
+}
+
+static enum tl_status run(struct tl_workspace *ws, const struct tl_arguments *in,
+                          struct tl_sink *sink, struct tl_why *why)
+{
+    (void)in;
+    return tl_doctor_run(&ws->config, sink, why);
+}
+
+const struct tl_operation tl_op_doctor = {
+    .name = "check_installation",
+    .summary = "Check the installation, and say how to mend each finding",
+    .about =
+        "A state is ok, unused, unchecked, warning or failed. The findings about the clock and "
+        "other servers are those of an admin's last check on the pages, for one day.",
+    .params = tl_no_params,
+    .needs = TL_MAY_HEALTH,
+    .shape = &tl_doctor_shape,
+    .run = run};

@@ -1,0 +1,74 @@
+/* The checks of the installation, and the button that has the routine try the servers. */
+#include "shared.h"
+
+#include "doctor/doctor.h"
+
+#include <string.h>
+
+static const struct {
+    const char *state;
+    const char *tag;
+    const char *tone;
+} looks[] = {{"failed", "Failed", "bad"},
+             {"warning", "Warning", "warn"},
+             {"unchecked", "Not checked", "warn"},
+             {"ok", "Fine", "good"},
+             {"unused", "Not in use", "plain"}};
+#define LOOKS    (sizeof looks / sizeof looks[0])
+#define TROUBLES 3u
+
+static struct tl_json *row_of(const struct tl_json *finding, size_t look)
+{
+    const char *check = tl_json_get_str(finding, "check");
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set(row, "check",
+                strcmp(check, "dns") == 0     ? tl_json_str("DNS")
+                : strcmp(check, "https") == 0 ? tl_json_str("HTTPS")
+                                              : tl_say_label(check));
+    tl_json_set_str(row, "text", tl_json_get_str(finding, "text"));
+    tl_json_set_str(row, "remedy", tl_json_get_str(finding, "remedy"));
+    tl_json_set_str(row, "tag", looks[look].tag);
+    tl_json_set_str(row, "tone", looks[look].tone);
+    return row;
+}
+
+/* The worst come first. */
+static void fill(struct tl_page *page, const struct tl_json *result)
+{
+    const struct tl_json *findings = tl_json_get(result, "findings");
+    struct tl_json *lists[2] = {tl_json_array(), tl_json_array()};
+
+    for (size_t look = 0; look < LOOKS; look++)
+        for (size_t i = 0; i < tl_json_count(findings); i++)
+            if (tl_json_has_str(tl_json_at(findings, i), "state", looks[look].state))
+                tl_json_add(lists[look >= TROUBLES], row_of(tl_json_at(findings, i), look));
+    tl_json_set(page->data, "troubled", tl_json_bool(tl_json_count(lists[0]) > 0));
+    tl_json_set(page->data, "troubles", lists[0]);
+    tl_json_set(page->data, "others", lists[1]);
+    if (tl_json_get(result, "probed_s") != NULL)
+        tl_json_set(page->data, "probed", tl_say_time(tl_json_get_int(result, "probed_s")));
+}
+
+void tl_doctor_page(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_doctor_run(page->seat, sink, &why);
+
+    if (status == TL_OK) {
+        fill(page, tl_sink_tree_value(sink));
+        tl_page_show(page, "settings/doctor", "Installation");
+    } else {
+        (void)tl_page_fail(page, status, &why);
+    }
+    tl_sink_free(sink);
+}
+
+void tl_doctor_post(struct tl_page *page)
+{
+    if (tl_task_tell(page, TL_DOCTOR_TASK, "", "The checks are done."))
+        tl_page_go(page, "/settings/doctor");
+    else
+        tl_doctor_page(page);
+}
