@@ -205,6 +205,9 @@ class Offers:
         refused |= {"get_suit", "record_suit_step"}
         recorded |= {"campaign list", "campaign start", "campaign stop"}  # they need old debts: member/test_campaigns.c
         refused |= {"list_campaigns", "start_campaign", "stop_campaign"}
+        # They record nothing on the ledger: member/test_forecast.c and test_forecast_pages.py
+        recorded |= {"learn", *(f"learn {word}" for word in ("show", "scores", "habits", "models", "forget"))}
+        refused |= {"learn", "get_learning", "list_predictions", "list_payment_habits", "list_models", "forget_past_invoices"}
         recorded |= {"scrub list", "scrub answer"}  # member/test_scrub.c and agency_office/scrub.py
         refused |= {"get_scrub_list", "record_scrub"}
         # They need a sender: member/test_outbox.c and office/outbox.py

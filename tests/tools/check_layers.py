@@ -28,7 +28,7 @@ LAYERS = {
     "cli/formats": ("mapping", "lists", "bank_files", "policy", "connectors"),
     "cli/member": ("drop_folder", "client", "replay", "records", "show", "book", "workspace", "import", "post", "receipt",
                    "vault", "tokens", "staff"),
-    "cli/reports": ("learn", "daybook", "report", "remittance", "metro2", "compliance"),
+    "cli/reports": ("learn", "forecast", "daybook", "report", "remittance", "metro2", "compliance"),
     "cli/accounts": ("cases", "people", "autopay", "search", "customer", "actions", "offers"),
     "cli/outreach": ("intents", "brand", "wording", "editor", "settings", "work", "debtor", "messages", "requests", "dry_run", "outbox", "states"),
     "cli/payments": ("debits", "cards", "bank", "reconcile", "uploads", "feeds", "connections"),

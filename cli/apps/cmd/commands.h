@@ -241,6 +241,12 @@ extern const struct tl_cmd tl_cmd_work_queue, tl_cmd_callback, tl_cmd_callback_c
 extern const struct tl_cmd tl_cmd_work_approvals;
 extern const struct tl_cmd tl_cmd_totals;
 extern const struct tl_cmd tl_cmd_report;
+extern const struct tl_cmd tl_cmd_learn;
+extern const struct tl_cmd tl_cmd_learn_show;
+extern const struct tl_cmd tl_cmd_learn_scores;
+extern const struct tl_cmd tl_cmd_learn_habits;
+extern const struct tl_cmd tl_cmd_learn_models;
+extern const struct tl_cmd tl_cmd_learn_forget;
 extern const struct tl_cmd tl_cmd_connect_write, tl_cmd_connect_answer;
 extern const struct tl_cmd tl_cmd_connect_sftp, tl_cmd_connect_simplefin;
 extern const struct tl_cmd tl_cmd_connect, tl_cmd_connect_finish, tl_cmd_connect_poll;

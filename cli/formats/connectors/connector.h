@@ -25,6 +25,7 @@ struct tl_books_page {
      * Otherwise what has changed since that Unix time, also if it is now closed or deleted. */
     int64_t since_s;
     int32_t money_from;
+    bool with_paid;       /* with `since_s` 0: also the paid invoices dated from `money_from` */
     const char *position; /* "" for the first page, then the last page's `next` */
     /* The connector sets these.  Page by id where the vendor can, because an invoice that is paid
      * meanwhile shifts numbered pages. */
@@ -114,6 +115,7 @@ const struct tl_connector *tl_connector_named(const char *name);
 struct tl_books_reading {
     int64_t cursor_s; /* from the last reading whose records were all stored; 0 reads everything */
     int32_t money_from;
+    bool with_paid; /* as a page's */
     /* Receives each page as an array of stored records.  No request is made while it runs.  A
      * record may come again, and the later one counts. */
     enum tl_status (*take)(void *host, const struct tl_json *records, struct tl_why *why);

@@ -161,7 +161,7 @@ static enum tl_status page(struct tl_books_session *session, struct tl_books_pag
 {
     const struct tl_quickbooks_reader reader = {session, asked->since_s == 0, asked->money_from,
                                                 why};
-    const struct tl_quickbooks_query query = tl_quickbooks_listings[asked->listing];
+    struct tl_quickbooks_query query = tl_quickbooks_listings[asked->listing];
     struct tl_json *rows;
     enum tl_status status;
 
@@ -174,6 +174,8 @@ static enum tl_status page(struct tl_books_session *session, struct tl_books_pag
         asked->too_many = tl_json_get_bool(session->notes, "incomplete");
         return TL_OK;
     }
+    if (asked->with_paid && asked->listing == TL_BOOKS_INVOICE)
+        query.where = "";
     status = tl_quickbooks_page(session, query, asked, &rows, why);
     if (status == TL_OK)
         status = rows_give(&reader, query.entity, rows);

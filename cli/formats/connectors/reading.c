@@ -88,7 +88,8 @@ enum tl_status tl_books_read(struct tl_books_session *session, struct tl_books_r
         status = listings_read(session, &page, reading, why);
     if (status == TL_OK && (reading->was_full || page.too_many)) {
         reading->was_full = true;
-        page = (struct tl_books_page){.money_from = reading->money_from};
+        page = (struct tl_books_page){.money_from = reading->money_from,
+                                      .with_paid = reading->with_paid};
         status = listings_read(session, &page, reading, why);
     }
     if (status == TL_OK && page.too_many)

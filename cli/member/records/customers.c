@@ -3,6 +3,8 @@
 
 #include "links.h"
 #include "messages.h"
+#include "past_invoices.h"
+#include "predictions.h"
 
 #include "base/mem.h"
 #include "base/words.h"
@@ -89,8 +91,8 @@ struct tl_customer_id tl_customer_id_of_label(const struct tl_records *records,
                  label->customer);
 }
 
-static struct tl_customer_id name_mark(const struct tl_records *records, const char *source,
-                                       const char *name)
+struct tl_customer_id tl_customer_name_mark(const struct tl_records *records, const char *source,
+                                            const char *name)
 {
     struct tl_bytes rest = tl_bytes_str(name);
     struct tl_hasher hasher;
@@ -112,7 +114,7 @@ static bool take_text(void *texts, const struct tl_db_row *row)
 struct tl_customer_id tl_customer_id_named(struct tl_records *records, const char *source,
                                            const char *name)
 {
-    const struct tl_customer_id mark = name_mark(records, source, name);
+    const struct tl_customer_id mark = tl_customer_name_mark(records, source, name);
     struct tl_json *found = tl_json_array();
     struct tl_customer_id id = {""};
 
@@ -347,7 +349,7 @@ void tl_customer_record_put(struct tl_records *records, const struct tl_customer
     const char *name = tl_json_get_str(record->details, "name");
     const struct tl_customer_id called =
         name[0] != '\0' && tl_json_get(record->about, "creditor") == NULL
-            ? name_mark(records, tl_json_get_str(record->about, "source"), name)
+            ? tl_customer_name_mark(records, tl_json_get_str(record->about, "source"), name)
             : (struct tl_customer_id){""};
     struct tl_json *tree = tl_json_object();
     struct tl_cell cells[] = {
@@ -377,6 +379,8 @@ void tl_customer_record_erase(struct tl_records *records, const struct tl_custom
 {
     const struct tl_cell cell = tl_cell_text(id->text);
 
+    tl_past_invoices_erase(records, id);
+    tl_pay_habit_erase(records, id);
     tl_db_put(records->db, "INSERT INTO customer_record VALUES (?, '', '', 0, 0, NULL, '')" UPSERT,
               &cell, 1);
     tl_db_put(records->db,
@@ -430,6 +434,7 @@ void tl_customer_record_leave(struct tl_records *records, const struct tl_custom
                   "INSERT INTO schedule_follower SELECT kind, CAST(? AS TEXT), schedule FROM"
                   " schedule_follower WHERE kind = 1 AND who = ? ON CONFLICT DO NOTHING",
                   cells, 2);
+    tl_past_invoices_move(records, id, to);
     if (!tl_customer_has_debts(records, id))
         tl_db_put(records->db, "DELETE FROM customer_record WHERE id = ?", &cells[1], 1);
 }

@@ -32,6 +32,9 @@ struct tl_customer_id tl_customer_id_of_label(const struct tl_records *records,
 /* The customer under whom lists show the case, so it follows a link (links.h).  Empty: erased. */
 struct tl_customer_id tl_customer_id_of_case(struct tl_records *records, const struct tl_id *id);
 
+/* The keyed hash by which a record is found by name. */
+struct tl_customer_id tl_customer_name_mark(const struct tl_records *records, const char *source,
+                                            const char *name);
 /* The member's own customer with this name, in any letter case.  Empty: none, or several.  This
  * needs the tables, as do tl_customer_jobs, tl_customer_has_debts and the copies. */
 struct tl_customer_id tl_customer_id_named(struct tl_records *records, const char *source,

@@ -16,9 +16,9 @@ static const char *const steps[] = {
     "CREATE INDEX prediction_by_refresh ON prediction (refresh);"
     "CREATE TABLE pay_habit (customer TEXT PRIMARY KEY, case_id TEXT NOT NULL, open INTEGER NOT"
     " NULL, paid INTEGER NOT NULL, on_time INTEGER NOT NULL, estimated INTEGER NOT NULL, usual"
-    " INTEGER NOT NULL, spread INTEGER NOT NULL, last_paid_on INTEGER NOT NULL, worse_on INTEGER,"
-    " earlier INTEGER NOT NULL, recent INTEGER NOT NULL, risk INTEGER NOT NULL, refresh INTEGER NOT"
-    " NULL);"
+    " INTEGER NOT NULL, earliest INTEGER NOT NULL, last_paid_on INTEGER NOT NULL, worse_on INTEGER,"
+    " earlier INTEGER NOT NULL, recent INTEGER NOT NULL, risk INTEGER NOT NULL, latest INTEGER NOT"
+    " NULL, counted INTEGER NOT NULL, refresh INTEGER NOT NULL);"
     "CREATE INDEX pay_habit_worse ON pay_habit (worse_on, customer) WHERE worse_on IS NOT NULL;"
     "CREATE INDEX pay_habit_by_refresh ON pay_habit (refresh);"
     "CREATE TABLE prediction_refresh (id INTEGER PRIMARY KEY, refresh INTEGER NOT NULL, day"
@@ -30,8 +30,8 @@ static const struct tl_records_part part = {"predictions", steps, sizeof steps /
     "SELECT case_id, customer, made_on, model, currency, owed_minor, risk, unpaid, expected_on,"   \
     " earliest_on, latest_on, reason1, reason2, reason3 FROM prediction "
 #define HABITS                                                                                     \
-    "SELECT customer, case_id, open, paid, on_time, estimated, usual, spread, last_paid_on,"       \
-    " worse_on, earlier, recent, risk FROM pay_habit "
+    "SELECT customer, case_id, open, paid, on_time, estimated, usual, earliest, last_paid_on,"     \
+    " worse_on, earlier, recent, risk, latest, counted FROM pay_habit "
 
 enum tl_status tl_predictions_need(struct tl_records *records, struct tl_why *why)
 {
@@ -160,16 +160,18 @@ static bool show_habit(void *host, const struct tl_db_row *row)
     const struct tl_cell *cell = row->cell;
     struct tl_pay_habit one = {.open = cell[2].number,
                                .paid = cell[3].number,
-                               .paid_on_time = cell[4].number,
+                               .paid_on_time = (int32_t)cell[4].number,
                                .estimated = cell[5].number,
                                .usual_days = (int32_t)cell[6].number,
-                               .spread_days = (int32_t)cell[7].number,
+                               .earliest_days = (int32_t)cell[7].number,
                                .last_paid_on = (int32_t)cell[8].number,
                                .worse_on = cell[9].kind == TL_CELL_INT ? (int32_t)cell[9].number
                                                                        : TL_DATE_NONE,
                                .earlier_days = (int32_t)cell[10].number,
                                .recent_days = (int32_t)cell[11].number,
-                               .risk_permille = (uint16_t)cell[12].number};
+                               .risk_permille = (uint16_t)cell[12].number,
+                               .latest_days = (int32_t)cell[13].number,
+                               .counted = (int32_t)cell[14].number};
 
     tl_cell_copy(one.customer.text, sizeof one.customer.text, &cell[0]);
     return !tl_cell_to_case(&one.case_id, &cell[1]) || visitor->visit(visitor->host, &one);
@@ -205,6 +207,15 @@ void tl_pay_habits_worse(struct tl_records *records, const struct tl_pay_habit_v
                    NULL, 0, &(struct tl_db_visitor){show_habit, &copy});
 }
 
+void tl_pay_habits_each(struct tl_records *records, const struct tl_pay_habit_visitor *visitor)
+{
+    struct tl_pay_habit_visitor copy = *visitor;
+
+    if (exist(records))
+        tl_db_each(records->db, HABITS "ORDER BY customer", NULL, 0,
+                   &(struct tl_db_visitor){show_habit, &copy});
+}
+
 void tl_pay_habit_put(struct tl_records *records, const struct tl_pay_habit *habit, int64_t refresh)
 {
     char hex[2u * TL_ID_BYTES + 1u];
@@ -215,25 +226,29 @@ void tl_pay_habit_put(struct tl_records *records, const struct tl_pay_habit *hab
                                     tl_cell_int(habit->paid_on_time),
                                     tl_cell_int(habit->estimated),
                                     tl_cell_int(habit->usual_days),
-                                    tl_cell_int(habit->spread_days),
+                                    tl_cell_int(habit->earliest_days),
                                     tl_cell_int(habit->last_paid_on),
                                     habit->worse_on == TL_DATE_NONE ? tl_cell_text(NULL)
                                                                     : tl_cell_int(habit->worse_on),
                                     tl_cell_int(habit->earlier_days),
                                     tl_cell_int(habit->recent_days),
                                     tl_cell_int(habit->risk_permille),
+                                    tl_cell_int(habit->latest_days),
+                                    tl_cell_int(habit->counted),
                                     tl_cell_int(refresh)};
 
-    tl_db_put(records->db,
-              "INSERT INTO pay_habit VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT"
-              " (customer) DO UPDATE SET case_id = excluded.case_id, open = excluded.open, paid ="
-              " excluded.paid, on_time = excluded.on_time, estimated = excluded.estimated, usual ="
-              " excluded.usual, spread = excluded.spread, last_paid_on = excluded.last_paid_on,"
-              " worse_on = CASE WHEN excluded.worse_on IS NOT NULL THEN"
-              " coalesce(pay_habit.worse_on, excluded.worse_on) END, earlier = excluded.earlier,"
-              " recent = excluded.recent, risk = excluded.risk, refresh = excluded.refresh WHERE"
-              " pay_habit.refresh <= excluded.refresh",
-              cells, COUNT(cells));
+    tl_db_put(
+        records->db,
+        "INSERT INTO pay_habit VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT"
+        " (customer) DO UPDATE SET case_id = excluded.case_id, open = excluded.open, paid ="
+        " excluded.paid, on_time = excluded.on_time, estimated = excluded.estimated, usual ="
+        " excluded.usual, earliest = excluded.earliest, latest = excluded.latest, counted = "
+        "excluded.counted, last_paid_on = excluded.last_paid_on,"
+        " worse_on = CASE WHEN excluded.worse_on IS NOT NULL THEN"
+        " coalesce(pay_habit.worse_on, excluded.worse_on) END, earlier = excluded.earlier,"
+        " recent = excluded.recent, risk = excluded.risk, refresh = excluded.refresh WHERE"
+        " pay_habit.refresh <= excluded.refresh",
+        cells, COUNT(cells));
 }
 
 void tl_pay_habit_erase(struct tl_records *records, const struct tl_customer_id *customer)

@@ -48,17 +48,19 @@ void tl_predictions_each(struct tl_records *records, const struct tl_customer_id
 /* How a customer has paid.  Days late are below zero for early payments. */
 struct tl_pay_habit {
     struct tl_customer_id customer;
-    struct tl_id case_id; /* one of its open debts, or else any of its debts */
-    int64_t open;         /* debts */
-    int64_t paid;         /* debts, past invoices included */
-    int64_t paid_on_time; /* of those, by the due date */
-    int64_t estimated;    /* of those, with the middle day between two lists as the pay date */
-    int32_t usual_days;   /* the median days late of the last 20; 0 without any */
-    int32_t spread_days;  /* half of those were within so many days of it */
-    int32_t last_paid_on; /* or TL_DATE_NONE */
-    int32_t worse_on;     /* the first day of "its habits got worse"; TL_DATE_NONE: they did not */
-    int32_t earlier_days; /* with `worse_on`: the days late that it used to pay */
-    int32_t recent_days;  /* and those of its latest debts, open ones included */
+    struct tl_id case_id;  /* one of its open debts, or else any; zero without one */
+    int64_t open;          /* debts */
+    int64_t paid;          /* debts, past invoices included */
+    int64_t estimated;     /* of those, with the middle day between two lists as the pay date */
+    int32_t counted;       /* the last 20 at most, which give the next four */
+    int32_t paid_on_time;  /* by the due date */
+    int32_t usual_days;    /* the median days late */
+    int32_t earliest_days; /* the 10th percentile */
+    int32_t latest_days;   /* the 90th */
+    int32_t last_paid_on;  /* or TL_DATE_NONE */
+    int32_t worse_on;      /* the first day of "its habits got worse"; TL_DATE_NONE: they did not */
+    int32_t earlier_days;  /* with `worse_on`: the days late that it used to pay */
+    int32_t recent_days;   /* and those of its latest debts, open ones included */
     uint16_t risk_permille; /* the highest of its open debts */
 };
 bool tl_pay_habit_of(struct tl_records *records, const struct tl_customer_id *customer,
@@ -69,6 +71,8 @@ struct tl_pay_habit_visitor {
 };
 /* Shows the customers with open debts whose habits got worse, the newest first, from an index. */
 void tl_pay_habits_worse(struct tl_records *records, const struct tl_pay_habit_visitor *visitor);
+/* Shows all customers. */
+void tl_pay_habits_each(struct tl_records *records, const struct tl_pay_habit_visitor *visitor);
 
 /* ---- writing ---- */
 

@@ -13,6 +13,7 @@
 #include "records/books.h"
 #include "records/callbacks.h"
 #include "records/customers.h"
+#include "records/data_terms.h"
 #include "records/debtors.h"
 #include "records/drafts.h"
 #include "records/exported.h"
@@ -21,6 +22,7 @@
 #include "records/labels.h"
 #include "records/messages.h"
 #include "records/mirror.h"
+#include "records/predictions.h"
 #include "records/register.h"
 #include "records/search.h"
 #include "records/strays.h"
@@ -139,6 +141,7 @@ static void erase(struct tl_labeling *labeling, const struct tl_id *id)
     tl_message_tables_erase(labeling->records, id);
     tl_address_tables_erase(labeling->records, id);
     tl_drafts_erase(labeling->records, id);
+    tl_prediction_erase(labeling->records, id);
     tl_callbacks_drop(labeling->records, id);
     tl_debtor_tables_erase(labeling->records, id);
     tl_search_tables_erase(labeling->records, id);
@@ -395,6 +398,8 @@ static void keep(struct tl_labeling *labeling, const struct wanted *one, struct 
             label.creditor = field.value;
         else if (tl_bytes_eq(field.name, tl_bytes_str(TL_FIELD_OWNER_NAME)))
             owner_name = field.value;
+        else if (tl_bytes_eq(field.name, tl_bytes_str(TL_FIELD_DATA_TERMS)))
+            tl_data_terms_forbid(labeling->records, &one->id);
     }
     if (label.learned && owner_name.len > 0 &&
         (label.creditor.len == 0 || tl_bytes_eq(label.creditor, label.source)))
@@ -463,6 +468,9 @@ static enum tl_status read_wanted(struct tl_workspace *ws, struct wanted_page *p
         if (page->count == 0)
             return tl_db_status(ws->records.db, why);
         tl_hex(page->after, tl_bytes(page->item[page->count - 1u].id.b, TL_ID_BYTES));
+        status = tl_data_terms_need(&ws->records, why);
+        if (status != TL_OK)
+            return status;
         tl_labels_begin(&page->labeling, &ws->records);
         status = tl_vault_read_each(
             ws->client,

@@ -5,6 +5,7 @@
 #include "base/tell.h"
 #include "base/today.h"
 #include "import/batch_people.h"
+#include "records/data_terms.h"
 #include "records/labels.h"
 #include "vault/invoice_fields.h"
 
@@ -113,13 +114,15 @@ void tl_poll_documents_fetch(struct tl_poll *p)
 enum tl_status tl_poll_terms_label(struct tl_poll *p, struct tl_why *why)
 {
     const struct tl_connector *connector = p->connection->session.connector;
+    struct tl_records *records = p->mirror.records;
     struct tl_people people = {.count = 0};
     struct tl_vault_text field = {tl_bytes_str(TL_FIELD_DATA_TERMS), {NULL, 0}};
-    enum tl_status status = TL_OK;
+    enum tl_status status = connector->forbids_training ? tl_data_terms_need(records, why) : TL_OK;
     uint64_t put;
 
-    if (!connector->forbids_training)
-        return TL_OK;
+    if (!connector->forbids_training || status != TL_OK)
+        return status;
+    tl_db_begin(records->db);
     field.value = tl_bytes_str(
         tl_texts_print(&p->texts, "%s forbids training models on this data", connector->title));
     for (size_t i = 0; i < p->items.rows.count; i++) {
@@ -129,10 +132,12 @@ enum tl_status tl_poll_terms_label(struct tl_poll *p, struct tl_why *why)
             tl_label_is_erased(p->mirror.records, &row->case_id))
             continue;
         tl_people_add(&people, &row->case_id, &field);
+        tl_data_terms_forbid(records, &row->case_id);
         tl_json_set(row->notes, "labeled", tl_json_bool(true));
         p->items.extra[i].noted = true;
     }
-    if (people.count > 0)
+    status = tl_records_commit(records->db, why);
+    if (status == TL_OK && people.count > 0)
         status = tl_people_send(&people, p->connection->ws->client, &put, why);
     tl_people_free(&people);
     return status;

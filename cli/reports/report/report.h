@@ -51,6 +51,7 @@ extern const struct tl_report tl_report_call_first;
 extern const struct tl_report tl_report_portfolio;
 extern const struct tl_report tl_report_payments;
 extern const struct tl_report tl_report_roll_forward;
+extern const struct tl_report tl_report_forecast;
 
 /* report.c: TL_ERR_USAGE if a field of the request has no effect or is out of range. */
 TL_MUST_USE enum tl_status tl_report_check(const struct tl_report_job *job);

@@ -244,10 +244,25 @@ def returned_or_deleted_in_the_books(f):
          [1, 1], "the reversals")
 
 
+def past_invoices_are_learned_from(f):
+    customer = f.customer("Redwood")
+    for late in (5, 9, 7):
+        f.books.pay(f.invoice(customer, 160000 + late, late=10 * late), 160000 + late, f.date(-9 * late))
+    number = f.numbers[f.invoice(customer, 160016)]
+    f.poll()
+    if f.books.vendor == "xero":
+        expect("forbid" in f.node.run("learn", connection=NAME, check=False).stderr, "Xero's invoices are read to learn from")
+        same(f.node.ask("learn")["paid_debts"], 0, "Xero's debts that train")
+        return
+    f.node.run("learn", connection=NAME)
+    same(f.node.ask("learn", connection=NAME)["loaded"]["added"], 0, "new invoices in a second reading")
+    same([(row["open"], row["paid"], row["usual_days"]) for row in f.node.ask("learn", "habits", case=number)], [(1, 3, 7)], "the habit")
+
+
 CASES = (crash_or_race_in_a_refresh, access_is_revoked, another_company_is_refused, page_two_fails, paid_while_paging,
          too_many_changes_or_long_offline, due_date_changes_outside_the_feed, voided_or_deleted, number_changes_or_repeats,
          customers_are_merged, credit_is_applied_later, answer_lost_key_expired_backup_restored, bookkeeper_and_bank_both_have_it,
-         the_books_refuse_for_ten_days, an_overpayment_waits, returned_or_deleted_in_the_books)
+         the_books_refuse_for_ten_days, an_overpayment_waits, returned_or_deleted_in_the_books, past_invoices_are_learned_from)
 
 
 def check(build, open_books, not_applicable=()):

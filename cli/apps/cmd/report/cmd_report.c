@@ -117,6 +117,7 @@ const struct tl_cmd tl_cmd_report = {
         "  collected        money collected by month and by who received it\n"
         "  payments         each payment, return, refund, fee and write-off\n"
         "  roll-forward     from each month's opening balance to its closing aging\n"
+        "  forecast         cash expected in 13 weeks; with dates, earlier forecasts\n"
         "  dso              days sales outstanding\n"
         "  roll-rates       how cases moved between aging buckets\n"
         "  cure             past-due cases that became current or were paid\n"

@@ -14,6 +14,7 @@ import textwrap
 from agencies import Agency, add_agencies, write_client_file
 from creditor import NAME, Creditor
 from customers import DAY, PLACES, SPECIAL, TRADES, Town, make_customers, text_of
+from forecast import load_history, show_forecast
 from member import DemoError, stop
 from old_debt import Story, tell
 from outcome import (
@@ -150,8 +151,10 @@ def play(creditor: Creditor, town: Town, weeks: int, with_pages: bool) -> None:
     if with_pages:
         town.portal = Portal(creditor)
         town.portal.start()
+    load_history(creditor, town.customers, START)
     debts = run_weeks(creditor, town, post, weeks, agencies)
     write_pages(post, town, debts)
+    show_forecast(creditor)
     show_end(post, debts, creditor.build)
     if town.portal is not None:
         run_day(creditor, town, post, START + 7 * weeks * DAY)

@@ -6,6 +6,7 @@
 #include "changes.h"
 #include "jobs.h"
 #include "joining.h"
+#include "learning.h"
 #include "summary.h"
 
 #include "base/mem.h"
@@ -46,6 +47,7 @@ struct loaded {
 struct routine {
     uint32_t room_s; /* until email that waits for the server's limit may go, or 0 */
     pid_t follower;  /* joining.h */
+    struct tl_learner learner;
     struct tl_call *call;
     struct tl_round round;
     struct loaded *loaded; /* the last settings that were sound; or NULL */
@@ -226,7 +228,7 @@ static bool may_lack_payments(const struct tl_round *round)
            tl_books_reading_holds(round->records, text);
 }
 
-static void jobs_do(const struct tl_round *round)
+static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
 {
     bool closed = false;
 
@@ -250,6 +252,7 @@ static void jobs_do(const struct tl_round *round)
     tl_job_disputes(round);
     tl_job_retention(round);
     tl_job_backup(round);
+    tl_job_learn(round, learner);
     tl_job_bands(round);
 }
 
@@ -329,7 +332,7 @@ static enum tl_status round_do(struct routine *r, struct tl_why *why)
     staff_find(r);
     if (loaded == TL_OK) {
         tl_round_drop(round, TL_JOB_SETTINGS);
-        jobs_do(round);
+        jobs_do(round, &r->learner);
     } else {
         tl_round_fail(round, TL_JOB_SETTINGS, NULL, "the routine waits for sound settings: %s",
                       broken.text);

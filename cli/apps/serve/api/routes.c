@@ -9,6 +9,7 @@
 #include "events/events.h"
 #include "health/health.h"
 
+#include "tl/forecast_operations.h"
 #include "tl/guest_work.h"
 #include "tl/hosting.h"
 
@@ -233,6 +234,12 @@ static const struct tl_route routes[] = {
     ROUTE(GET, "/v1/months", reports, tl_op_months, 0),
     ROUTE(POST, "/v1/months/close", reports, tl_op_month_close, 0),
     ROUTE(POST, "/v1/months/reopen", reports, tl_op_month_reopen, 0),
+    ROUTE(GET, "/v1/learning", reports, tl_op_learn_show, 0),
+    ROUTE(POST, "/v1/learning", reports, tl_op_learn, 0),
+    ROUTE(POST, "/v1/past-invoice-removals", reports, tl_op_learn_forget, 0),
+    ROUTE(GET, "/v1/predictions", reports, tl_op_learn_scores, PAGED),
+    ROUTE(GET, "/v1/payment-habits", reports, tl_op_learn_habits, PAGED),
+    ROUTE(GET, "/v1/models", reports, tl_op_learn_models, PAGED),
     ROUTE(GET, "/v1/totals", reports, tl_op_totals, 0),
 
     ROUTE(GET, "/v1/guests", guests, tl_op_host_list, 0),

@@ -90,6 +90,10 @@ static struct scale scale_of(const struct tl_chart *chart, bool stacked)
             least = fmin(least, below);
             most = fmax(most, above);
         }
+        if (chart->low != NULL) {
+            least = fmin(least, (double)chart->low[i]);
+            most = fmax(most, (double)chart->high[i]);
+        }
     }
     return (struct scale){tl_axis_fit(least, most, &chart->unit),
                           fmax(chart->height, TL_CHART_HEIGHT) - BELOW};
@@ -198,6 +202,25 @@ static struct tl_json *parts_of(const struct tl_chart *chart, const struct scale
     return parts;
 }
 
+/* NULL: there is nothing to draw. */
+static struct tl_json *range_of(const struct tl_chart *chart, const struct scale *scale,
+                                size_t point)
+{
+    const double x = x_of(point, chart->points, true);
+    const double cap = fmin(100 * BAR_FILL / (double)chart->points, BAR_WIDEST) / 5;
+    struct tl_json *range;
+
+    if (chart->low == NULL || chart->low[point] == chart->high[point])
+        return NULL;
+    range = tl_json_object();
+    set_number(range, "x", x);
+    set_number(range, "left", x - cap);
+    set_number(range, "right", x + cap);
+    set_number(range, "top", y_of(scale, (double)chart->high[point]));
+    set_number(range, "bottom", y_of(scale, (double)chart->low[point]));
+    return range;
+}
+
 struct tl_json *tl_chart_bars(const struct tl_chart *chart)
 {
     const struct scale scale = scale_of(chart, true);
@@ -211,6 +234,7 @@ struct tl_json *tl_chart_bars(const struct tl_chart *chart)
         set_text(bar, "href", chart->point[i].href);
         tl_json_set(bar, "later", tl_json_bool(chart->point[i].later));
         tl_json_set(bar, "parts", parts_of(chart, &scale, i));
+        tl_json_set(bar, "range", range_of(chart, &scale, i));
         tl_json_add(bars, bar);
     }
     tl_json_set(frame, "bars", bars);

@@ -41,6 +41,9 @@ struct tl_chart {
     size_t points;
     uint32_t height; /* in pixels; at least TL_CHART_HEIGHT is taken */
     struct tl_chart_series series[TL_CHART_SERIES_MAX]; /* those without `value` are left out */
+    /* Of bars: a range at each point, drawn as a line over its bar; optional. */
+    const int64_t *low;
+    const int64_t *high;
 };
 
 /* For chart-bars and chart-legend.  Series are stacked, the first nearest to zero. */

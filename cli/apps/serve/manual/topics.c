@@ -102,6 +102,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/money*", "/help/staff/money"},
 
     {"/portfolio/campaigns*", "/help/guides/campaigns"},
+    {"/portfolio/forecast*", "/help/staff/forecast"},
     {"/portfolio/cases*", "/help/staff/portfolio#see-the-cases-behind-a-figure"},
     {"/portfolio*", "/help/staff/portfolio"},
     {"/compliance/erasures", "/help/staff/customers#erase-a-customer"},

@@ -21,7 +21,7 @@ static const struct tl_page_route *const areas[] = {
     tl_money_routes,
 
     /* portfolio */
-    tl_portfolio_routes,
+    tl_portfolio_routes, tl_forecast_routes,
 
     /* settings */
     tl_settings_routes, tl_host_routes,

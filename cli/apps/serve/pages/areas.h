@@ -40,6 +40,7 @@ bool tl_make_customer_records(struct tl_workspace *ws);
 extern const struct tl_page_route tl_money_routes[];
 
 extern const struct tl_page_route tl_portfolio_routes[];
+extern const struct tl_page_route tl_forecast_routes[];
 
 extern const struct tl_page_route tl_settings_routes[];
 /* It lends what staff call the member or guest with that id (tl/member_names.h). */

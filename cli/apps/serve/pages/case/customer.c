@@ -1,5 +1,6 @@
 /* The page of a customer. */
 #include "case.h"
+#include "prediction.h"
 
 #include "tl/case_list.h"
 #include "tl/customers.h"
@@ -59,7 +60,8 @@ static struct tl_json *tags_of(const struct tl_json *invoice, const struct tl_js
     return tags;
 }
 
-static struct tl_json *invoice_of(const struct tl_json *row, const struct tl_json *arrangements)
+static struct tl_json *invoice_of(struct tl_page *page, const struct tl_json *row,
+                                  const struct tl_json *arrangements)
 {
     struct tl_json *item = tl_json_object();
 
@@ -68,6 +70,8 @@ static struct tl_json *invoice_of(const struct tl_json *row, const struct tl_jso
     tl_json_set(item, "due", tl_say_date(tl_json_get(row, "due_on")));
     tl_json_set(item, "amount", money_of(row, "amount_minor"));
     tl_json_set(item, "balance", money_of(row, "net_minor"));
+    if (tl_json_get_int(row, "net_minor") > 0)
+        tl_json_set(item, "prediction", tl_case_prediction(page, tl_json_get_str(row, "case")));
     tl_json_set(item, "tags", tags_of(row, arrangements));
     return item;
 }
@@ -87,7 +91,7 @@ static void add_invoices(struct tl_page *page, const char *path, const struct tl
 
         if ((tl_json_get_int(row, "net_minor") > 0) == (i < count) && place++ >= first &&
             tl_json_count(items) < TL_PAGE_ROWS)
-            tl_json_add(items, invoice_of(row, tl_json_get(customer, "arrangements")));
+            tl_json_add(items, invoice_of(page, row, tl_json_get(customer, "arrangements")));
     }
     if (first < count && count - first > TL_PAGE_ROWS)
         tl_json_set(page->data, "more_invoices",
@@ -116,6 +120,7 @@ static void show_with_cases(struct tl_page *page, const char *id, const struct t
     if (status == TL_OK) {
         tl_json_set(page->data, "balances", balances_of(tl_sink_tree_value(sink)));
         add_invoices(page, path, tl_sink_tree_value(sink));
+        tl_json_set(page->data, "habit", tl_case_habit(page, c.id));
         tl_row_copy(page->data, c.standing, "person");
         tl_row_copy(page->data, c.standing, "customer");
         tl_case_offer_forms(&c, "customer");

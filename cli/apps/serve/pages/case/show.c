@@ -1,5 +1,6 @@
 /* The page of one case. */
 #include "addresses.h"
+#include "prediction.h"
 
 #include "base/moment.h"
 #include "vault/invoice_fields.h"
@@ -167,6 +168,8 @@ void tl_case_page(struct tl_page *page)
         return;
     tl_json_set(data, "figures", figures_of(c.standing));
     tl_json_set(data, "sums", sums_of(c.standing));
+    if (tl_json_get_int(c.standing, "net_minor") > 0 && !tl_json_get_bool(c.standing, "ended"))
+        tl_json_set(data, "prediction", tl_case_prediction(page, c.id));
     tl_row_copy(data, c.standing, "next_title");
     tl_row_copy(data, c.standing, "next_detail");
     tl_row_copy(data, c.standing, "person");

@@ -52,7 +52,7 @@ static const char *rate(struct tl_json *texts, const struct tl_json *row, const 
 
 /* ---- collected ---- */
 
-static struct tl_chart_unit unit_of(int64_t number)
+struct tl_chart_unit tl_portfolio_unit(int64_t number)
 {
     const struct tl_currency *currency = tl_currency_numbered(number);
 
@@ -88,7 +88,7 @@ static struct tl_json *collected_chart(const struct tl_shown *shown, size_t band
     struct tl_chart_point point[PERIODS_MAX];
     int64_t value[3][PERIODS_MAX];
     struct tl_json *texts = tl_json_array();
-    struct tl_chart chart = {.unit = unit_of(shown->currency),
+    struct tl_chart chart = {.unit = tl_portfolio_unit(shown->currency),
                              .point = point,
                              .height = (uint32_t)bands * BAND_PIXELS,
                              .points = shown->count < PERIODS_MAX ? shown->count : PERIODS_MAX};

@@ -2,6 +2,7 @@
 #ifndef TL_PAGES_PORTFOLIO_H
 #define TL_PAGES_PORTFOLIO_H
 
+#include "charts/axis.h"
 #include "pages/areas.h"
 #include "web/page.h"
 
@@ -91,6 +92,9 @@ struct tl_json *tl_card_owed(const struct tl_counts *counts);
 struct tl_json *tl_card_moves(const struct tl_counts *counts);
 struct tl_json *tl_card_recovery(const struct tl_counts *counts);
 struct tl_json *tl_card_ranking(const struct tl_counts *counts);
+
+/* How a chart writes amounts in that currency. */
+struct tl_chart_unit tl_portfolio_unit(int64_t number);
 
 /* ---- funnel.c ---- */
 

@@ -1,0 +1,360 @@
+/* The page of the cash forecast, its downloads, and the upload of past invoices. */
+#include "portfolio.h"
+
+#include "base/currency.h"
+#include "base/today.h"
+#include "charts/chart.h"
+#include "web/words.h"
+
+#include "tl/forecast_operations.h"
+#include "tl/past_books.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define HERE  "/portfolio/forecast"
+#define WEEKS 13u
+
+struct view {
+    struct tl_page *page;
+    const struct tl_json *learned; /* tl_forecast_shape */
+    const struct tl_json *total;   /* of the currency that is shown */
+    int64_t currency;
+};
+
+static struct tl_json *money(const struct view *v, const struct tl_json *row, const char *key)
+{
+    return tl_say_money(tl_json_get_int(row, key), v->currency);
+}
+
+static struct tl_json *amounts_of(const struct view *v, const struct tl_json *row)
+{
+    struct tl_json *shown = tl_json_object();
+
+    tl_json_set(shown, "expected", money(v, row, "expected_minor"));
+    tl_json_set(shown, "low", money(v, row, "low_minor"));
+    tl_json_set(shown, "high", money(v, row, "high_minor"));
+    return shown;
+}
+
+/* The one that was asked for, or else the one with the most open debts. */
+static void choose_currency(struct view *v)
+{
+    const struct tl_json *totals = tl_json_get(v->learned, "forecasts");
+    const int64_t asked = tl_page_number(v->page, "currency", 0);
+    struct tl_json *choices = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(totals); i++) {
+        const struct tl_json *row = tl_json_at(totals, i);
+
+        if (v->total == NULL || tl_json_get_int(row, "currency") == asked ||
+            (v->currency != asked &&
+             tl_json_get_int(row, "debts") > tl_json_get_int(v->total, "debts")))
+            v->total = row;
+        v->currency = tl_json_get_int(v->total, "currency");
+    }
+    for (size_t i = 0; i < tl_json_count(totals); i++) {
+        const int64_t number = tl_json_get_int(tl_json_at(totals, i), "currency");
+        const struct tl_currency *currency = tl_currency_numbered(number);
+        struct tl_json *choice = tl_json_object();
+
+        tl_json_set(choice, "text",
+                    currency != NULL ? tl_json_str(currency->code) : tl_say("%03d", (int)number));
+        tl_json_set(choice, "link", tl_say(HERE "?currency=%03d", (int)number));
+        tl_json_set(choice, "current", tl_json_bool(number == v->currency));
+        tl_json_add(choices, choice);
+    }
+    tl_json_set(v->page->data, "several", tl_json_bool(tl_json_count(choices) > 1));
+    tl_json_set(v->page->data, "currencies", choices);
+}
+
+/* ---- the weeks ---- */
+
+static struct tl_json *chart_of(const struct view *v, const struct tl_json *shown,
+                                const int64_t value[3][WEEKS])
+{
+    struct tl_chart_point point[WEEKS] = {{0}};
+    const struct tl_chart chart = {
+        .summary = "The cash expected in each of 13 weeks. The table below has the figures.",
+        .unit = tl_portfolio_unit(v->currency),
+        .point = point,
+        .points = tl_json_count(shown),
+        .height = 250,
+        .series = {{"Expected", TL_CHART_BLUE, value[0], WEEKS, NULL}},
+        .low = value[1],
+        .high = value[2]};
+
+    for (size_t w = 0; w < chart.points; w++) {
+        point[w].label = tl_json_get_str(tl_json_at(shown, w), "from");
+        point[w].title = tl_json_get_str(tl_json_at(shown, w), "title");
+        point[w].later = true;
+    }
+    return tl_chart_bars(&chart);
+}
+
+static void set_weeks(const struct view *v, const struct tl_json *rows)
+{
+    static const char *const keys[] = {"expected_minor", "low_minor", "high_minor"};
+    struct tl_json *shown = tl_json_array();
+    int64_t value[3][WEEKS] = {{0}};
+
+    for (size_t i = 0; i < tl_json_count(rows) && tl_json_count(shown) < WEEKS; i++) {
+        const struct tl_json *row = tl_json_at(rows, i);
+        struct tl_json *week;
+
+        if (tl_counts_currency_of(row) != v->currency)
+            continue;
+        for (size_t k = 0; k < 3u; k++)
+            value[k][tl_json_count(shown)] = tl_json_get_int(row, keys[k]);
+        week = amounts_of(v, row);
+        tl_json_set(week, "from", tl_say_date(tl_json_get(row, "from_on")));
+        tl_json_set(week, "title",
+                    tl_say("Week of %s: %s (%s to %s)", tl_json_get_str(week, "from"),
+                           tl_json_get_str(week, "expected"), tl_json_get_str(week, "low"),
+                           tl_json_get_str(week, "high")));
+        tl_json_add(shown, week);
+    }
+    tl_json_set(v->page->data, "chart", chart_of(v, shown, (const int64_t(*)[WEEKS])value));
+    tl_json_set(v->page->data, "weeks", shown);
+}
+
+/* With dates, the report reads only what is stored. */
+static enum tl_status stored_weeks(struct tl_page *page, int32_t since, int32_t until,
+                                   struct tl_sink *sink, struct tl_why *why)
+{
+    const struct tl_report_request request = {.report = TL_REPORT_FORECAST,
+                                              .has_since = true,
+                                              .since = since,
+                                              .has_until = true,
+                                              .until = until};
+
+    return tl_report(page->ws, &request, sink, why);
+}
+
+static enum tl_status set_cash(const struct view *v, struct tl_why *why)
+{
+    struct tl_json *cash = amounts_of(v, v->total);
+    struct tl_sink *sink = tl_sink_tree();
+    int32_t day = 0;
+    enum tl_status status = TL_OK;
+
+    if (tl_date_parse(tl_bytes_str(tl_json_get_str(v->learned, "predicted_on")), &day))
+        status = stored_weeks(v->page, day, day, sink, why);
+    set_weeks(v, tl_sink_tree_value(sink));
+    tl_json_set(cash, "open", money(v, v->total, "open_minor"));
+    tl_json_set(cash, "debts",
+                tl_say_count(tl_json_get_int(v->total, "debts"), "open case", "open cases"));
+    tl_json_set(cash, "narrow", tl_json_bool(!tl_json_get_bool(v->total, "range_is_tested")));
+    tl_json_set(cash, "stale", tl_json_bool(day < tl_today() - 1));
+    tl_json_set(cash, "first", tl_json_keep(tl_json_at(tl_json_get(v->page->data, "weeks"), 0)));
+    tl_json_set(v->page->data, "cash", cash);
+    tl_sink_free(sink);
+    return status;
+}
+
+/* ---- how well it has done ---- */
+
+static struct tl_json *result_of(const struct tl_json *method)
+{
+    const char *model = tl_json_get_chars(method, "model_result");
+    const char *baseline = tl_json_get_chars(method, "baseline_result");
+    const char *measure = "Ranking, where 0.50 is chance and 1 is perfect";
+
+    if (tl_json_has_str(method, "output", "date"))
+        measure = "Average miss";
+    if (tl_json_has_str(method, "output", "cash"))
+        measure = "Weekly miss";
+    if (baseline == NULL)
+        return NULL;
+    return model != NULL ? tl_say("%s: model %s, simple rule %s.", measure, model, baseline)
+                         : tl_say("%s: %s.", measure, baseline);
+}
+
+static void set_methods(const struct view *v)
+{
+    const struct tl_json *methods = tl_json_get(v->learned, "methods");
+    struct tl_json *shown = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(methods); i++) {
+        const struct tl_json *method = tl_json_at(methods, i);
+        struct tl_json *row = tl_json_object();
+
+        tl_json_set(row, "title", tl_say_label(tl_json_get_str(method, "title")));
+        tl_json_set(row, "model", tl_json_bool(tl_json_has_str(method, "method", "model")));
+        tl_json_set_str(row, "baseline", tl_json_get_str(method, "baseline"));
+        tl_json_set_str(row, "reason", tl_json_get_str(method, "reason"));
+        tl_json_set(row, "result", result_of(method));
+        if (tl_json_get(method, "held_bp") != NULL)
+            tl_json_set(row, "held", tl_say("%d%%", (int)tl_json_get_int(method, "held_bp") / 100));
+        tl_json_add(shown, row);
+    }
+    tl_json_set(v->page->data, "methods", shown);
+}
+
+static void set_learned(const struct view *v)
+{
+    static const char *const counts[] = {"past_invoices", "estimated", "excluded"};
+    struct tl_json *learned = tl_json_object();
+
+    tl_json_set(learned, "trained", tl_say_date(tl_json_get(v->learned, "trained_on")));
+    tl_json_set(learned, "paid",
+                tl_say_count(tl_json_get_int(v->learned, "paid_debts"), "paid debt", "paid debts"));
+    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++)
+        if (tl_json_get_int(v->learned, counts[i]) > 0)
+            tl_json_set(learned, counts[i], tl_say_number(tl_json_get_int(v->learned, counts[i])));
+    tl_json_set(v->page->data, "learned", learned);
+    tl_json_set(v->page->data, "as_of", tl_say_date(tl_json_get(v->learned, "predicted_on")));
+    set_methods(v);
+}
+
+static void set_past(const struct view *v)
+{
+    const struct tl_json *past = tl_json_get(v->learned, "past");
+    struct tl_json *shown = tl_json_array();
+    size_t held = 0;
+
+    for (size_t i = 0; i < tl_json_count(past); i++) {
+        const struct tl_json *one = tl_json_at(past, i);
+        struct tl_json *row;
+
+        if (tl_json_get_int(one, "currency") != v->currency)
+            continue;
+        row = amounts_of(v, one);
+        held += tl_json_get_bool(one, "held");
+        tl_json_set(row, "made", tl_say_date(tl_json_get(one, "made_on")));
+        tl_json_set(row, "received", money(v, one, "received_minor"));
+        tl_json_set(row, "missed", tl_json_bool(!tl_json_get_bool(one, "held")));
+        tl_json_set(row, "ended", tl_say_count(tl_json_get_int(one, "weeks"), "week", "weeks"));
+        tl_json_set(row, "expected_so_far", money(v, one, "expected_so_far_minor"));
+        tl_json_set(row, "received_so_far", money(v, one, "received_so_far_minor"));
+        tl_json_add(shown, row);
+    }
+    if (tl_json_count(shown) > 0)
+        tl_json_set(v->page->data, "past_held", tl_say("%zu of %zu", held, tl_json_count(shown)));
+    tl_json_set(v->page->data, "past", shown);
+}
+
+/* ---- handlers ---- */
+
+static void show(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct view v = {.page = page};
+    struct tl_why why = {0};
+    enum tl_status status = tl_forecast_learn(page->ws, TL_FORECAST_NOTHING, NULL, sink, &why);
+
+    v.learned = tl_sink_tree_value(sink);
+    choose_currency(&v);
+    if (status == TL_OK && v.total != NULL)
+        status = set_cash(&v, &why);
+    if (tl_json_get(v.learned, "trained_on") != NULL)
+        set_learned(&v);
+    set_past(&v);
+    if ((page->can & TL_CAN_BOOKKEEP) != 0)
+        tl_json_set(page->data, "connections", tl_past_books_names(page->ws));
+    if (status == TL_OK)
+        tl_page_show(page, "portfolio/forecast", "Cash forecast");
+    else
+        (void)tl_page_fail(page, status, &why);
+    tl_sink_free(sink);
+}
+
+static void send_weeks(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    const enum tl_status status =
+        stored_weeks(page, tl_today() - 366, tl_today(), tl_page_csv(page, "forecasts.csv"), &why);
+
+    if (status != TL_OK)
+        (void)tl_page_fail(page, status, &why);
+}
+
+static void send_scores(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    tl_page_saw(page, NULL);
+    status = tl_forecast_scores(page->ws, &(struct tl_forecast_subject){NULL, NULL},
+                                tl_page_csv(page, "scores.csv"), &why);
+    if (status != TL_OK)
+        (void)tl_page_fail(page, status, &why);
+}
+
+static void send_models(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_json(tl_page_file(page, "application/json", "models.json"));
+    struct tl_why why = {0};
+    const enum tl_status status = tl_forecast_models(page->ws, sink, &why);
+
+    tl_sink_free(sink);
+    if (status != TL_OK)
+        (void)tl_page_fail(page, status, &why);
+}
+
+static void tell_change(struct tl_page *page, const struct tl_operation *operation,
+                        const struct tl_json *change)
+{
+    if (operation == &tl_op_learn_forget)
+        tl_page_notice(page, "Past invoices deleted: %d.", (int)tl_json_get_int(change, "deleted"));
+    else
+        tl_page_notice(page,
+                       "Invoices read: %d, of which %d are new. Of their %d customers, you already "
+                       "have %d. The daily routine learns from them in its next round.",
+                       (int)tl_json_get_int(change, "read"), (int)tl_json_get_int(change, "added"),
+                       (int)tl_json_get_int(change, "customers"),
+                       (int)tl_json_get_int(change, "matched"));
+    tl_page_go(page, HERE);
+}
+
+/* It takes `args`, and adds the form's texts that the operation has. */
+static void perform(struct tl_page *page, const struct tl_operation *operation,
+                    struct tl_json *args)
+{
+    static const char *const texts[] = {"currency", "source", "connection", "customer"};
+    const struct tl_arguments in = {.operation = operation, .args = args, .typed = true};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++)
+        if (tl_param_named(operation->params, texts[i]) != NULL &&
+            tl_page_value(page, texts[i]) != NULL)
+            tl_json_set_str(args, texts[i], tl_page_value(page, texts[i]));
+    status = tl_operation_check(&in, &why);
+    if (status == TL_OK)
+        status = tl_operation_run(page->ws, &in, sink, NULL, &why);
+    if (status == TL_OK) {
+        tell_change(page, operation, tl_json_get(tl_sink_tree_value(sink), "loaded"));
+    } else {
+        tl_page_error_of(page, status, &why);
+        show(page);
+    }
+    tl_sink_free(sink);
+    tl_json_free(args);
+}
+
+static void load(struct tl_page *page)
+{
+    struct tl_json *args = tl_json_object();
+    struct tl_upload upload;
+
+    if (tl_page_upload(page, "history", &upload))
+        tl_json_set(args, "history", tl_param_from_file(upload.bytes));
+    tl_json_set(args, "later", tl_json_bool(true));
+    perform(page, &tl_op_learn, args);
+}
+
+static void forget(struct tl_page *page)
+{
+    perform(page, &tl_op_learn_forget, tl_json_object());
+}
+
+const struct tl_page_route tl_forecast_routes[] = {
+    {"GET", HERE, show, TL_CAN_VIEW, 0},
+    {"GET", HERE "/weeks.csv", send_weeks, TL_CAN_VIEW, 0},
+    {"GET", HERE "/scores.csv", send_scores, TL_CAN_VIEW | TL_CAN_PERSONAL, 0},
+    {"GET", HERE "/models.json", send_models, TL_CAN_VIEW, 0},
+    {"POST", HERE "/history", load, TL_CAN_BOOKKEEP, TL_PAGE_UPLOAD},
+    {"POST", HERE "/forget", forget, TL_CAN_BOOKKEEP, 0},
+    {.method = NULL}};

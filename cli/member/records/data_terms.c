@@ -1,0 +1,51 @@
+/* Marks the cases that may not train a model. */
+#include "data_terms.h"
+
+#include "connections.h"
+#include "labels.h"
+
+#include "connectors/connector.h"
+
+static const char *const steps[] = {"CREATE TABLE no_training (case_id TEXT PRIMARY KEY);"};
+static const struct tl_records_part part = {"data_terms", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_data_terms_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+void tl_data_terms_forbid(struct tl_records *records, const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell cell = tl_cell_case(hex, id);
+
+    tl_db_put(records->db, "INSERT INTO no_training VALUES (?) ON CONFLICT DO NOTHING", &cell, 1);
+}
+
+/* A poll marks its cases last, so the mirror has those of a poll that was interrupted. */
+static void mirrored_each(struct tl_records *records, const struct tl_db_visitor *visitor)
+{
+    struct tl_json *names = tl_connection_names(records, "settings");
+
+    for (size_t i = 0; i < tl_json_count(names); i++) {
+        const char *name = tl_json_chars(tl_json_at(names, i));
+        struct tl_json *settings = tl_connection_slot_read(records, name, "settings");
+        const struct tl_connector *connector =
+            tl_connector_named(tl_json_get_str(settings, "vendor"));
+
+        if (connector != NULL && connector->forbids_training)
+            tl_db_each(records->db,
+                       "SELECT case_id FROM books_mirror WHERE name = ? AND case_id <> ''",
+                       (const struct tl_cell[]){tl_cell_text(name)}, 1, visitor);
+        tl_json_free(settings);
+    }
+    tl_json_free(names);
+}
+
+void tl_data_terms_each(struct tl_records *records, const struct tl_db_visitor *visitor)
+{
+    if (tl_db_has(records->db, "no_training"))
+        tl_db_each(records->db, "SELECT case_id FROM no_training", NULL, 0, visitor);
+    if (tl_db_has(records->db, "books_mirror"))
+        mirrored_each(records, visitor);
+}

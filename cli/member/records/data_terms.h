@@ -1,0 +1,19 @@
+/* data_terms.h -- the cases whose source forbids training models on them.
+ *
+ * A connector declares that (connector.h), and the vault field TL_FIELD_DATA_TERMS tells each
+ * member that gets the case.  Failures stay in records->db.  One thread. */
+#ifndef TL_RECORDS_DATA_TERMS_H
+#define TL_RECORDS_DATA_TERMS_H
+
+#include "records.h"
+
+#include "tl/entry.h"
+
+/* Outside a transaction, before tl_data_terms_forbid. */
+TL_MUST_USE enum tl_status tl_data_terms_need(struct tl_records *records, struct tl_why *why);
+/* In a transaction.  The mark outlasts the connection. */
+void tl_data_terms_forbid(struct tl_records *records, const struct tl_id *id);
+/* Shows the id of each such case, perhaps twice.  It needs no tables. */
+void tl_data_terms_each(struct tl_records *records, const struct tl_db_visitor *visitor);
+
+#endif

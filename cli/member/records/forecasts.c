@@ -1,0 +1,192 @@
+/* Stores models and cash forecasts. */
+#include "forecasts.h"
+
+#include "base/mem.h"
+
+#include "tl/entry.h"
+
+#include <string.h>
+
+/* cash_forecast has a row for each week from 0, and the total as week 13. */
+static const char *const steps[] = {
+    "CREATE TABLE learned_model (hash BLOB PRIMARY KEY, place INTEGER NOT NULL, trained_on INTEGER"
+    " NOT NULL, past_revision INTEGER NOT NULL, model TEXT NOT NULL);"
+    "CREATE INDEX learned_model_place ON learned_model (place);"
+    "CREATE TABLE cash_forecast (made_on INTEGER NOT NULL, currency INTEGER NOT NULL, week INTEGER"
+    " NOT NULL, scaled INTEGER NOT NULL, debts INTEGER NOT NULL, open_minor INTEGER NOT NULL,"
+    " expected_minor INTEGER NOT NULL, low_minor INTEGER NOT NULL, high_minor INTEGER NOT NULL,"
+    " received_minor INTEGER, PRIMARY KEY (made_on, currency, week));"
+    "CREATE TABLE forecast_inputs (id INTEGER PRIMARY KEY, day INTEGER NOT NULL, at_s INTEGER NOT"
+    " NULL, labels INTEGER NOT NULL, past_revision INTEGER NOT NULL, debts INTEGER NOT NULL, past"
+    " INTEGER NOT NULL, estimated INTEGER NOT NULL, excluded_debts INTEGER NOT NULL);"};
+static const struct tl_records_part part = {"forecasts", steps, sizeof steps / sizeof steps[0]};
+
+#define COUNT(cells) (sizeof(cells) / sizeof(cells)[0])
+
+enum tl_status tl_forecasts_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+static bool exist(struct tl_records *records)
+{
+    return tl_db_has(records->db, "forecast_inputs");
+}
+
+/* ---- models ---- */
+
+static bool show_model(void *host, const struct tl_db_row *row)
+{
+    const struct tl_stored_model_visitor *visitor = host;
+    struct tl_stored_model model = {.trained_on = (int32_t)row->cell[1].number,
+                                    .past_revision = row->cell[2].number,
+                                    .text = (const char *)row->cell[3].bytes.ptr};
+
+    if (row->cell[0].bytes.len == sizeof model.hash.b)
+        memcpy(model.hash.b, row->cell[0].bytes.ptr, sizeof model.hash.b);
+    return visitor->visit(visitor->host, &model);
+}
+
+void tl_stored_models_each(struct tl_records *records, int64_t most,
+                           const struct tl_stored_model_visitor *visitor)
+{
+    struct tl_stored_model_visitor copy = *visitor;
+
+    if (exist(records))
+        tl_db_each(records->db,
+                   "SELECT hash, trained_on, past_revision, model FROM learned_model ORDER BY place"
+                   " DESC LIMIT ?",
+                   (const struct tl_cell[]){tl_cell_int(most)}, 1,
+                   &(struct tl_db_visitor){show_model, &copy});
+}
+
+void tl_stored_model_put(struct tl_records *records, const struct tl_stored_model *model)
+{
+    struct tl_db *db = records->db;
+    const struct tl_cell cells[] = {
+        tl_cell_blob(tl_bytes(model->hash.b, sizeof model->hash.b)),
+        tl_cell_int(
+            tl_db_number(db, "SELECT coalesce(max(place), 0) FROM learned_model", NULL, 0, 0) + 1),
+        tl_cell_int(model->trained_on), tl_cell_int(model->past_revision),
+        tl_cell_text(model->text)};
+    /* By the training before this one, so that one wrong clock deletes nothing. */
+    const int64_t before = tl_db_number(
+        db, "SELECT trained_on FROM learned_model ORDER BY place DESC LIMIT 1", NULL, 0, 0);
+    const struct tl_cell oldest = tl_cell_int(
+        (before < model->trained_on ? before : model->trained_on) - TL_FORECAST_KEPT_DAYS);
+
+    tl_db_put(db,
+              "INSERT INTO learned_model VALUES (?, ?, ?, ?, ?) ON CONFLICT (hash) DO UPDATE SET"
+              " place = excluded.place, trained_on = excluded.trained_on, past_revision ="
+              " excluded.past_revision",
+              cells, COUNT(cells));
+    tl_db_put(db, "DELETE FROM learned_model WHERE trained_on < ?", &oldest, 1);
+    tl_db_put(db, "DELETE FROM cash_forecast WHERE made_on < ?", &oldest, 1);
+}
+
+/* ---- forecasts ---- */
+
+static bool take_week(void *host, const struct tl_db_row *row)
+{
+    struct tl_forecasts *all = host;
+    const struct tl_cell *cell = row->cell;
+    const uint64_t week = (uint64_t)cell[2].number;
+    const struct tl_forecast_amount amount = {cell[6].number, cell[7].number, cell[8].number};
+    struct tl_forecast *one = all->count > 0 ? &all->at[all->count - 1u] : NULL;
+
+    if (one == NULL || one->made_on != cell[0].number || one->currency != cell[1].number) {
+        all->at = tl_mem_grow(all->at, &all->cap, all->count + 1u, sizeof *all->at);
+        one = &all->at[all->count++];
+        *one = (struct tl_forecast){.made_on = (int32_t)cell[0].number,
+                                    .currency = (uint16_t)cell[1].number,
+                                    .scaled = cell[3].number != 0,
+                                    .debts = cell[4].number,
+                                    .open_minor = cell[5].number};
+    }
+    *(week < TL_FORECAST_WEEKS ? &one->week[week] : &one->total) = amount;
+    if (week < TL_FORECAST_WEEKS && cell[9].kind == TL_CELL_INT) {
+        one->received_minor[week] = cell[9].number;
+        one->ended_weeks = (uint32_t)week + 1u;
+    }
+    return true;
+}
+
+void tl_forecasts_load(struct tl_records *records, int32_t since, int32_t until,
+                       struct tl_forecasts *out)
+{
+    if (exist(records))
+        tl_db_each(records->db,
+                   "SELECT made_on, currency, week, scaled, debts, open_minor, expected_minor,"
+                   " low_minor, high_minor, received_minor FROM cash_forecast WHERE made_on BETWEEN"
+                   " ? AND ? ORDER BY made_on, currency, week",
+                   (const struct tl_cell[]){tl_cell_int(since), tl_cell_int(until)}, 2,
+                   &(struct tl_db_visitor){take_week, out});
+}
+
+void tl_forecasts_drop_day(struct tl_records *records, int32_t made_on)
+{
+    tl_db_put(records->db, "DELETE FROM cash_forecast WHERE made_on = ?",
+              (const struct tl_cell[]){tl_cell_int(made_on)}, 1);
+}
+
+/* What was forecast never changes afterward. */
+void tl_forecast_put(struct tl_records *records, const struct tl_forecast *forecast)
+{
+    for (uint32_t w = 0; w <= TL_FORECAST_WEEKS; w++) {
+        const struct tl_forecast_amount *amount =
+            w < TL_FORECAST_WEEKS ? &forecast->week[w] : &forecast->total;
+        const struct tl_cell cells[] = {tl_cell_int(forecast->made_on),
+                                        tl_cell_int(forecast->currency),
+                                        tl_cell_int(w),
+                                        tl_cell_int(forecast->scaled),
+                                        tl_cell_int(forecast->debts),
+                                        tl_cell_int(forecast->open_minor),
+                                        tl_cell_int(amount->expected_minor),
+                                        tl_cell_int(amount->low_minor),
+                                        tl_cell_int(amount->high_minor),
+                                        w < forecast->ended_weeks
+                                            ? tl_cell_int(forecast->received_minor[w])
+                                            : tl_cell_text(NULL)};
+
+        tl_db_put(records->db,
+                  "INSERT INTO cash_forecast VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT"
+                  " (made_on, currency, week) DO UPDATE SET received_minor ="
+                  " excluded.received_minor",
+                  cells, COUNT(cells));
+    }
+}
+
+/* ---- the last refresh ---- */
+
+static bool take_inputs(void *out, const struct tl_db_row *row)
+{
+    const struct tl_cell *cell = row->cell;
+
+    *(struct tl_forecast_inputs *)out = (struct tl_forecast_inputs){
+        (int32_t)cell[1].number, cell[2].number, cell[3].number, cell[4].number,
+        cell[5].number,          cell[6].number, cell[7].number, cell[8].number};
+    return false;
+}
+
+struct tl_forecast_inputs tl_forecast_inputs_read(struct tl_records *records)
+{
+    struct tl_forecast_inputs inputs = {.day = TL_DATE_NONE};
+
+    if (exist(records))
+        tl_db_few(records->db, "SELECT * FROM forecast_inputs", NULL, 0,
+                  &(struct tl_db_visitor){take_inputs, &inputs});
+    return inputs;
+}
+
+void tl_forecast_inputs_put(struct tl_records *records, const struct tl_forecast_inputs *inputs)
+{
+    const struct tl_cell cells[] = {
+        tl_cell_int(inputs->day),       tl_cell_int(inputs->at_s),
+        tl_cell_int(inputs->labels),    tl_cell_int(inputs->past_revision),
+        tl_cell_int(inputs->debts),     tl_cell_int(inputs->past),
+        tl_cell_int(inputs->estimated), tl_cell_int(inputs->excluded)};
+
+    tl_db_put(records->db, "DELETE FROM forecast_inputs", NULL, 0);
+    tl_db_put(records->db, "INSERT INTO forecast_inputs VALUES (1, ?, ?, ?, ?, ?, ?, ?, ?)", cells,
+              COUNT(cells));
+}

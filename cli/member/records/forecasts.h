@@ -1,0 +1,76 @@
+/* forecasts.h -- the trained models and the cash forecasts, each kept for three years (ADR 132).
+ *
+ * They hold nothing about a single customer.  The functions that read need no tables.  Failures
+ * stay in records->db.  One thread. */
+#ifndef TL_RECORDS_FORECASTS_H
+#define TL_RECORDS_FORECASTS_H
+
+#include "records.h"
+
+#define TL_FORECAST_WEEKS 13u
+/* Three years, and the week in which a model is in use. */
+#define TL_FORECAST_KEPT_DAYS (3 * 366 + 7)
+
+struct tl_stored_model {
+    struct tl_hash hash;
+    int32_t trained_on;
+    int64_t past_revision; /* of the past invoices that it learned from */
+    const char *text;      /* with its backtest (tl/learn.h) */
+};
+/* A model lives until the visitor returns.  False ends the walk. */
+struct tl_stored_model_visitor {
+    bool (*visit)(void *host, const struct tl_stored_model *model);
+    void *host;
+};
+/* Shows at most that many, the newest first. */
+void tl_stored_models_each(struct tl_records *records, int64_t most,
+                           const struct tl_stored_model_visitor *visitor);
+
+struct tl_forecast_amount {
+    int64_t expected_minor;
+    int64_t low_minor; /* the 80% range */
+    int64_t high_minor;
+};
+struct tl_forecast {
+    int32_t made_on; /* the first day of its first week */
+    uint16_t currency;
+    bool scaled;   /* past errors set its ranges */
+    int64_t debts; /* that were open */
+    int64_t open_minor;
+    struct tl_forecast_amount week[TL_FORECAST_WEEKS];
+    struct tl_forecast_amount total;
+    uint32_t ended_weeks; /* `received_minor` is known for so many */
+    int64_t received_minor[TL_FORECAST_WEEKS];
+};
+/* Zeroed at first; tl_mem_free `at`. */
+struct tl_forecasts {
+    struct tl_forecast *at;
+    size_t count;
+    size_t cap;
+};
+/* Adds those made from one day to another, by day and currency. */
+void tl_forecasts_load(struct tl_records *records, int32_t since, int32_t until,
+                       struct tl_forecasts *out);
+
+/* What the last refresh read. */
+struct tl_forecast_inputs {
+    int32_t day; /* TL_DATE_NONE: there was none */
+    int64_t at_s;
+    int64_t labels; /* tl_labels_last */
+    int64_t past_revision;
+    int64_t debts;     /* of the ledger */
+    int64_t past;      /* past invoices that are not among them */
+    int64_t estimated; /* debts whose pay date is the middle day between two lists */
+    int64_t excluded;  /* debts that may not train */
+};
+struct tl_forecast_inputs tl_forecast_inputs_read(struct tl_records *records);
+
+/* Outside a transaction, before writing. */
+TL_MUST_USE enum tl_status tl_forecasts_need(struct tl_records *records, struct tl_why *why);
+/* These run in a transaction.  A new model ends the keeping of old models and forecasts. */
+void tl_stored_model_put(struct tl_records *records, const struct tl_stored_model *model);
+void tl_forecasts_drop_day(struct tl_records *records, int32_t made_on);
+void tl_forecast_put(struct tl_records *records, const struct tl_forecast *forecast);
+void tl_forecast_inputs_put(struct tl_records *records, const struct tl_forecast_inputs *inputs);
+
+#endif

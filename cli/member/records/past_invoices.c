@@ -1,0 +1,203 @@
+/* Stores past invoices, and files them under the member's customers. */
+#include "past_invoices.h"
+
+#include "tl/json.h"
+
+#include <stdio.h>
+
+/* past_name: a customer without a record, with the hash of its name (customer_record.called).
+ * past_erased: that hash of erased customers.  past_load: one row. */
+static const char *const steps[] = {
+    "CREATE TABLE past_invoice (customer TEXT NOT NULL, issued_on INTEGER NOT NULL, amount_minor"
+    " INTEGER NOT NULL, nth INTEGER NOT NULL, due_on INTEGER NOT NULL, closed_on INTEGER NOT NULL,"
+    " ended INTEGER NOT NULL, currency INTEGER NOT NULL, place INTEGER NOT NULL, PRIMARY KEY"
+    " (customer, issued_on, amount_minor, nth));"
+    "CREATE TABLE past_name (customer TEXT PRIMARY KEY, called TEXT NOT NULL);"
+    "CREATE INDEX past_name_called ON past_name (called);"
+    "CREATE TABLE past_erased (called TEXT PRIMARY KEY);"
+    "CREATE TABLE past_load (id INTEGER PRIMARY KEY, revision INTEGER NOT NULL);"};
+static const struct tl_records_part part = {"past_invoices", steps, sizeof steps / sizeof steps[0]};
+
+#define FIELDS "issued_on, amount_minor, nth, due_on, closed_on, ended, currency"
+#define CALLED "(SELECT called FROM customer_record WHERE id = ?)"
+
+enum tl_status tl_past_invoices_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+static bool exist(struct tl_records *records)
+{
+    return tl_db_has(records->db, "past_load");
+}
+
+int64_t tl_past_invoices_revision(struct tl_records *records)
+{
+    return exist(records) ? tl_db_number(records->db, "SELECT revision FROM past_load", NULL, 0, 0)
+                          : 0;
+}
+
+int64_t tl_past_invoices_count(struct tl_records *records)
+{
+    return exist(records)
+               ? tl_db_number(records->db, "SELECT count(*) FROM past_invoice", NULL, 0, 0)
+               : 0;
+}
+
+static bool show(void *host, const struct tl_db_row *row)
+{
+    const struct tl_past_invoice_visitor *visitor = host;
+    const struct tl_cell *cell = row->cell;
+    struct tl_past_invoice one = {.issued_on = (int32_t)cell[1].number,
+                                  .amount_minor = cell[2].number,
+                                  .nth = (uint32_t)cell[3].number,
+                                  .due_on = (int32_t)cell[4].number,
+                                  .closed_on = (int32_t)cell[5].number,
+                                  .end = (enum tl_past_end)cell[6].number,
+                                  .currency = (uint16_t)cell[7].number};
+
+    tl_cell_copy(one.customer.text, sizeof one.customer.text, &cell[0]);
+    visitor->visit(visitor->host, &one);
+    return true;
+}
+
+void tl_past_invoices_each(struct tl_records *records,
+                           const struct tl_past_invoice_visitor *visitor)
+{
+    struct tl_past_invoice_visitor copy = *visitor;
+
+    if (exist(records))
+        tl_db_each(records->db, "SELECT customer, " FIELDS " FROM past_invoice ORDER BY place",
+                   NULL, 0, &(struct tl_db_visitor){show, &copy});
+}
+
+/* ---- changes ---- */
+
+/* Places are taken from the revision, so they never repeat. */
+static void revise(struct tl_db *db, int64_t by)
+{
+    tl_db_put(db,
+              "INSERT INTO past_load VALUES (1, ?) ON CONFLICT (id) DO UPDATE SET revision ="
+              " past_load.revision + excluded.revision",
+              (const struct tl_cell[]){tl_cell_int(by)}, 1);
+}
+
+int64_t tl_past_invoices_reserve(struct tl_records *records, size_t count)
+{
+    int64_t revision;
+
+    tl_db_begin(records->db);
+    revise(records->db, (int64_t)count + 1);
+    revision = tl_db_number(records->db, "SELECT revision FROM past_load", NULL, 0, 0);
+    tl_db_script(records->db, "COMMIT");
+    return revision - (int64_t)count;
+}
+
+void tl_past_invoice_put(struct tl_records *records, const struct tl_past_invoice *invoice,
+                         int64_t place)
+{
+    const struct tl_cell cells[] = {tl_cell_text(invoice->customer.text),
+                                    tl_cell_int(invoice->issued_on),
+                                    tl_cell_int(invoice->amount_minor),
+                                    tl_cell_int(invoice->nth),
+                                    tl_cell_int(invoice->due_on),
+                                    tl_cell_int(invoice->closed_on),
+                                    tl_cell_int(invoice->end),
+                                    tl_cell_int(invoice->currency),
+                                    tl_cell_int(place)};
+
+    tl_db_put(records->db,
+              "INSERT INTO past_invoice VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (customer,"
+              " issued_on, amount_minor, nth) DO UPDATE SET due_on = excluded.due_on, closed_on ="
+              " excluded.closed_on, ended = excluded.ended, currency = excluded.currency WHERE"
+              " excluded.ended <> 0 OR excluded.closed_on > past_invoice.closed_on",
+              cells, sizeof cells / sizeof cells[0]);
+}
+
+int64_t tl_past_invoices_delete(struct tl_records *records, const struct tl_customer_id *customer)
+{
+    struct tl_db *db = records->db;
+    const struct tl_cell id = tl_cell_text(customer != NULL ? customer->text : NULL);
+    int64_t deleted;
+
+    if (!exist(records))
+        return 0;
+    if (customer == NULL) {
+        deleted = tl_db_run(db, "DELETE FROM past_invoice", NULL, 0);
+        tl_db_put(db, "DELETE FROM past_name", NULL, 0);
+    } else {
+        deleted = tl_db_run(db, "DELETE FROM past_invoice WHERE customer = ?", &id, 1);
+        tl_db_put(db, "DELETE FROM past_name WHERE customer = ?", &id, 1);
+    }
+    if (deleted > 0)
+        revise(db, 1);
+    return deleted;
+}
+
+void tl_past_invoices_erase(struct tl_records *records, const struct tl_customer_id *customer)
+{
+    const struct tl_cell id = tl_cell_text(customer->text);
+
+    if (!exist(records))
+        return;
+    (void)tl_past_invoices_delete(records, customer);
+    tl_db_put(records->db,
+              "DELETE FROM past_invoice WHERE customer IN (SELECT customer FROM past_name WHERE"
+              " called = " CALLED ")",
+              &id, 1);
+    tl_db_put(records->db, "DELETE FROM past_name WHERE called = " CALLED, &id, 1);
+    tl_db_put(records->db,
+              "INSERT INTO past_erased SELECT called FROM customer_record WHERE id = ? AND called"
+              " <> '' ON CONFLICT DO NOTHING",
+              &id, 1);
+}
+
+void tl_past_invoices_move(struct tl_records *records, const struct tl_customer_id *from,
+                           const struct tl_customer_id *to)
+{
+    const struct tl_cell cells[] = {tl_cell_text(to->text), tl_cell_text(from->text)};
+
+    if (!exist(records) || tl_bytes_eq(cells[0].bytes, cells[1].bytes))
+        return;
+    tl_db_put(records->db,
+              "INSERT INTO past_invoice SELECT CAST(? AS TEXT), " FIELDS ", place FROM past_invoice"
+              " WHERE customer = ? ON CONFLICT DO NOTHING",
+              cells, 2);
+    (void)tl_past_invoices_delete(records, from);
+}
+
+/* ---- customers ---- */
+
+static bool take_pair(void *pairs, const struct tl_db_row *row)
+{
+    tl_json_add(pairs, tl_json_text(row->cell[0].bytes));
+    tl_json_add(pairs, tl_json_text(row->cell[1].bytes));
+    return true;
+}
+
+void tl_past_invoices_refile(struct tl_records *records)
+{
+    struct tl_json *pairs = tl_json_array();
+
+    if (exist(records)) {
+        (void)tl_db_run(records->db,
+                        "DELETE FROM past_name WHERE EXISTS (SELECT 1 FROM customer_record r WHERE"
+                        " r.id = past_name.customer)",
+                        NULL, 0);
+        tl_db_each(records->db,
+                   "SELECT n.customer, min(r.id) FROM past_name n JOIN customer_record r ON"
+                   " r.called = n.called GROUP BY n.customer HAVING count(*) = 1",
+                   NULL, 0, &(struct tl_db_visitor){take_pair, pairs});
+    }
+    for (size_t i = 0; i < tl_json_count(pairs); i += 2u) {
+        struct tl_customer_id id[2];
+
+        for (size_t k = 0; k < 2u; k++)
+            (void)snprintf(id[k].text, sizeof id[k].text, "%s",
+                           tl_json_chars(tl_json_at(pairs, i + k)));
+        tl_db_begin(records->db);
+        tl_past_invoices_move(records, &id[0], &id[1]);
+        tl_db_script(records->db, "COMMIT");
+    }
+    tl_json_free(pairs);
+}

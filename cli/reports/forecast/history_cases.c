@@ -1,0 +1,262 @@
+/* Reads the ledger's debts, their customers, and the facts that are not about money. */
+#include "history.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+#include "records/data_terms.h"
+#include "records/links.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define SELF "(SELECT member FROM progress)"
+
+/* ---- debts ---- */
+
+enum { ID, CURRENCY, OPENED, DUE, AMOUNT, OWED, ENDED, OF_GUEST, FIRST_LEAF, CAME, LEFT };
+
+/* An agency observes a debt during its last placement.  `party` is 0 once a debt has left, and for
+ * a guest's debt that its host does not work on. */
+static const char debts_sql[] =
+    "SELECT c.case_id, c.currency, c.opened_on, coalesce((SELECT h.due_day FROM charge h WHERE"
+    " h.case_id = c.case_id ORDER BY h.leaf LIMIT 1), (SELECT d.due_day FROM day d WHERE d.case_id"
+    " = c.case_id AND d.due_day IS NOT NULL ORDER BY d.day LIMIT 1), c.due_day),"
+    " (SELECT h.amount_minor FROM charge h WHERE h.case_id = c.case_id ORDER BY h.leaf LIMIT 1),"
+    " c.owed_minor, c.ended, CASE WHEN substr(c.owner, 1, 6) = 'guest_' THEN 1 ELSE 0 END,"
+    " (SELECT min(l.leaf) FROM leaf l WHERE l.case_id = c.case_id),"
+    " (SELECT l.recorded FROM leaf l WHERE l.case_id = c.case_id AND l.leaf >= coalesce(p.leaf, 0)"
+    " AND l.recorded IS NOT NULL ORDER BY l.leaf LIMIT 1),"
+    " CASE WHEN p.ended_leaf IS NOT NULL OR c.party = 0 OR " SELF " NOT IN (c.owner, c.holder) THEN"
+    " coalesce((SELECT l.recorded FROM leaf l WHERE l.case_id = c.case_id AND l.leaf <="
+    " coalesce(p.ended_leaf, l.leaf) ORDER BY l.leaf DESC LIMIT 1), '') END"
+    " FROM case_now c LEFT JOIN placement p ON c.owner <> " SELF " AND p.leaf = (SELECT max(q.leaf)"
+    " FROM placement q WHERE q.case_id = c.case_id AND q.agency = " SELF ")"
+    " WHERE c.undone = 0 AND (c.owner = " SELF " OR p.leaf IS NOT NULL OR (c.party <> 0 AND"
+    " c.holder = " SELF "))";
+
+struct found {
+    struct tl_learn_debt debt;
+    struct tl_debt_origin origin;
+    int64_t first_leaf;
+};
+
+struct finding {
+    struct tl_member_history *history;
+    struct found *at;
+    size_t count;
+    size_t cap;
+};
+
+static int32_t day_or(const struct tl_cell *text, int32_t otherwise)
+{
+    int32_t day;
+
+    return text->kind == TL_CELL_TEXT && tl_date_parse(text->bytes, &day) ? day : otherwise;
+}
+
+static bool take_debt(void *host, const struct tl_db_row *row)
+{
+    struct finding *f = host;
+    const struct tl_cell *cell = row->cell;
+    const int32_t came = tl_member_history_day(f->history, &cell[CAME]);
+    const int32_t issued = day_or(&cell[OPENED], came);
+    struct found one = {
+        .debt = {.amount_minor = cell[AMOUNT].number,
+                 .currency = (uint32_t)cell[CURRENCY].number,
+                 .issued = issued,
+                 .due = cell[DUE].kind == TL_CELL_INT ? (int32_t)cell[DUE].number : issued,
+                 .recorded = came != 0 ? came : f->history->today,
+                 .closed = TL_LEARN_NEVER,
+                 .closed_recorded = TL_LEARN_NEVER,
+                 .no_training = cell[OF_GUEST].number != 0},
+        .origin = {.owed_minor = cell[OWED].number,
+                   .ended = cell[ENDED].number != 0,
+                   .left_on = cell[LEFT].kind == TL_CELL_NONE
+                                  ? TL_LEARN_NEVER
+                                  : tl_member_history_day(f->history, &cell[LEFT])},
+        .first_leaf = cell[FIRST_LEAF].number};
+
+    if (!tl_cell_to_case(&one.origin.case_id, &cell[ID]))
+        return true;
+    f->at = tl_mem_grow(f->at, &f->cap, f->count + 1u, sizeof one);
+    f->at[f->count++] = one;
+    return true;
+}
+
+static int by_facts(const void *left, const void *right)
+{
+    const struct found *a = left;
+    const struct found *b = right;
+
+    if (a->debt.issued != b->debt.issued)
+        return a->debt.issued < b->debt.issued ? -1 : 1;
+    if (a->debt.due != b->debt.due)
+        return a->debt.due < b->debt.due ? -1 : 1;
+    if (a->debt.amount_minor != b->debt.amount_minor)
+        return a->debt.amount_minor < b->debt.amount_minor ? -1 : 1;
+    return (a->first_leaf > b->first_leaf) - (a->first_leaf < b->first_leaf);
+}
+
+static void read_debts(struct tl_member_history *history)
+{
+    struct finding f = {.history = history};
+
+    tl_db_each(history->book->db, debts_sql, NULL, 0, &(struct tl_db_visitor){take_debt, &f});
+    if (f.count > 0)
+        qsort(f.at, f.count, sizeof *f.at, by_facts);
+    for (size_t i = 0; i < f.count; i++)
+        tl_member_history_add(history, &f.at[i].debt, &f.at[i].origin);
+    tl_mem_free(f.at);
+    tl_member_history_index(history);
+}
+
+/* ---- customers ---- */
+
+struct labeling {
+    struct tl_member_history *history;
+    bool linked; /* some customer is */
+};
+
+static void follow_link(struct tl_member_history *history, const struct tl_label *label,
+                        struct tl_debt_origin *origin)
+{
+    char *number = tl_link_of(history->records, label->customer, &label->case_id);
+    struct tl_label filed = *label;
+    struct tl_customer_link link = {.from = origin->customer};
+
+    if (number == NULL)
+        return;
+    filed.customer = tl_bytes_str(number);
+    origin->customer = link.to = tl_customer_id_of_label(history->records, &filed);
+    history->link =
+        tl_mem_grow(history->link, &history->link_cap, history->links + 1u, sizeof link);
+    history->link[history->links++] = link;
+    tl_mem_free(number);
+}
+
+static bool take_label(void *host, const struct tl_label *label)
+{
+    const struct labeling *l = host;
+    const uint32_t debt = tl_member_history_find(l->history, &label->case_id);
+    struct tl_debt_origin *origin;
+
+    if (debt == TL_NO_DEBT)
+        return true;
+    origin = &l->history->origin[debt];
+    origin->erased = label->erased;
+    origin->source = tl_source_hash(label->source);
+    origin->customer = tl_customer_id_of_label(l->history->records, label);
+    if (l->linked && !label->erased)
+        follow_link(l->history, label, origin);
+    return true;
+}
+
+static bool take_excluded(void *host, const struct tl_db_row *row)
+{
+    struct tl_member_history *history = host;
+    const uint32_t debt = tl_member_history_find_cell(history, &row->cell[0]);
+
+    if (debt != TL_NO_DEBT)
+        history->debt[debt].no_training = true;
+    return true;
+}
+
+static void read_customers(struct tl_member_history *history)
+{
+    struct labeling l = {history, tl_links_any(history->records)};
+
+    tl_labels_after(history->records, 0, &(struct tl_label_visitor){take_label, &l});
+    for (size_t i = 0; i < history->count; i++) {
+        struct tl_debt_origin *origin = &history->origin[i];
+
+        if (origin->customer.text[0] == '\0' && !origin->erased)
+            origin->customer = tl_customer_id_of_label(
+                history->records, &(struct tl_label){.case_id = origin->case_id});
+    }
+    tl_data_terms_each(history->records, &(struct tl_db_visitor){take_excluded, history});
+}
+
+/* ---- facts ---- */
+
+/* Each query gives the case, when the fact was recorded, and a day if it has one. */
+#define PLAN_LEAVES(CONDITION)                                                                     \
+    "SELECT l.case_id, l.recorded, NULL, CASE WHEN " CONDITION " THEN 1 ELSE 0 END FROM (SELECT"   \
+    " DISTINCT case_id FROM promise WHERE kind = 'plan') p CROSS JOIN leaf l WHERE l.case_id ="    \
+    " p.case_id AND l.void = 0 AND l.type IN ('PLAN_ACCEPT', 'PLAN_CHOSEN', 'PLAN_BROKEN',"        \
+    " 'PLAN_COMPLETED', 'PLAN_END') AND l.body NOT LIKE '%promise_withdrawn%' AND l.body NOT LIKE" \
+    " '%settlement_withdrawn%' ORDER BY l.leaf"
+/* A consumer's disputes are the exercise of a right, and never count. */
+#define BUSINESS_DISPUTES                                                                          \
+    " FROM dispute d CROSS JOIN case_now c CROSS JOIN leaf l WHERE c.case_id = d.case_id AND"      \
+    " c.debt_class = 'commercial' AND d.bureau = 0 AND l.leaf = "
+
+static const struct source {
+    enum tl_learn_fact_kind kind;
+    enum tl_learn_fact_kind or_kind; /* where the fourth column is 1 */
+    const char *sql;
+} sources[] = {
+    {TL_LEARN_PROMISE, TL_LEARN_PROMISE,
+     ("SELECT p.case_id, l.recorded, p.pay_by_on, 0 FROM promise p CROSS JOIN leaf l WHERE l.leaf ="
+      " p.leaf AND p.kind = 'promise' AND p.pay_by_on IS NOT NULL ORDER BY p.leaf")},
+    {TL_LEARN_PLAN_ENDED, TL_LEARN_PLAN, (PLAN_LEAVES("l.type IN ('PLAN_ACCEPT', 'PLAN_CHOSEN')"))},
+    {TL_LEARN_DISPUTE, TL_LEARN_DISPUTE_ENDED,
+     ("SELECT d.case_id, l.recorded, NULL, 0, l.leaf" BUSINESS_DISPUTES "d.leaf UNION ALL SELECT"
+      " d.case_id, l.recorded, NULL, 1, l.leaf" BUSINESS_DISPUTES "(SELECT min(a.leaf) FROM leaf a"
+      " WHERE a.case_id = d.case_id AND a.leaf > d.leaf AND a.date = d.answered_on AND a.type IN"
+      " ('DISPUTE_RESOLVED', 'DISPUTE_FRIVOLOUS', 'DISPUTE_DUPLICATIVE', 'VERIFICATION_SENT',"
+      " 'OVERRULE')) ORDER BY 5")},
+    {TL_LEARN_DUE_MOVED, TL_LEARN_DUE_MOVED,
+     ("SELECT d.case_id, l.recorded, d.due_on, 0 FROM (SELECT case_id FROM due_date UNION SELECT"
+      " case_id FROM day GROUP BY case_id HAVING min(due_day) <> max(due_day)) m CROSS JOIN day d"
+      " CROSS JOIN leaf l WHERE d.case_id = m.case_id AND l.leaf = d.leaf AND d.due_on IS NOT NULL"
+      " ORDER BY d.leaf")}};
+
+struct noting {
+    struct tl_member_history *history;
+    const struct source *source;
+    int32_t *due; /* of each debt, so far */
+};
+
+static bool take_fact(void *host, const struct tl_db_row *row)
+{
+    const struct noting *n = host;
+    struct tl_learn_fact fact = {.debt = tl_member_history_find_cell(n->history, &row->cell[0]),
+                                 .kind = row->cell[3].number != 0 ? n->source->or_kind
+                                                                  : n->source->kind,
+                                 .recorded = tl_member_history_day(n->history, &row->cell[1])};
+
+    if (fact.debt == TL_NO_DEBT)
+        return true;
+    if (fact.recorded < n->history->debt[fact.debt].recorded)
+        fact.recorded = n->history->debt[fact.debt].recorded - 1;
+    fact.day = day_or(&row->cell[2], fact.recorded);
+    if (fact.kind == TL_LEARN_DUE_MOVED && n->due[fact.debt] == fact.day)
+        return true;
+    if (fact.kind == TL_LEARN_DUE_MOVED)
+        n->due[fact.debt] = fact.day;
+    tl_member_history_note(n->history, fact);
+    return true;
+}
+
+static void read_facts(struct tl_member_history *history)
+{
+    struct noting n = {history, NULL, tl_mem_new(history->count + 1u, sizeof *n.due)};
+
+    for (size_t i = 0; i < history->count; i++)
+        n.due[i] = history->debt[i].due;
+    for (n.source = sources; n.source < sources + sizeof sources / sizeof sources[0]; n.source++)
+        tl_db_each(history->book->db, n.source->sql, NULL, 0,
+                   &(struct tl_db_visitor){take_fact, &n});
+    tl_mem_free(n.due);
+}
+
+void tl_member_history_read(struct tl_member_history *history)
+{
+    history->offset_min = tl_local_offset_min(tl_now_s());
+    tl_db_snapshot(history->book->db);
+    read_debts(history);
+    read_customers(history);
+    read_facts(history);
+    tl_member_history_read_money(history);
+    tl_db_rollback(history->book->db);
+}

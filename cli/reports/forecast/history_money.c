@@ -1,0 +1,325 @@
+/* Works out from a debt's postings what it began with, what was paid, and how it ended. */
+#include "history.h"
+
+#include "base/mem.h"
+#include "records/mirror.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* A debt counts as paid if no more than this share of what cleared it was not money. */
+#define REST_ONE_IN 20
+
+enum kind { OTHER, PAYMENT, LISTED };
+
+struct change {
+    int64_t amount_minor; /* of the balance */
+    int32_t day;
+    int32_t recorded;
+    uint32_t ref; /* a hash of the payment's name */
+    enum kind kind;
+};
+
+struct list_day {
+    uint32_t source;
+    int32_t day;
+};
+
+struct reading {
+    struct tl_member_history *history;
+    uint32_t debt;
+    struct change *change;
+    size_t count;
+    size_t cap;
+    struct list_day *list; /* by day */
+    size_t lists;
+    size_t list_cap;
+    bool connected;
+};
+
+static int32_t later(int32_t a, int32_t b)
+{
+    return a > b ? a : b;
+}
+
+static int32_t earlier(int32_t a, int32_t b)
+{
+    return a < b ? a : b;
+}
+
+/* ---- payments that only lists show ---- */
+
+static bool take_list(void *host, const struct tl_db_row *row)
+{
+    struct reading *r = host;
+
+    r->list = tl_mem_grow(r->list, &r->list_cap, r->lists + 1u, sizeof *r->list);
+    r->list[r->lists++] =
+        (struct list_day){tl_source_hash(row->cell[0].bytes), (int32_t)row->cell[1].number};
+    return true;
+}
+
+/* Without an earlier list, it is the day of the list that shows the payment. */
+static int32_t middle_day(const struct reading *r, int32_t day)
+{
+    const uint32_t source = r->history->origin[r->debt].source;
+    size_t low = 0;
+    size_t high = r->lists;
+
+    while (low < high) {
+        const size_t middle = low + (high - low) / 2u;
+
+        if (r->list[middle].day < day)
+            low = middle + 1u;
+        else
+            high = middle;
+    }
+    while (low > 0 && r->list[low - 1u].source != source)
+        low--;
+    if (low == 0)
+        return day;
+    return earlier(day,
+                   (later(r->list[low - 1u].day, r->history->debt[r->debt].issued) + day + 1) / 2);
+}
+
+/* Connected books state their payments, so any other decrease is a credit or an edit. */
+static void date_listed(struct reading *r)
+{
+    const struct tl_id *id = &r->history->origin[r->debt].case_id;
+
+    for (size_t i = 0; i < r->count; i++) {
+        struct change *change = &r->change[i];
+
+        if (change->kind != LISTED || change->amount_minor == 0)
+            continue;
+        if (change->amount_minor > 0 ||
+            (r->connected && tl_mirror_states_all_money(r->history->records, id)))
+            change->kind = OTHER;
+        else
+            change->day = middle_day(r, change->day);
+    }
+}
+
+/* ---- what was reversed ---- */
+
+static void cancel(struct reading *r, size_t at, bool exact)
+{
+    struct change *back = &r->change[at];
+
+    for (size_t i = at; i-- > 0 && back->amount_minor > 0;) {
+        struct change *first = &r->change[i];
+        const bool same = back->kind == PAYMENT ? first->ref == back->ref : first->day == back->day;
+        const int64_t part =
+            -first->amount_minor < back->amount_minor ? -first->amount_minor : back->amount_minor;
+
+        if (first->kind != back->kind || first->amount_minor >= 0 || (exact && !same))
+            continue;
+        first->amount_minor += part;
+        back->amount_minor -= part;
+    }
+}
+
+/* A returned payment never was one.  Nor was a list's decrease that a payment has explained, or
+ * that a later list took back. */
+static void cancel_reversed(struct reading *r)
+{
+    for (size_t i = 0; i < r->count; i++) {
+        if (r->change[i].kind == OTHER)
+            continue;
+        cancel(r, i, true);
+        cancel(r, i, false);
+        if (r->change[i].amount_minor > 0)
+            r->change[i].kind = OTHER;
+    }
+}
+
+/* ---- the end ---- */
+
+/* The number of changes up to the one that cleared the balance for good; 0: it is not cleared. */
+static size_t clearing_of(const struct reading *r)
+{
+    int64_t balance = 0;
+    size_t end = 0;
+
+    for (size_t i = 0; i < r->count; i++) {
+        const bool owed = balance > 0;
+
+        balance += r->change[i].amount_minor;
+        if (balance > 0)
+            end = 0;
+        else if (owed)
+            end = i + 1u;
+    }
+    return end;
+}
+
+/* Returns the change that is the closing payment, or NULL. */
+static const struct change *clear(struct reading *r, size_t end)
+{
+    struct tl_learn_debt *debt = &r->history->debt[r->debt];
+    const struct change *last = NULL;
+    int64_t sum[2] = {0, 0}; /* of other decreases, and of money */
+    int32_t last_other = 0;
+
+    for (size_t i = 0; i < end; i++) {
+        const struct change *change = &r->change[i];
+
+        if (change->amount_minor >= 0)
+            continue;
+        sum[change->kind != OTHER] -= change->amount_minor;
+        if (change->kind == OTHER)
+            last_other = later(last_other, change->day);
+        else if (last == NULL || change->day >= last->day)
+            last = change;
+    }
+    debt->paid = last != NULL && (last->day >= last_other || sum[0] <= sum[1] / (REST_ONE_IN - 1));
+    debt->closed = debt->paid ? last->day : last_other;
+    debt->closed_recorded = r->change[end - 1u].recorded;
+    r->history->origin[r->debt].estimated = debt->paid && last->kind == LISTED;
+    return debt->paid ? last : NULL;
+}
+
+static bool take_day(void *host, const struct tl_db_row *row)
+{
+    struct reading *r = host;
+
+    r->history->origin[r->debt].left_on = tl_member_history_day(r->history, &row->cell[0]);
+    return false;
+}
+
+/* It ended with a balance, as when it is uncollectible, or it left the member. */
+static void end_unpaid(struct reading *r)
+{
+    struct tl_learn_debt *debt = &r->history->debt[r->debt];
+    struct tl_debt_origin *origin = &r->history->origin[r->debt];
+    char hex[2u * TL_ID_BYTES + 1u];
+    const struct tl_cell id = tl_cell_case(hex, &origin->case_id);
+
+    if (origin->ended && origin->left_on == TL_LEARN_NEVER) {
+        origin->left_on = debt->recorded;
+        tl_db_few(r->history->book->db,
+                  "SELECT recorded FROM leaf WHERE case_id = ? AND type = 'STAGE_CHANGED' ORDER BY"
+                  " leaf DESC LIMIT 1",
+                  &id, 1, &(struct tl_db_visitor){take_day, r});
+    }
+    if (origin->left_on != TL_LEARN_NEVER)
+        debt->closed = debt->closed_recorded = later(origin->left_on, debt->recorded);
+}
+
+/* What came with the debt is part of its first amount. */
+static void note_changes(struct reading *r, size_t end, const struct change *closing)
+{
+    struct tl_learn_debt *debt = &r->history->debt[r->debt];
+
+    debt->amount_minor = 0;
+    for (size_t i = 0; i < end; i++) {
+        const struct change *change = &r->change[i];
+        const bool money = change->kind != OTHER;
+        const bool clears = i + 1u == end && debt->closed != TL_LEARN_NEVER && !debt->paid;
+
+        if (change == closing || change->amount_minor == 0 || (clears && change->amount_minor < 0))
+            continue;
+        if (change->recorded <= debt->recorded && !(money && change->day >= debt->recorded))
+            debt->amount_minor += change->amount_minor;
+        else
+            tl_member_history_note(
+                r->history,
+                (struct tl_learn_fact){.amount_minor =
+                                           money ? -change->amount_minor : change->amount_minor,
+                                       .debt = r->debt,
+                                       .kind = money ? TL_LEARN_PART_PAYMENT : TL_LEARN_ADJUSTMENT,
+                                       .recorded = later(change->recorded, debt->recorded),
+                                       .day = change->day});
+    }
+}
+
+static void finish(struct reading *r)
+{
+    struct tl_learn_debt *debt = &r->history->debt[r->debt];
+    const struct change *closing = NULL;
+    size_t end;
+
+    cancel_reversed(r);
+    date_listed(r);
+    end = clearing_of(r);
+    if (end > 0)
+        closing = clear(r, end);
+    note_changes(r, end > 0 ? end : r->count, closing);
+    r->count = 0;
+    if (end == 0 && debt->amount_minor > 0)
+        end_unpaid(r);
+}
+
+static enum kind kind_of(struct tl_bytes name)
+{
+    if (tl_bytes_eq(name, tl_bytes_str("unexplained")))
+        return LISTED;
+    return tl_bytes_eq(name, tl_bytes_str("payment")) ||
+                   tl_bytes_eq(name, tl_bytes_str("returned_payment")) ||
+                   tl_bytes_eq(name, tl_bytes_str("refunded_payment"))
+               ? PAYMENT
+               : OTHER;
+}
+
+static bool take_posting(void *host, const struct tl_db_row *row)
+{
+    struct reading *r = host;
+    const struct tl_cell *cell = row->cell;
+    const uint32_t debt = tl_member_history_find_cell(r->history, &cell[0]);
+    const struct change change = {.amount_minor = cell[1].number,
+                                  .day = (int32_t)cell[2].number,
+                                  .recorded = tl_member_history_day(r->history, &cell[3]),
+                                  .ref = tl_source_hash(cell[4].bytes),
+                                  .kind = kind_of(cell[5].bytes)};
+
+    if (r->count > 0 && debt != r->debt)
+        finish(r);
+    r->debt = debt;
+    if (debt == TL_NO_DEBT || change.recorded > r->history->origin[debt].left_on)
+        return true;
+    r->change = tl_mem_grow(r->change, &r->cap, r->count + 1u, sizeof change);
+    r->change[r->count++] = change;
+    return true;
+}
+
+/* A credit memo's case, or one that was never charged, is never open.  See tl_member_history_note
+ * for today. */
+static void close_the_rest(struct tl_member_history *history)
+{
+    for (size_t i = 0; i < history->count; i++) {
+        struct tl_learn_debt *debt = &history->debt[i];
+        const struct tl_debt_origin *origin = &history->origin[i];
+
+        if (debt->closed == TL_LEARN_NEVER &&
+            (origin->owed_minor <= 0 || origin->ended || origin->left_on != TL_LEARN_NEVER))
+            debt->closed = debt->closed_recorded = earlier(debt->issued, debt->recorded) - 1;
+        if (debt->closed == TL_LEARN_NEVER)
+            continue;
+        debt->closed = earlier(debt->closed, debt->paid ? history->today : history->today - 1);
+        debt->closed_recorded =
+            earlier(later(debt->closed_recorded, debt->recorded - 1), history->today - 1);
+    }
+}
+
+/* Money that recovers a loss does not reopen the debt. */
+void tl_member_history_read_money(struct tl_member_history *history)
+{
+    struct tl_db *records = history->records->db;
+    struct reading r = {.history = history, .connected = tl_db_has(records, "books_mirror")};
+
+    if (tl_db_has(records, "run"))
+        tl_db_each(records,
+                   "SELECT DISTINCT source, list_on FROM run WHERE list_on IS NOT NULL AND state IN"
+                   " ('unfinished', 'recorded') ORDER BY list_on",
+                   NULL, 0, &(struct tl_db_visitor){take_list, &r});
+    tl_db_each(history->book->db,
+               "SELECT p.case_id, p.amount_minor, p.day, l.recorded, p.ref, p.kind FROM posting p"
+               " LEFT JOIN leaf l ON l.leaf = p.leaf WHERE p.kind <> 'recovery' ORDER BY p.case_id,"
+               " p.leaf, p.amount_minor DESC",
+               NULL, 0, &(struct tl_db_visitor){take_posting, &r});
+    if (r.count > 0)
+        finish(&r);
+    close_the_rest(history);
+    tl_mem_free(r.change);
+    tl_mem_free(r.list);
+}

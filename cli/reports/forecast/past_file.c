@@ -1,0 +1,238 @@
+/* Loads a file of past invoices, and forgets them. */
+#include "past_store.h"
+#include "refresh.h"
+
+#include "base/currency.h"
+#include "base/mem.h"
+#include "base/spool.h"
+#include "base/today.h"
+#include "book/receivables.h"
+#include "learn/invoice_file.h"
+#include "records/predictions.h"
+#include "workspace/inside.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define SOURCE_TEXT   256u
+#define NAMELESS_TEXT 40u
+#define DOLLARS       840
+
+/* ---- what the request leaves out ---- */
+
+struct two {
+    size_t count;
+    int64_t number;
+    char text[SOURCE_TEXT];
+};
+
+static bool take_first(void *host, const struct tl_db_row *row)
+{
+    struct two *two = host;
+
+    if (two->count++ == 0) {
+        two->number = row->cell[0].number;
+        tl_cell_copy(two->text, sizeof two->text, &row->cell[0]);
+    }
+    return true;
+}
+
+/* Among several, the unnamed source is the default. */
+static enum tl_status source_find(struct tl_records *records, const char *given,
+                                  char out[SOURCE_TEXT], struct tl_why *why)
+{
+    struct two found = {0};
+
+    if (given == NULL)
+        tl_db_few(records->db,
+                  "SELECT DISTINCT source FROM label WHERE learned = 0 ORDER BY source LIMIT 2",
+                  NULL, 0, &(struct tl_db_visitor){take_first, &found});
+    if (found.count > 1 && found.text[0] != '\0')
+        return tl_why_field(why, TL_ERR_USAGE, "source",
+                            "your debts have several sources, so say whose customers these are");
+    (void)snprintf(out, SOURCE_TEXT, "%s", given != NULL ? given : found.text);
+    return tl_db_status(records->db, why);
+}
+
+static enum tl_status currency_find(struct tl_casebook *book, const char *given,
+                                    const struct tl_currency **out, struct tl_why *why)
+{
+    struct two found = {.number = DOLLARS};
+
+    if (given == NULL)
+        tl_db_few(book->db,
+                  "SELECT DISTINCT c.currency FROM case_now c WHERE c.party <> 0 AND c.undone = 0"
+                  " AND " TL_RECEIVABLE_OURS " LIMIT 2",
+                  NULL, 0, &(struct tl_db_visitor){take_first, &found});
+    if (found.count > 1)
+        return tl_why_field(why, TL_ERR_USAGE, "currency",
+                            "your debts have several currencies, so give that of the file");
+    *out =
+        given != NULL ? tl_currency_find(tl_bytes_str(given)) : tl_currency_numbered(found.number);
+    if (*out == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "currency",
+                            "the currency is not known: give a code such as USD");
+    return tl_casebook_status(book, why);
+}
+
+/* ---- the file ---- */
+
+static enum tl_status file_read(struct tl_workspace *ws, struct tl_bytes content, uint32_t decimals,
+                                struct tl_invoice_file *out, struct tl_why *why)
+{
+    FILE *kept = tl_spool_file(ws->config.temp_dir);
+    struct tl_why fault = {0};
+    char path[32];
+    const char *named;
+    enum tl_status status;
+
+    if (kept == NULL)
+        return tl_why_errno(why, TL_ERR_IO, "cannot keep the file while it is read");
+    (void)snprintf(path, sizeof path, "/dev/fd/%d", fileno(kept));
+    if ((content.len > 0 && fwrite(content.ptr, 1, content.len, kept) != content.len) ||
+        fflush(kept) != 0)
+        status = tl_why_errno(&fault, TL_ERR_IO, "cannot keep the file while it is read");
+    else
+        status = tl_invoice_file_read(path, decimals, tl_workspace_listener(ws), out, &fault);
+    (void)fclose(kept);
+    named = strstr(fault.text, path);
+    if (named != NULL)
+        return tl_why_field(why, status, "history", "%.*sthe file%s", (int)(named - fault.text),
+                            fault.text, named + strlen(path));
+    return status == TL_OK ? TL_OK : tl_why_field(why, status, "history", "%s", fault.text);
+}
+
+/* The file shows nothing after its latest day. */
+static enum tl_status last_day_find(const struct tl_invoice_file *file, int32_t *last,
+                                    struct tl_why *why)
+{
+    const int32_t today = tl_today_anywhere();
+
+    for (size_t i = 0; i < file->rows; i++) {
+        const struct tl_invoice_row *row = &file->row[i];
+        const int32_t day =
+            row->paid != TL_LEARN_NEVER && row->paid > row->issued ? row->paid : row->issued;
+
+        if (day > today)
+            return tl_why_field(why, TL_ERR_ENCODING, "history",
+                                "line %zu: \"%s\" is in the future: correct it, or remove the line",
+                                row->line, row->issued > today ? "issued" : "paid");
+        *last = day > *last ? day : *last;
+    }
+    return TL_OK;
+}
+
+struct rows {
+    struct tl_past_row *at;
+    size_t count;
+    char (*nameless)[NAMELESS_TEXT];
+};
+
+/* The reader has warned of the rows that are left out.  An invoice without a customer gets one of
+ * its own, which no list can name. */
+static void rows_make(struct rows *rows, const struct tl_invoice_file *file, uint16_t currency,
+                      int32_t last)
+{
+    size_t nameless = 0;
+
+    for (size_t i = 0; i < file->rows; i++)
+        nameless += file->row[i].customer[0] == '\0';
+    rows->at = tl_mem_new(file->rows + 1u, sizeof *rows->at);
+    rows->nameless = tl_mem_new(nameless + 1u, NAMELESS_TEXT);
+    for (size_t i = 0; i < file->rows; i++) {
+        const struct tl_invoice_row *row = &file->row[i];
+        const bool paid = row->paid != TL_LEARN_NEVER;
+        const char *key = row->customer;
+
+        if (row->amount_minor < 0 || row->paid < row->issued)
+            continue;
+        if (key[0] == '\0') {
+            (void)snprintf(rows->nameless[--nameless], NAMELESS_TEXT, "\t%d %" PRId64,
+                           (int)row->issued, row->amount_minor);
+            key = rows->nameless[nameless];
+        }
+        rows->at[rows->count++] =
+            (struct tl_past_row){.key = key,
+                                 .name = key,
+                                 .invoice = {.amount_minor = row->amount_minor,
+                                             .issued_on = row->issued,
+                                             .due_on = row->due,
+                                             .closed_on = paid ? row->paid : last,
+                                             .currency = currency,
+                                             .end = paid ? TL_PAST_PAID : TL_PAST_OPEN}};
+    }
+}
+
+enum tl_status tl_past_file_load(struct tl_workspace *ws, const struct tl_past_file *file,
+                                 struct tl_past_change *change, struct tl_why *why)
+{
+    const struct tl_currency *currency = NULL;
+    struct tl_invoice_file invoices = {0};
+    struct rows rows = {0};
+    struct tl_records *records;
+    struct tl_casebook *book;
+    char source[SOURCE_TEXT];
+    int32_t last = 0;
+    enum tl_status status = tl_forecast_records(ws, &records, why);
+
+    if (status == TL_OK)
+        status = tl_workspace_book(ws, &book, why);
+    if (status == TL_OK)
+        status = source_find(records, file->source, source, why);
+    if (status == TL_OK)
+        status = currency_find(book, file->currency, &currency, why);
+    if (status == TL_OK && currency != NULL)
+        status = file_read(ws, file->content, currency->decimals, &invoices, why);
+    if (status != TL_OK || currency == NULL)
+        return status;
+    status = last_day_find(&invoices, &last, why);
+    if (status == TL_OK) {
+        rows_make(&rows, &invoices, (uint16_t)currency->number, last);
+        status = tl_past_store(ws, source, rows.at, rows.count, change, why);
+    }
+    change->read = (int64_t)invoices.rows;
+    tl_mem_free(rows.at);
+    tl_mem_free(rows.nameless);
+    tl_invoice_file_fini(&invoices);
+    return status;
+}
+
+/* ---- forgetting ---- */
+
+static int64_t customer_forget(struct tl_records *records, const char *source, const char *text)
+{
+    struct tl_customer_id id = tl_customer_id(records, source, text);
+    int64_t deleted = tl_past_invoices_delete(records, &id);
+
+    if (deleted == 0 && tl_past_invoices_revision(records) != 0) {
+        id = tl_customer_id_named(records, source, text);
+        deleted = tl_past_invoices_delete(records, &id);
+    }
+    if (deleted > 0)
+        tl_pay_habit_erase(records, &id);
+    return deleted;
+}
+
+enum tl_status tl_past_forget(struct tl_workspace *ws, const char *customer, const char *source,
+                              struct tl_past_change *change, struct tl_why *why)
+{
+    struct tl_records *records;
+    char found[SOURCE_TEXT] = "";
+    enum tl_status status = tl_forecast_records(ws, &records, why);
+
+    if (status == TL_OK && customer == NULL && source != NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "customer", "a source needs a customer");
+    if (status == TL_OK && customer != NULL)
+        status = source_find(records, source, found, why);
+    if (status != TL_OK)
+        return status;
+    change->made = true;
+    tl_db_begin(records->db);
+    change->deleted = customer != NULL ? customer_forget(records, found, customer)
+                                       : tl_past_invoices_delete(records, NULL);
+    status = tl_records_commit(records->db, why);
+    if (status == TL_OK && customer != NULL && change->deleted == 0)
+        return tl_why_field(why, TL_ERR_NOT_FOUND, "customer",
+                            "no past invoice has a customer of that number or name");
+    return status;
+}

@@ -1,0 +1,233 @@
+/* Lists the stored predictions and payment habits. */
+#include "refresh.h"
+
+#include "base/tell.h"
+#include "records/predictions.h"
+#include "result/emit.h"
+#include "workspace/find_case.h"
+#include "workspace/inside.h"
+
+#include <stdio.h>
+#include <string.h>
+
+static const struct tl_column score_columns[] = {
+    TL_COLUMN("case", "account", CASE, .rank = 1),
+    TL_COLUMN("number", "number", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("customer", "customer", TEXT, .in = TL_IN_DATA, .personal = true),
+    TL_COLUMN("currency", "currency", CURRENCY, .in = TL_IN_DATA),
+    TL_COLUMN("owed_minor", "owed", MONEY, .rank = 5),
+    TL_COLUMN("expected_on", "expected", DATE, .rank = 2),
+    TL_COLUMN("earliest_on", "earliest", DATE, .rank = 6),
+    TL_COLUMN("latest_on", "latest", DATE, .rank = 6),
+    TL_COLUMN("unlikely", "unlikely within 13 weeks", FLAG, .in = TL_IN_DATA),
+    TL_COLUMN("risk_bp", "risk", RATE, .rank = 3),
+    TL_COLUMN("unpaid_bp", "unpaid in 30 days", RATE, .in = TL_IN_DATA),
+    TL_COLUMN("reasons", "reasons", TEXT, .rank = 4),
+    TL_COLUMN("predicted_on", "predicted on", DATE, .in = TL_IN_DATA),
+    TL_COLUMN("model", "model", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN_END};
+const struct tl_shape tl_forecast_scores_shape = {
+    "learn.scores",
+    "Predictions",
+    {{.list = true, .empty = "no open debt has a prediction", .columns = score_columns}}};
+
+static const struct tl_column habit_columns[] = {
+    TL_COLUMN("customer", "customer", TEXT, .rank = 1, .personal = true),
+    TL_COLUMN("case", "one of its debts", CASE, .in = TL_IN_DATA),
+    TL_COLUMN("number", "its number", TEXT, .in = TL_IN_DATA),
+    TL_COLUMN("open", "open", NUMBER, .rank = 5),
+    TL_COLUMN("paid", "paid", NUMBER, .rank = 3),
+    TL_COLUMN("estimated", "pay dates between two lists", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("counted", "latest payments counted", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("on_time", "of those, on time", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("usual_days", "days late", NUMBER, .rank = 2),
+    TL_COLUMN("earliest_days", "from", NUMBER, .rank = 6),
+    TL_COLUMN("latest_days", "to", NUMBER, .rank = 6),
+    TL_COLUMN("last_paid_on", "last paid", DATE),
+    TL_COLUMN("worse_on", "worse since", DATE, .rank = 4, .sparse = true),
+    TL_COLUMN("earlier_days", "days late before", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("recent_days", "days late since", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN_END};
+const struct tl_shape tl_forecast_habits_shape = {
+    "learn.habits",
+    "How customers pay",
+    {{.list = true, .empty = "no customer has a record yet", .columns = habit_columns}}};
+
+struct listing {
+    struct tl_casebook *book;
+    struct tl_records *records;
+    struct tl_sink *sink;
+    struct tl_why *why;
+    enum tl_status status;
+    bool one; /* case or customer */
+    struct tl_id case_id;
+};
+
+static void set_date(struct tl_json *row, const char *key, int32_t day)
+{
+    char text[11];
+
+    if (day == TL_DATE_NONE)
+        return;
+    tl_date_text(text, day);
+    tl_json_set_str(row, key, text);
+}
+
+static struct tl_json *row_of(const struct listing *l, const struct tl_id *id)
+{
+    struct tl_json *row = tl_json_object();
+
+    tl_json_set(row, "case", tl_json_hex(tl_bytes(id->b, sizeof id->b)));
+    tl_casebook_own(l->book, row, false);
+    return row;
+}
+
+static bool send_score(void *host, const struct tl_prediction *prediction)
+{
+    struct listing *l = host;
+    struct tl_json *row = row_of(l, &prediction->case_id);
+    char reasons[TL_PREDICTION_REASONS * (TL_PREDICTION_REASON_TEXT + 2u) + 32u] = "";
+    size_t len = 0;
+
+    for (size_t i = 0; i < TL_PREDICTION_REASONS && prediction->reason[i][0] != '\0'; i++)
+        len += (size_t)snprintf(reasons + len, sizeof reasons - len, "%s%s", i > 0 ? "; " : "",
+                                prediction->reason[i]);
+    tl_json_set_int(row, "currency", prediction->currency);
+    tl_json_set_int(row, "owed_minor", prediction->owed_minor);
+    set_date(row, "expected_on", prediction->expected_on);
+    set_date(row, "earliest_on", prediction->earliest_on);
+    set_date(row, "latest_on", prediction->latest_on);
+    tl_json_set(row, "unlikely", tl_json_bool(prediction->expected_on == TL_DATE_NONE));
+    tl_json_set_int(row, "risk_bp", 10 * (int64_t)prediction->risk_permille);
+    tl_json_set_int(row, "unpaid_bp", 10 * (int64_t)prediction->unpaid_permille);
+    tl_json_set_str(row, "reasons", reasons);
+    set_date(row, "predicted_on", prediction->made_on);
+    tl_json_set(row, "model", tl_json_hex(tl_bytes(prediction->model.b, TL_HASH_BYTES)));
+    l->status = tl_emit_row(l->sink, 0, row, l->why);
+    return l->status == TL_OK;
+}
+
+/* Nothing names a customer who has only past invoices. */
+static bool send_habit(void *host, const struct tl_pay_habit *habit)
+{
+    static const struct tl_id none = {{0}};
+    struct listing *l = host;
+    struct tl_json *row;
+
+    if (memcmp(&habit->case_id, &none, sizeof none) == 0)
+        return true;
+    row = row_of(l, &habit->case_id);
+    if (tl_json_get(row, "customer") == NULL)
+        tl_json_set(row, "customer", tl_json_keep(tl_json_get(row, "number")));
+    tl_json_set_int(row, "open", habit->open);
+    tl_json_set_int(row, "paid", habit->paid);
+    tl_json_set_int(row, "estimated", habit->estimated);
+    tl_json_set_int(row, "counted", habit->counted);
+    if (habit->counted > 0) {
+        tl_json_set_int(row, "on_time", habit->paid_on_time);
+        tl_json_set_int(row, "usual_days", habit->usual_days);
+        tl_json_set_int(row, "earliest_days", habit->earliest_days);
+        tl_json_set_int(row, "latest_days", habit->latest_days);
+    }
+    set_date(row, "last_paid_on", habit->last_paid_on);
+    set_date(row, "worse_on", habit->worse_on);
+    if (habit->worse_on != TL_DATE_NONE) {
+        tl_json_set_int(row, "earlier_days", habit->earlier_days);
+        tl_json_set_int(row, "recent_days", habit->recent_days);
+    }
+    l->status = tl_emit_row(l->sink, 0, row, l->why);
+    return l->status == TL_OK;
+}
+
+static bool take_case(void *host, const struct tl_db_row *row)
+{
+    struct listing *l = host;
+
+    l->one = tl_cell_to_case(&l->case_id, &row->cell[0]);
+    return false;
+}
+
+static enum tl_status find_subject(struct listing *l, struct tl_workspace *ws,
+                                   const struct tl_forecast_subject *subject)
+{
+    if (subject->case_name != NULL && subject->customer != NULL)
+        return tl_why_field(l->why, TL_ERR_USAGE, "customer",
+                            "give a case or a customer, not both");
+    l->one = subject->case_name != NULL;
+    if (l->one)
+        return tl_workspace_case(ws, &(struct tl_case_name){.name = subject->case_name},
+                                 &l->case_id, l->why);
+    if (subject->customer == NULL)
+        return TL_OK;
+    tl_db_few(l->book->db, "SELECT case_id FROM name WHERE customer = ? LIMIT 1",
+              (const struct tl_cell[]){tl_cell_text(subject->customer)}, 1,
+              &(struct tl_db_visitor){take_case, l});
+    if (!l->one && tl_casebook_status(l->book, l->why) == TL_OK)
+        return tl_why_field(l->why, TL_ERR_NOT_FOUND, "customer", "no customer has that number");
+    return tl_casebook_status(l->book, l->why);
+}
+
+static void begin(struct listing *l, struct tl_workspace *ws,
+                  const struct tl_forecast_subject *subject, const struct tl_shape *shape)
+{
+    l->status = tl_forecast_records(ws, &l->records, l->why);
+    if (l->status == TL_OK)
+        l->status = tl_workspace_book(ws, &l->book, l->why);
+    if (l->status == TL_OK)
+        l->status = find_subject(l, ws, subject);
+    if (l->status == TL_OK && tl_predictions_day(l->records) == TL_DATE_NONE)
+        tl_inform(tl_workspace_listener(ws), "untrained", "nothing is learned yet");
+    if (l->status == TL_OK)
+        l->status = tl_emit_begin(l->sink, shape, l->why);
+}
+
+static enum tl_status end(struct listing *l)
+{
+    if (l->status == TL_OK)
+        l->status = tl_db_status(l->records->db, l->why);
+    if (l->status == TL_OK)
+        l->status = tl_casebook_status(l->book, l->why);
+    return l->status == TL_OK ? tl_emit_end(l->sink, l->why) : l->status;
+}
+
+enum tl_status tl_forecast_scores(struct tl_workspace *ws,
+                                  const struct tl_forecast_subject *subject, struct tl_sink *sink,
+                                  struct tl_why *why)
+{
+    struct listing l = {.sink = sink, .why = why};
+    struct tl_customer_id customer = {""};
+    struct tl_prediction prediction;
+
+    begin(&l, ws, subject, &tl_forecast_scores_shape);
+    if (l.status != TL_OK)
+        return l.status;
+    if (subject->customer != NULL)
+        customer = tl_customer_id_of_case(l.records, &l.case_id);
+    if (subject->case_name == NULL)
+        tl_predictions_each(l.records, l.one ? &customer : NULL,
+                            &(struct tl_prediction_visitor){send_score, &l});
+    else if (tl_prediction_of(l.records, &l.case_id, &prediction))
+        (void)send_score(&l, &prediction);
+    return end(&l);
+}
+
+enum tl_status tl_forecast_habits(struct tl_workspace *ws,
+                                  const struct tl_forecast_subject *subject, struct tl_sink *sink,
+                                  struct tl_why *why)
+{
+    struct listing l = {.sink = sink, .why = why};
+    struct tl_customer_id customer;
+    struct tl_pay_habit habit;
+
+    begin(&l, ws, subject, &tl_forecast_habits_shape);
+    if (l.status != TL_OK)
+        return l.status;
+    if (!l.one) {
+        tl_pay_habits_each(l.records, &(struct tl_pay_habit_visitor){send_habit, &l});
+        return end(&l);
+    }
+    customer = tl_customer_id_of_case(l.records, &l.case_id);
+    if (tl_pay_habit_of(l.records, &customer, &habit))
+        (void)send_habit(&l, &habit);
+    return end(&l);
+}
