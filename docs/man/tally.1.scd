@@ -250,14 +250,6 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	From then on, the policy's \`do: score\` rules use this scorecard. With --shadow it runs alongside the current
 	scorecard, and its scores are only recorded.
 
-*tally learn try* FILE --from DAY
-	Try the payment model on a file of past invoices.
-
-	Needs no node. FILE has the columns customer, issued, due, paid and amount; paid is empty while the invoice is
-	open. For each invoice from DAY on, it prints CSV with the expected pay date, its 80% range, and the risk of
-	being over seven days late (0 to 1). Each row uses only what was known on the day of issue. It shows the model
-	even where 'tally run' would keep to a simple rule; only the first 30 payments are too few.
-
 ## STATE RULES AND LICENSES
 
 *tally law states*
@@ -1519,6 +1511,41 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	What falls due goes out on the next business day. Notices that the law dates, and answers to replies, do not
 	wait.
 
+## PREDICTIONS
+
+*tally learn* [--history FILE]
+	Train on your history, and refresh the predictions.
+
+	'tally run' trains once a week, and predicts each day. A model is used only where it beats a simple rule. In
+	the file, customer is a number or a name, and paid is empty while the invoice is open. For the cash, see
+	'tally report forecast'.
+
+*tally learn show*
+	Show the methods in use, and how past forecasts did.
+
+*tally learn scores* [--case NUMBER | --customer NUMBER]
+	List expected pay dates, risks and their reasons.
+
+	An empty date means that payment is unlikely within 13 weeks. The risk is the chance of being over seven days
+	late.
+
+*tally learn habits* [--customer NUMBER]
+	List how each customer pays.
+
+*tally learn models*
+	List the models that are kept, with their backtests.
+
+*tally learn forget* [--customer NUMBER]
+	Delete the past invoices that you loaded.
+
+*tally learn try* FILE --from DAY
+	Try the payment model on a file of past invoices.
+
+	Needs no node. FILE has the columns customer, issued, due, paid and amount; paid is empty while the invoice is
+	open. For each invoice from DAY on, it prints CSV with the expected pay date, its 80% range, and the risk of
+	being over seven days late (0 to 1). Each row uses only what was known on the day of issue. It shows the model
+	even where 'tally run' would keep to a simple rule; only the first 30 payments are too few.
+
 ## PORTFOLIO REPORTS
 
 *tally report* NAME [--ledger PATH] [--height N] [--since DATE] [--until DATE]
@@ -1530,6 +1557,7 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	collected        money collected by month and by who received it
 	payments         each payment, return, refund, fee and write-off
 	roll-forward     from each month's opening balance to its closing aging
+	forecast         cash expected in 13 weeks; with dates, earlier forecasts
 	dso              days sales outstanding
 	roll-rates       how cases moved between aging buckets
 	cure             past-due cases that became current or were paid
