@@ -1,6 +1,6 @@
 # Whom to contact, what to say, and what came back.
 tl_module(outreach USES accounts
-    HEADERS asks branding calls debtor dry_run funnel intents mail_positions member_names messages outbox papers recipient requests
+    HEADERS asks branding calls debtor dry_run experiments funnel intents mail_positions member_names messages outbox papers recipient requests
         schedules settings state_tables states worklist
     PRIVATE_LINK tl_pictures)
 tl_embed_folder(tl_outreach intents/tables intents/grammar.h tl_grammar_table tl_grammar_tables)

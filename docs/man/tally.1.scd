@@ -1546,6 +1546,37 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	being over seven days late (0 to 1). Each row uses only what was known on the day of issue. It shows the model
 	even where 'tally run' would keep to a simple rule; only the first 30 payments are too few.
 
+## EXPERIMENTS
+
+*tally experiment list*
+	List experiments, and what to try next.
+
+*tally experiment plan* VARIES [VALUE] [--share PERCENT]
+	Check an experiment, and say what it could detect.
+
+	VARIES is hour, channel, wording, timing or calls. VALUE is what the trial arm gets: an hour, the channel to
+	try first, an email's subject, the days of reminders, or the day of the call or none.
+
+*tally experiment start* VARIES [VALUE] [--share PERCENT]
+	Try a change on a share of customers.
+
+	VARIES is hour, channel, wording, timing or calls. VALUE is what the trial arm gets: an hour, the channel to
+	try first, an email's subject, the days of reminders, or the day of the call or none. It runs for 30 days, and
+	the daily routine gives its verdict a week later.
+
+*tally experiment stop* NUMBER
+	Stop an experiment, without a verdict.
+
+*tally experiment adopt* NUMBER
+	Give all customers a trial that worked better.
+
+	The daily routine changes the setting, template or schedule.
+
+*tally experiment arms* NUMBER
+	List each customer's arm, for an independent check.
+
+	Arm 1 is the trial. tally-verify checks the CSV against an export of the ledger.
+
 ## PORTFOLIO REPORTS
 
 *tally report* NAME [--ledger PATH] [--height N] [--since DATE] [--until DATE]

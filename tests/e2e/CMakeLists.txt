@@ -2,7 +2,7 @@
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # Too slow for `make check`, which has a shorter test of each one's feature.  `make more` and CI run them.
-set(more joining pages_every_setting pages_words later_debts portal_contact portal_validation portal_links portal_autopay portal_recall plan_notices
+set(more better_hour trials joining pages_every_setting pages_words later_debts portal_contact portal_validation portal_links portal_autopay portal_recall plan_notices
     upgrade clients governance growth procedures followepochs censorepochs repeated turns opinions
     portfolio reimport remittances metro2_vault report_options run_consumers run_quarter bank_quarter
     powercuts bookkill prunekill list_crash send_crash debit_crash metro2 newcomer pages_successor portal_user
@@ -94,6 +94,7 @@ tl_e2e(COST 30 TESTS options growth lost_people)
 tl_e2e(COST 5 TESTS ${found})
 
 # The tests that can show more at a large size: see sized() in consortium.py.
+tl_e2e(LARGE COST 60 TESTS better_hour trials)
 tl_e2e(LARGE COST 60 TESTS api_nginx doctor books_growth documents month_end run_consumers options real_imap shared_mailbox)
 tl_e2e(LARGE COST 60 TESTS demo tour life fines policydiff reimport metro2 metro2_vault acdv reports accounts segments
        portfolio states book booktables bookkill feed understood openitems begin turns crash powercuts chaos strangers

@@ -23,6 +23,7 @@ LEFT_OUT = {
     r"POST /settings/(save|sending/mode|backups|members|joining|rules|state|templates|brand|days-off)"
     r"|POST /(setup/live|outbox/(approval|thanks)|money/debit-files/sent)":
         "it stores a setting, and waits for the routine to take it",
+    r"POST /settings/experiments/(stop|adopt)|GET /settings/experiments/arms": "it needs an experiment, which would change the other pages",
     r"POST (/guest)?/(sign-|account/|welcome/|settings/staff/)|POST /settings/guests/.*/end|POST /l/": "it changes one account or its session",
 }
 # Downloads that have a row for each debt, payment or read, and the frame that draws a planned message once more.

@@ -30,7 +30,7 @@ LAYERS = {
                    "vault", "tokens", "staff"),
     "cli/reports": ("learn", "forecast", "daybook", "report", "remittance", "metro2", "compliance"),
     "cli/accounts": ("cases", "people", "autopay", "search", "customer", "actions", "offers"),
-    "cli/outreach": ("intents", "brand", "wording", "editor", "settings", "work", "debtor", "messages", "requests", "dry_run", "outbox", "states"),
+    "cli/outreach": ("intents", "brand", "wording", "editor", "settings", "work", "debtor", "messages", "requests", "dry_run", "outbox", "experiments", "states"),
     "cli/payments": ("debits", "cards", "bank", "reconcile", "uploads", "feeds", "connections"),
     "cli/desk": ("assistant", "phone", "today", "timeline", "scrub", "operations", "guests", "hosting", "events", "health"),
     "cli/apps/cmd": ("call", "book", "import", "receipt", "members", "archive", "audit", "cases", "report", "metro2",

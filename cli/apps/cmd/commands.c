@@ -401,6 +401,16 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_learn_forget,
          &tl_cmd_learn_try,
      }},
+    {"experiments",
+     "cases",
+     {
+         &tl_cmd_experiment_list,
+         &tl_cmd_experiment_plan,
+         &tl_cmd_experiment_start,
+         &tl_cmd_experiment_stop,
+         &tl_cmd_experiment_adopt,
+         &tl_cmd_experiment_arms,
+     }},
     {"portfolio reports",
      "reports",
      {

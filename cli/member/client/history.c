@@ -1,9 +1,9 @@
 /* Looks for a block's hash at a node. */
 #include "history.h"
 
+#include "block_hash.h"
 #include "requests.h"
 
-#include "tl/chain.h"
 #include "tl/clock.h"
 
 #include <inttypes.h>
@@ -40,42 +40,17 @@ static bool is_rejoining(struct tl_list counters)
     return false;
 }
 
-/* An epoch's last block may come as a repetition, which names it. */
-static enum tl_status hash_of(struct tl_hash *hash, struct tl_bytes bytes, struct tl_why *why)
-{
-    struct tl_header header;
-    struct tl_seal seal;
-
-    if (tl_record_decode(&tl_seal_record, &seal, bytes) != TL_OK ||
-        tl_header_decode(&header, seal.header) != TL_OK)
-        return tl_why_set(why, TL_ERR_ENCODING, "cannot decode a block header from the node");
-    if (header.kind == TL_BLOCK_REPROPOSE)
-        *hash = header.body_root;
-    else
-        tl_header_hash(hash, seal.header);
-    return TL_OK;
-}
-
 /* TL_ERR_EARLY: the node gives a header only once it is on its disk. */
 static enum tl_status compare_header(struct tl_client *client, const struct tl_block_mark *mark,
                                      enum tl_history_is *is, struct tl_why *why)
 {
-    const struct tl_block_query query = {.height = mark->height, .limit = 1};
-    struct tl_block_page page;
-    struct tl_block_item item;
     struct tl_hash hash;
-    enum tl_status status = tl_ask_header(client, &query, &page, why);
+    const enum tl_status status = tl_block_hash_at(client, mark->height, &hash, why);
 
     *is = TL_HISTORY_UNKNOWN;
-    if (status != TL_OK)
-        return status == TL_ERR_PRUNED ? TL_OK : status;
-    if (!tl_list_next(&page.blocks, &tl_block_item_record, &item))
-        return tl_why_set(why, TL_ERR_EARLY, "the node has not stored block %" PRIu64 " yet",
-                          mark->height);
-    status = hash_of(&hash, item.seal, why);
     if (status == TL_OK)
         *is = tl_hash_eq(&hash, &mark->hash) ? TL_HISTORY_SAME : TL_HISTORY_OTHER;
-    return status;
+    return status == TL_ERR_PRUNED ? TL_OK : status;
 }
 
 static enum tl_status look(struct tl_client *client, const struct tl_block_mark *mark,

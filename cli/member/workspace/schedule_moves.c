@@ -8,12 +8,14 @@
 #include "client/names.h"
 #include "client/outcome.h"
 #include "follow.h"
+#include "records/experiments.h"
 #include "records/schedules.h"
 
 #include "tl/case.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 
 #define BATCH 256u
 
@@ -22,7 +24,8 @@ struct planning {
     struct tl_records *records;
     struct tl_casebook *book;
     const struct tl_catalog *catalog;
-    struct tl_json *known; /* each customer's schedule */
+    struct tl_json *known;           /* each customer's schedule */
+    struct tl_experiment_row *trial; /* the experiment in force, or NULL */
 };
 
 /* NULL: the customer is erased, so the debt stays where it is. */
@@ -66,6 +69,19 @@ static void plan_case(const struct planning *p, const struct tl_case *c, const c
     }
 }
 
+/* The trial arm of an experiment has its own schedule in the place of the standard one. */
+static const char *schedule_in_arm(const struct planning *p, const struct tl_case *c,
+                                   const char *schedule)
+{
+    const bool varies =
+        p->trial != NULL && p->trial->schedule[0] != '\0' &&
+        strcmp(schedule, TL_SCHEDULE_STANDARD) == 0 &&
+        tl_bytes_eq(tl_policy_family(c->policy_name), tl_bytes_str(p->trial->subject));
+
+    return varies && tl_experiment_tries(p->records, p->trial, &c->id) ? p->trial->schedule
+                                                                       : schedule;
+}
+
 static bool take_case(void *host, const struct tl_db_row *row)
 {
     const struct planning *p = host;
@@ -78,7 +94,7 @@ static bool take_case(void *host, const struct tl_db_row *row)
     }
     schedule = c.undone ? NULL : schedule_of(p, &c.id);
     if (schedule != NULL)
-        plan_case(p, &c, schedule);
+        plan_case(p, &c, schedule_in_arm(p, &c, schedule));
     return true;
 }
 
@@ -86,13 +102,15 @@ void tl_schedule_moves_plan(struct tl_schedule_moves *moves, struct tl_records *
                             struct tl_casebook *book, const struct tl_catalog *catalog,
                             const char *member)
 {
-    struct planning p = {moves, records, book, catalog, tl_json_object()};
+    struct planning p = {moves,   records,          book,
+                         catalog, tl_json_object(), tl_experiment_in_force(records)};
 
     tl_db_each(book->db,
                "SELECT case_id, record FROM case_now WHERE party <> 0 AND ended = 0 AND owner = ?",
                (const struct tl_cell[]){tl_cell_text(member)}, 1,
                &(struct tl_db_visitor){take_case, &p});
     tl_json_free(p.known);
+    tl_mem_free(p.trial);
 }
 
 /* Two programs that saw the same state make the same reference, so the contract drops one. */

@@ -23,6 +23,7 @@ struct tl_json *tl_send_rules_copy(const struct tl_send_rules *rules)
     tl_json_set_int(copy, "links", rules->links);
     tl_json_set_int(copy, "from_min", rules->from_min);
     tl_json_set_int(copy, "to_min", rules->to_min);
+    tl_json_set_int(copy, "reminder_min", rules->reminder_min);
     tl_json_set_int(copy, "weekdays", rules->weekdays);
     tl_json_set_int(copy, "weekly_cap", rules->weekly_cap);
     tl_json_set_int(copy, "daily_cap", rules->daily_cap);
@@ -46,6 +47,7 @@ bool tl_send_rules_take(struct tl_send_rules *out, const struct tl_json *copy)
                                   .links = number_of(tl_json_get(copy, "links")) != 0,
                                   .from_min = number_of(tl_json_get(copy, "from_min")),
                                   .to_min = number_of(tl_json_get(copy, "to_min")),
+                                  .reminder_min = number_of(tl_json_get(copy, "reminder_min")),
                                   .weekdays = (uint8_t)number_of(tl_json_get(copy, "weekdays")),
                                   .weekly_cap = number_of(tl_json_get(copy, "weekly_cap")),
                                   .daily_cap = number_of(tl_json_get(copy, "daily_cap")),

@@ -4,6 +4,7 @@
 #include "copies.h"
 #include "faults.h"
 #include "thanks.h"
+#include "trial.h"
 
 #include "base/mem.h"
 #include "base/today.h"
@@ -105,9 +106,11 @@ static enum tl_status await_best_hour(struct handing *h, struct tl_why *why)
         status =
             tl_permission_ask_at(&then, h->o->client, h->due, h->message.way, best_s + 1800, why);
     if (then.allowed)
-        leave(h,
-              (struct tl_delay){.reason = "it waits for the hour at which the person last replied",
-                                .retry_s = best_s});
+        leave(h, (struct tl_delay){
+                     .reason = tl_trial_minute(h->p, h->due) > 0
+                                   ? "it waits for the hour of reminders"
+                                   : "it waits for the hour at which the person last replied",
+                     .retry_s = best_s});
     return status;
 }
 
@@ -272,6 +275,7 @@ enum tl_status tl_handing_prepare(struct handing *h, struct tl_why *why)
     h->facts = tl_message_facts(h->o, h->row);
     tl_json_set(h->facts, "statement", tl_json_keep(p->statement));
     tl_drafts_dress(&h->judged.draft, h->facts);
+    tl_trial_dress(h->p, h->due, h->facts);
     write_words(h, h->facts);
     if (h->out || p->request->mode == TL_SEND_LIST)
         return TL_OK;

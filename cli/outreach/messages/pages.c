@@ -2,6 +2,7 @@
 #include "pass.h"
 
 #include "demands.h"
+#include "trial.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -18,6 +19,7 @@
 struct tried {
     const struct tl_queued *step;
     bool with_demand; /* a reminder, which the person's demand letter can carry */
+    bool in_trial;    /* a reminder, which first tries an experiment's channel */
     bool ended;       /* no further channel tries it */
     bool sent;
     bool failed; /* by the present channel, for any of its debtors */
@@ -37,7 +39,7 @@ struct page {
     struct tl_json *written; /* the writings that need no letter, by writing_key */
 };
 
-enum stage { FORMAL, WRITINGS, REMINDERS, CALLS };
+enum stage { FORMAL, WRITINGS, TRIAL, REMINDERS, CALLS };
 
 static void add_reason(struct tried *t, const char *channel, const char *reason)
 {
@@ -65,7 +67,8 @@ static bool is_for(const struct tried *t, enum stage stage)
                            : tl_queue_is_writing(kind)                               ? WRITINGS
                                                                                      : FORMAL;
 
-    return !t->ended && (own == stage || (stage == FORMAL && t->with_demand));
+    return !t->ended &&
+           (own == stage || (stage == FORMAL && t->with_demand) || (stage == TRIAL && t->in_trial));
 }
 
 /* ---- one channel ---- */
@@ -364,6 +367,8 @@ static enum tl_status send_page(struct page *g, struct tl_why *why)
     status = try_way(g, TL_WAY_LETTERS, FORMAL, why);
     if (status == TL_OK)
         status = send_writings(g, why);
+    if (status == TL_OK && tl_trial_way(p) != TL_ALL_WAYS)
+        status = try_way(g, tl_trial_way(p), TRIAL, why);
     for (uint32_t i = 0; i < p->rules->reminder_count && status == TL_OK; i++)
         status = try_way(g, p->rules->reminders[i], REMINDERS, why);
     if (status == TL_OK)
@@ -385,6 +390,7 @@ static void add_step(struct page *g, const struct tl_queued *step, bool demand)
     g->tried = tl_mem_grow(g->tried, &g->cap, g->count + 1u, sizeof *g->tried);
     t = &g->tried[g->count++];
     *t = (struct tried){.step = step,
+                        .in_trial = tl_trial_takes_way(p, step->kind, &step->case_id),
                         .with_demand =
                             demand && p->rules->letters && tl_queue_is_reminder(step->kind)};
     if (step->kind == TL_DUE_DEMAND && step->turn != TL_DEMAND_GOES)

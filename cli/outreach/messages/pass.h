@@ -140,7 +140,8 @@ uint32_t tl_timing_days_missed(const struct tl_pass *p);
 struct tl_delay tl_timing_caps(const struct tl_pass *p, const struct tl_outgoing_row *row,
                                const struct tl_journal_row *message);
 struct tl_delay tl_timing_follow_up(const struct tl_outgoing *o, const struct tl_outgoing_row *row);
-/* The Unix time of today at which the person answered last time; 0: there is none to wait for. */
+/* The Unix time of today at which the person answered last time, or from which reminders go out if
+ * that is later; 0: there is none to wait for. */
 int64_t tl_timing_best(const struct tl_pass *p, const struct tl_due *due,
                        const struct tl_journal_row *message, int64_t now_s);
 

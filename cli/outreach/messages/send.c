@@ -1,6 +1,7 @@
 /* Runs one pass (pass.h), and reports it. */
 #include "drafts.h"
 #include "faults.h"
+#include "trial.h"
 
 #include "base/mem.h"
 #include "base/tell.h"
@@ -125,6 +126,7 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
         return status;
     if (p->request->accept_volume)
         tl_sender_set(p->records, "volume_accepted", p->day, "");
+    tl_trial_load(p);
     tl_guards_check(p);
     return tl_db_status(p->records->db, why);
 }
@@ -281,6 +283,7 @@ enum tl_status tl_messages_send(struct tl_workspace *ws, const struct tl_send_re
         tl_outgoing_free(&p->outgoing[way]);
     tl_json_free(p->thanking);
     tl_mem_free(p->flight);
+    tl_mem_free(p->trial);
     tl_mem_free(p->queue);
     tl_mem_free(p);
     return status;

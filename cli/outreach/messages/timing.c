@@ -3,6 +3,7 @@
 
 #include "on_request.h"
 #include "thanks.h"
+#include "trial.h"
 
 #include "base/today.h"
 #include "records/asks.h"
@@ -281,11 +282,14 @@ int64_t tl_timing_best(const struct tl_pass *p, const struct tl_due *due,
                      cells, 3, 0);
     const struct tl_moment replied = tl_due_moment(due, replied_s);
     const int64_t last_min = (int64_t)p->rules->to_min - 60;
-    const int64_t hour_min = (int64_t)(tl_moment_minute(&replied) / 60) * 60;
+    const int64_t replied_min =
+        replied_s != 0 ? (int64_t)(tl_moment_minute(&replied) / 60) * 60 : 0;
+    const int64_t chosen_min = tl_trial_minute(p, due);
+    const int64_t hour_min = replied_min > chosen_min ? replied_min : chosen_min;
     int64_t best_s = time_at(p->day, hour_min < last_min ? hour_min : last_min,
                              tl_due_moment(due, now_s).offset_min);
 
-    if (replied_s == 0 || message->way == TL_WAY_LETTERS || tl_step_is_hurried(p, due))
+    if (hour_min == 0 || message->way == TL_WAY_LETTERS || tl_step_is_hurried(p, due))
         return 0;
     /* Another of the person's clocks may be past the hours by then. */
     while (best_s > now_s && tl_timing_hours(p, due, message->way, best_s + 1800).reason != NULL)

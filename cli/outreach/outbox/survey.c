@@ -7,6 +7,7 @@
 #include "book/policies.h"
 #include "messages/on_request.h"
 #include "messages/thanks.h"
+#include "messages/trial.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
@@ -106,6 +107,7 @@ static bool take_item(struct tl_outbox_item *item, const struct tl_pass *p, stru
     for (; item->names < row->tolds; item->names++)
         item->named[item->names] = row->told[item->names].due.case_id;
     tl_row_draft_read(&item->judged, p->own, o, row, to);
+    tl_trial_dress(p, due, item->facts);
     set_message(item, due, to);
     set_judged(item->row, &item->judged, p->day);
     tl_wipe(to, sizeof to);
@@ -342,8 +344,16 @@ static void drop_taken(struct forecast *f, const struct tl_outgoing *o)
     f->count = kept;
 }
 
-static enum tl_status see_way(struct tl_pass *p, struct forecast *f, enum tl_way way, bool demands,
-                              struct tl_why *why)
+enum steps { DEMANDS, TRIAL_REMINDERS, REMINDERS };
+
+static bool is_among(const struct tl_pass *p, const struct tl_step_name *step, enum steps steps)
+{
+    return steps == TRIAL_REMINDERS ? tl_trial_takes_way(p, step->kind, &step->case_id)
+                                    : (step->kind == TL_DUE_DEMAND) == (steps == DEMANDS);
+}
+
+static enum tl_status see_way(struct tl_pass *p, struct forecast *f, enum tl_way way,
+                              enum steps steps, struct tl_why *why)
 {
     const struct survey *s = p->request->carrier.host;
     struct tl_outgoing o = {.request.way = way, .automatic = true};
@@ -354,7 +364,7 @@ static enum tl_status see_way(struct tl_pass *p, struct forecast *f, enum tl_way
     tl_message_sender(&o, p->rules->name);
     o.day = s->goes_on;
     for (size_t i = 0; i < f->count; i++)
-        if ((f->step[i].kind == TL_DUE_DEMAND) == demands)
+        if (is_among(p, &f->step[i], steps))
             (void)tl_planned_add(&o, &f->step[i]);
     tl_outgoing_begin(&o);
     status = tl_outgoing_make(&o, why);
@@ -372,6 +382,7 @@ static enum tl_status see_days(struct survey *s, struct tl_pass *p, struct tl_wh
     enum tl_status status = tl_workspace_book(p->ws, &book, why);
 
     s->coming = true;
+    tl_trial_load(p);
     if (status == TL_OK)
         find_calendar(p, book);
     for (int32_t from = p->day + 1; from <= p->day + TL_OUTBOX_DAYS && status == TL_OK &&
@@ -382,9 +393,11 @@ static enum tl_status see_days(struct survey *s, struct tl_pass *p, struct tl_wh
         s->goes_on = tl_outbox_sending_day(p, from);
         f = forecast_of(s, book, from, s->goes_on);
         if (p->rules->letters)
-            status = see_way(p, &f, TL_WAY_LETTERS, true, why);
+            status = see_way(p, &f, TL_WAY_LETTERS, DEMANDS, why);
+        if (status == TL_OK && tl_trial_way(p) != TL_ALL_WAYS)
+            status = see_way(p, &f, tl_trial_way(p), TRIAL_REMINDERS, why);
         for (uint32_t i = 0; i < p->rules->reminder_count && status == TL_OK; i++)
-            status = see_way(p, &f, p->rules->reminders[i], false, why);
+            status = see_way(p, &f, p->rules->reminders[i], REMINDERS, why);
         tl_mem_free(f.step);
     }
     return status == TL_OK ? tl_db_status(book->db, why) : status;
@@ -450,6 +463,7 @@ static enum tl_status run(struct survey *s, struct tl_workspace *ws, struct tl_r
     if (status == TL_OK)
         status = see_days(s, p, why);
     tl_json_free(s->foreseen);
+    tl_mem_free(p->trial);
     tl_mem_free(p);
     return status;
 }

@@ -4,6 +4,7 @@
 
 #include "base/mem.h"
 #include "base/today.h"
+#include "records/experiments.h"
 #include "workspace/inside.h"
 
 #include "tl/clock.h"
@@ -51,6 +52,42 @@ void tl_changes_ring(const struct tl_workspace *ws)
         (void)fclose(bell);
 }
 
+static bool is_compared(const struct tl_experiment_row *trial,
+                        const struct tl_setting_change *change)
+{
+    const char *policy = tl_json_get_str(change->values, "policy");
+    const char *colon = strchr(policy, ':');
+
+    if (trial->varies == TL_VARIES_WORDING)
+        return change->setting == TL_SETTING_TEMPLATE &&
+               strcmp(change->subject, trial->subject) == 0;
+    if (trial->schedule[0] != '\0')
+        return tl_json_get_str(change->values, "new_name")[0] == '\0' &&
+               strcmp(colon != NULL ? colon + 1 : policy,
+                      colon != NULL ? trial->schedule : trial->subject) == 0;
+    if (change->setting != TL_SETTING_FORM)
+        return false;
+    if (trial->varies == TL_VARIES_CHANNEL)
+        return tl_json_get(change->values, "reminders") != NULL;
+    return strcmp(change->subject, "times") == 0 &&
+           (tl_json_get(change->values, "hours") != NULL ||
+            tl_json_get(change->values, "reminder_hour") != NULL);
+}
+
+/* The routine would stop the experiment, so staff must mean that. */
+static enum tl_status experiment_check(struct tl_records *records,
+                                       const struct tl_setting_change *change, struct tl_why *why)
+{
+    struct tl_experiment_row *trial = tl_experiment_in_force(records);
+    const bool compared = trial != NULL && is_compared(trial, change);
+
+    tl_mem_free(trial);
+    return compared ? tl_why_set(why, TL_ERR_REFUSED,
+                                 "an experiment is comparing this setting; wait for its end, or "
+                                 "stop it under Experiments")
+                    : TL_OK;
+}
+
 static enum tl_status store(struct tl_workspace *ws, struct tl_records *records,
                             const struct tl_setting_request *request, struct tl_why *why)
 {
@@ -68,6 +105,8 @@ static enum tl_status store(struct tl_workspace *ws, struct tl_records *records,
                                   request->setting == TL_SETTING_FORM ? request->values : typed,
                                   &change},
             why);
+    if (status == TL_OK && change.what[0] != '\0')
+        status = experiment_check(records, &change, why);
     if (status == TL_OK && change.what[0] != '\0') {
         status = tl_change_add(ws, &change, request, why);
         tl_changes_ring(ws);

@@ -39,6 +39,8 @@ static const struct tl_setting_field times[] = {
              "fri", "Friday", "sat", "Saturday", "sun", "Sunday", "holidays", "Also on holidays")},
     {"hours", TL_ENTER_TEXT, "Hours", .preset = "09:00-19:00",
      .note = "In the customer’s time zone, between 08:00 and 21:00."},
+    {"reminder_hour", TL_ENTER_NUMBER, "Hour of reminders", RANGE(8, 20),
+     .note = "Such as 17 for 5 pm. If it is empty, they go out when the hours begin."},
     {"time_zone", TL_ENTER_TEXT, "Your time zone",
      .note = "Such as America/Chicago. If it is empty, that of this machine counts."},
     {.key = NULL}};

@@ -105,6 +105,24 @@ static bool is_choice(const struct tl_setting_field *field, const char *text)
     return false;
 }
 
+/* The choices of a list name its usual orders.  The routine checks any other. */
+static bool is_reordered(const struct tl_setting_field *field, const char *list)
+{
+    bool fits = field->list;
+
+    for (list += strspn(list, BETWEEN); fits && *list != '\0'; list += strspn(list, BETWEEN)) {
+        const size_t len = strcspn(list, BETWEEN);
+        char part[32];
+
+        (void)snprintf(part, sizeof part, "%.*s", (int)len, list);
+        fits = false;
+        for (const char *const *at = field->choices; *at != NULL; at += 2)
+            fits = fits || tl_setting_list_has(*at, part);
+        list += len;
+    }
+    return fits;
+}
+
 static bool parts_fit(const struct tl_setting_field *field, const char *list)
 {
     bool fit = true;
@@ -145,7 +163,8 @@ enum tl_status tl_setting_field_check(const struct tl_setting_field *field, cons
     if ((kind == TL_ENTER_FLAG || kind == TL_ENTER_SWITCH) && strcmp(text, "true") != 0 &&
         strcmp(text, "false") != 0)
         cause = "tick it, or leave it empty";
-    if (kind == TL_ENTER_CHOICE && text[0] != '\0' && !is_choice(field, text))
+    if (kind == TL_ENTER_CHOICE && text[0] != '\0' && !is_choice(field, text) &&
+        !is_reordered(field, text))
         cause = "choose one from the list";
     if (kind == TL_ENTER_CHOICES && (text[0] == '\0' || !parts_fit(field, text)))
         cause = "tick at least one";

@@ -11,6 +11,7 @@
 #include "postal.h"
 #include "required.h"
 #include "state_blocks.h"
+#include "variant.h"
 #include "view.h"
 #include "wording.h"
 
@@ -105,6 +106,20 @@ static enum tl_status render(struct tl_markup *out, const struct part *p,
     return status;
 }
 
+static enum tl_status render_form(struct part *p, const struct tl_wording *w, struct tl_why *why)
+{
+    struct tl_loaded loaded = w->form[p->o.language][p->o.form];
+    struct tl_template *variant;
+    enum tl_status status = tl_variant_open(&variant, w, &p->o, why);
+
+    if (variant != NULL)
+        loaded.template = variant;
+    if (status == TL_OK)
+        status = render(&p->markup, p, &loaded, why);
+    tl_template_close(variant);
+    return status;
+}
+
 /* A member's templates may be older than its portal. */
 static enum tl_status add_online(struct part *p, const struct tl_wording *w, struct tl_why *why)
 {
@@ -147,7 +162,7 @@ static enum tl_status write_part(struct part *p, const struct tl_wording *w, str
     if (status != TL_OK)
         return status;
     p->finished = (struct tl_finished){&p->o, p->view, loaded->file};
-    status = render(&p->markup, p, loaded, why);
+    status = render_form(p, w, why);
     if (status == TL_OK)
         status = add_online(p, w, why);
     if (status != TL_OK)

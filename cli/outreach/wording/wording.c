@@ -140,7 +140,7 @@ static enum tl_status open_from(struct tl_wording **out, const char *folder,
         status = load_all(w, &files, why);
     if (status == TL_OK && files.count > 0) /* the tests try the shipped ones */
         status = try_samples(w, why);
-    tl_wording_files_free(&files);
+    w->files = files;
     if (status == TL_OK)
         *out = w;
     else
@@ -177,5 +177,6 @@ void tl_wording_close(struct tl_wording *wording)
         unload(&wording->online[language]);
     unload(&wording->html);
     tl_answer_forms_close(wording->answers);
+    tl_wording_files_free(&wording->files);
     tl_mem_free(wording);
 }

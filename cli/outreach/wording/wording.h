@@ -3,6 +3,7 @@
 #define TL_WORDING_LOADED_H
 
 #include "answer.h"
+#include "files.h"
 #include "occasion.h"
 
 #include "tl/template.h"
@@ -18,6 +19,7 @@ struct tl_wording {
     struct tl_loaded online[TL_LANGUAGES];
     struct tl_loaded html;
     struct tl_answer_forms *answers;
+    struct tl_wording_files files; /* the user's, for variant.h */
 };
 
 #endif

@@ -17,6 +17,7 @@
 #define TL_JOB_RETAIN   "retention"
 #define TL_JOB_REFER    "referrals"
 #define TL_JOB_BANDS    "bands"
+#define TL_JOB_TRIALS   "experiments"
 #define TL_JOB_SUMMARY  "summary"
 
 /* How many messages of each kind went out since the last summary: the `period` of these rows. */
@@ -49,6 +50,8 @@ void tl_job_retention(const struct tl_round *round);
 void tl_job_referrals(const struct tl_round *round);
 /* Records the risk bands that the latest predictions have changed. */
 void tl_job_bands(const struct tl_round *round);
+/* Only when the payments are in does it give a verdict. */
+void tl_job_experiments(const struct tl_round *round, bool payments_are_in);
 void tl_job_debits(const struct tl_round *round);
 /* Tells the sender whether consumers get a notice before their first credit report. */
 void tl_job_report_notices(const struct tl_round *round);

@@ -244,6 +244,7 @@ static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
             tl_job_metro2(round);
             tl_job_referrals(round);
         }
+        tl_job_experiments(round, closed && !may_lack_payments(round));
     } else {
         tl_job_send(round, "a dropped file waits or has failed, or people are not matched yet");
         tl_job_alarm(round);

@@ -11,6 +11,7 @@
 #include "settings/alerts.h"
 
 #include "tl/entry.h"
+#include "tl/experiments.h"
 
 #include <dirent.h>
 #include <inttypes.h>
@@ -23,7 +24,7 @@
 #define BACKUP_AGE_S  (2 * 86400)
 #define OPEN_DAYS_MAX 4
 
-enum section { SAFETY, FAILED, PERSON, CAME_IN, WENT_OUT, BLOCKED, PASSED, AHEAD, SECTIONS };
+enum section { SAFETY, FAILED, PERSON, CAME_IN, WENT_OUT, BLOCKED, PASSED, AHEAD, TRIED, SECTIONS };
 
 struct writing {
     const struct tl_round *round;
@@ -383,6 +384,21 @@ static void customers_add(struct writing *w)
     tl_mem_free(files.file);
 }
 
+static void experiments_add(struct writing *w)
+{
+    struct tl_json *news = NULL;
+    struct tl_why why = {0};
+    char text[TL_ROUTINE_TEXT] = "";
+
+    if (tl_experiments_news(w->round->ws, &news, &why) != TL_OK) {
+        tl_run_append(text, "this summary lacks the experiments: %s", why.text);
+        add(w, FAILED, text, "/node");
+    }
+    for (size_t i = 0; i < tl_json_count(news); i++)
+        add(w, TRIED, tl_json_chars(tl_json_at(news, i)), tl_alerts_page_of(TL_JOB_TRIALS));
+    tl_json_free(news);
+}
+
 /* ---- the text ---- */
 
 /* Breaks at spaces; a longer word, such as a path, stays whole. */
@@ -430,7 +446,8 @@ static void print(struct tl_summary *summary, const struct writing *w)
                                          "WENT OUT",
                                          "BLOCKED",
                                          "FAILED EARLIER, AND WORKS AGAIN",
-                                         "BEFORE YOU GO AWAY"};
+                                         "BEFORE YOU GO AWAY",
+                                         "WHAT WORKS"};
     const size_t failed = tl_json_count(w->lines[FAILED]);
     const size_t person = tl_json_count(w->lines[PERSON]);
     char verdict[80] = "nothing needs you";
@@ -486,6 +503,7 @@ void tl_summary_write(struct tl_summary *summary, const struct tl_round *round)
         count_add(&w, "review --undone", "your entries that an owner undid in the last 14 days",
                   "/reviews/undone");
         work_add(&w);
+        experiments_add(&w);
         tl_json_free(
             ask(&w, tl_run_words_of("work blocked"), (struct tl_rows_visitor){see_blocked, &w}));
     }

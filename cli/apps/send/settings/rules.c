@@ -26,6 +26,7 @@ static bool read_minute(struct tl_bytes text, uint32_t *minute)
 static void read_hours(struct tl_send_rules *rules, struct tl_fields *fields)
 {
     const char *text = "09:00-19:00";
+    uint32_t hour = 0;
 
     tl_fields_text(fields, fields->doc.root, "hours", &text);
     if (strlen(text) != 11 || text[5] != '-' || !read_minute(tl_bytes(text, 5), &rules->from_min) ||
@@ -33,6 +34,9 @@ static void read_hours(struct tl_send_rules *rules, struct tl_fields *fields)
         rules->to_min > LATEST_MIN || rules->from_min + 60u > rules->to_min)
         tl_fields_fail(fields, tl_yaml_get(fields->doc.root, "hours"),
                        "write 'hours' like 09:00-19:00: an hour or more, within 08:00-21:00");
+    tl_fields_number(fields, fields->doc.root, "reminder_hour", (struct tl_field_range){8, 20},
+                     &hour);
+    rules->reminder_min = hour * 60u;
 }
 
 /* Gives the index in `words` of each element of a list, and how many there are. */

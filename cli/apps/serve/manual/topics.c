@@ -131,6 +131,7 @@ const struct tl_help_topic tl_help_topics[] = {
     {"/settings/state-rules", "/help/guides/state-rules"},
     {"/settings/states*", "/help/guides/state-wording"},
     {"/settings/days-off", "/help/staff/settings#take-days-off"},
+    {"/settings/experiments*", "/help/staff/experiments"},
     {"/settings/brand*", "/help/staff/settings#add-your-logo-and-color"},
     {"/settings/templates*", "/help/staff/settings#change-a-messages-wording"},
     {"/settings/joining", "/help/staff/settings#invite-or-approve-a-member"},

@@ -1,5 +1,6 @@
 /* The routes under /settings, and its overview. */
 #include "connected.h"
+#include "experiments.h"
 
 #include "pages/areas.h"
 
@@ -66,6 +67,12 @@ const struct tl_page_route tl_settings_routes[] = {
      TL_PAGE_LONG},
     {"GET", "/settings/days-off", tl_days_off_page, TL_CAN_MANAGE, 0},
     {"POST", "/settings/days-off", tl_days_off_post, TL_CAN_MANAGE, 0},
+    {"GET", "/settings/experiments", tl_experiments_page, TL_CAN_MANAGE, 0},
+    {"GET", "/settings/experiments/new", tl_experiment_new_page, TL_CAN_MANAGE, 0},
+    {"POST", "/settings/experiments/new", tl_experiment_new_post, TL_CAN_MANAGE, TL_PAGE_LONG},
+    {"POST", "/settings/experiments/stop", tl_experiment_stop_post, TL_CAN_MANAGE, TL_PAGE_LONG},
+    {"POST", "/settings/experiments/adopt", tl_experiment_adopt_post, TL_CAN_MANAGE, 0},
+    {"GET", "/settings/experiments/arms.csv", tl_experiment_arms_page, TL_CAN_MANAGE, 0},
     {"GET", "/settings/brand", tl_brand_page, TL_CAN_MANAGE, 0},
     {"POST", "/settings/brand", tl_brand_post, TL_CAN_MANAGE, TL_PAGE_UPLOAD},
     {"GET", "/settings/brand/sample", tl_brand_sample_page, TL_CAN_MANAGE, 0},

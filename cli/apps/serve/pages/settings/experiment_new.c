@@ -1,0 +1,144 @@
+/* The form that plans an experiment, and then starts it. */
+#include "experiments.h"
+
+#include "web/fields.h"
+
+#include "tl/experiments.h"
+
+#define SHARE                                                                                      \
+    {                                                                                              \
+        "share", "Share of customers, in percent", .note = "Half gives the clearest result.",      \
+                                                   .preset = "50", .look = TL_INPUT_SHORT          \
+    }
+#define POLICY                                                                                     \
+    {                                                                                              \
+        "policy", "Policy", .note = "Whose debts take part, if you have several.", .rare = true    \
+    }
+
+static const struct tl_form_field hour[] = {
+    {"value", "Send reminders from this hour",
+     .note = "Such as 17 for 5 pm, in the customer’s time zone and within your sending hours.",
+     .look = TL_INPUT_SHORT, .required = true},
+    SHARE,
+    {.name = NULL}};
+static const struct tl_form_field channel[] = {
+    {"value", "Try this channel first",
+     .note = "A customer whom it cannot reach, or who has not consented, gets the usual one.",
+     TL_CHOICES("text", "Text", "email", "Email", "push", "Push notification", "letter", "Letter"),
+     .look = TL_INPUT_SELECT, .required = true},
+    SHARE,
+    {.name = NULL}};
+static const struct tl_form_field wording[] = {
+    {"template", "Message",
+     TL_CHOICES("reminder_1", "First reminder", "reminder_2", "Second reminder", "reminder_3",
+                "Later reminders", "predue_reminder", "Reminder before the due date",
+                "text_reminder", "Reminder by text", "text_predue_reminder",
+                "Text before the due date"),
+     .preset = "reminder_1", .look = TL_INPUT_SELECT},
+    {"value", "Another subject", .note = "A collector’s email keeps its neutral subject."},
+    {"sentence", "A sentence to add after the greeting", .look = TL_INPUT_TEXT},
+    SHARE,
+    {"language", "Language", .note = "en or es. The default is en.", .look = TL_INPUT_SHORT,
+     .rare = true},
+    {"text", "The whole template", .note = "Copy today’s from Templates, and change it here.",
+     .rare = true},
+    {.name = NULL}};
+static const struct tl_form_field timing[] = {{"value", "Days of the reminders",
+                                               .note = "After the due date, such as: 3, 10",
+                                               .look = TL_INPUT_SHORT, .required = true},
+                                              SHARE,
+                                              POLICY,
+                                              {.name = NULL}};
+static const struct tl_form_field calls[] = {
+    {"value", "Day of the call",
+     .note = "Enter none to leave out your schedule’s call. If it has none, enter a day after the "
+             "due date.",
+     .preset = "none", .look = TL_INPUT_SHORT, .required = true},
+    SHARE,
+    POLICY,
+    {.name = NULL}};
+
+/* In the order of enum tl_varies. */
+static const struct kind {
+    const char *title;
+    const struct tl_form_field *wording;
+} kinds[] = {{"Try another hour", hour},
+             {"Try another channel", channel},
+             {"Try other wording", wording},
+             {"Try other days", timing},
+             {"Find out what calls do", calls}};
+
+static uint8_t varies_of(struct tl_page *page)
+{
+    uint8_t varies;
+
+    return tl_name_find(&tl_varies_names, tl_bytes_str(tl_page_exact(page, "varies")), &varies)
+               ? varies
+               : TL_VARIES_HOUR;
+}
+
+static const struct tl_form_field *fields_of(struct tl_page *page, struct tl_form_fields *room)
+{
+    return tl_form_fields(room, &tl_op_experiment_start, kinds[varies_of(page)].wording,
+                          "varies template language sentence text policy");
+}
+
+static void show(struct tl_page *page, const char *invalid)
+{
+    struct tl_json *shown = tl_settings_frame(page, "experiments");
+    struct tl_form_fields room;
+    const struct tl_form form = {.fields = fields_of(page, &room), .invalid = invalid};
+
+    if (shown == NULL)
+        return;
+    tl_json_free(shown);
+    tl_json_set_str(page->data, "heading", kinds[varies_of(page)].title);
+    tl_json_set_str(page->data, "varies", tl_name_of(&tl_varies_names, varies_of(page)));
+    tl_json_set(page->data, "form", tl_form_tree(page, &form));
+    tl_page_show(page, "settings/experiment-new", "New experiment");
+}
+
+void tl_experiment_new_page(struct tl_page *page)
+{
+    show(page, NULL);
+}
+
+static struct tl_json *plan_words(const struct tl_json *plan)
+{
+    struct tl_json *words = tl_json_object();
+
+    tl_json_set_str(words, "what", tl_json_get_str(plan, "what"));
+    tl_json_set_str(words, "outlook", tl_json_get_str(plan, "outlook"));
+    tl_json_set(words, "text", tl_json_keep(tl_json_get(plan, "text")));
+    tl_json_set(words, "trial_customers", tl_say_number(tl_json_get_int(plan, "trial_customers")));
+    tl_json_set(words, "ends_on", tl_say_date(tl_json_get(plan, "ends_on")));
+    tl_json_set(words, "verdict_on", tl_say_date(tl_json_get(plan, "verdict_on")));
+    return words;
+}
+
+void tl_experiment_new_post(struct tl_page *page)
+{
+    const bool starts = tl_page_value(page, "start") != NULL;
+    struct tl_json *args = tl_json_object();
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_form_fields room;
+    struct tl_why why = {0};
+    enum tl_status status;
+
+    tl_json_set_str(args, "varies", tl_name_of(&tl_varies_names, varies_of(page)));
+    status =
+        tl_form_run(page, fields_of(page, &room),
+                    starts ? &tl_op_experiment_start : &tl_op_experiment_plan, args, sink, &why);
+    if (status != TL_OK) {
+        tl_page_error_of(page, status, &why);
+        show(page, why.field);
+    } else if (starts) {
+        tl_page_notice(page, "The experiment has started.");
+        tl_page_go(page, TL_EXPERIMENTS_PATH);
+    } else {
+        tl_json_set(page->data, "plan", plan_words(tl_sink_tree_value(sink)));
+        show(page, NULL);
+    }
+    tl_sink_free(sink);
+    tl_json_free(args);
+}

@@ -1,0 +1,146 @@
+/* The list of experiments, with their verdicts and buttons. */
+#include "experiments.h"
+
+#include "tl/experiments.h"
+
+#include <string.h>
+
+static enum tl_status outlook_count(struct tl_workspace *ws, const struct tl_json *args,
+                                    struct tl_json **out, struct tl_why *why)
+{
+    (void)args;
+    return tl_experiment_outlook(ws, out, why);
+}
+static const struct tl_figures_kind outlook = {"experiment outlook", outlook_count};
+
+static struct tl_json *arm_words(const struct tl_json *row, const char *arm, const char *title)
+{
+    static const char *const counts[] = {"customers", "reminded", "complaints", "opt_outs"};
+    struct tl_json *words = tl_json_object();
+    char key[40];
+
+    tl_json_set_str(words, "arm", title);
+    for (size_t i = 0; i < sizeof counts / sizeof counts[0]; i++) {
+        (void)snprintf(key, sizeof key, "%s_%s", arm, counts[i]);
+        tl_json_set(words, counts[i], tl_say_number(tl_json_get_int(row, key)));
+    }
+    (void)snprintf(key, sizeof key, "%s_paid_bp", arm);
+    if (tl_json_get(row, key) != NULL)
+        tl_json_set(words, "paid", tl_say_rate(tl_json_get_int(row, key)));
+    return words;
+}
+
+static struct tl_json *experiment_words(const struct tl_json *row)
+{
+    static const char *const kept[] = {"experiment", "what", "outcome", "leaf", "text"};
+    static const char *const days[] = {"started_on", "ends_on", "verdict_on"};
+    const char *state = tl_json_get_str(row, "state");
+    struct tl_json *words = tl_json_object();
+    struct tl_json *arms = tl_json_array();
+
+    for (size_t i = 0; i < sizeof kept / sizeof kept[0]; i++)
+        tl_json_set(words, kept[i], tl_json_keep(tl_json_get(row, kept[i])));
+    for (size_t i = 0; i < sizeof days / sizeof days[0]; i++)
+        tl_json_set(words, days[i], tl_say_date(tl_json_get(row, days[i])));
+    tl_json_set(words, "state", tl_say_label(state));
+    tl_json_set(words, "open", tl_json_bool(tl_json_get(row, "outcome") == NULL));
+    tl_json_set(
+        words, "can_adopt",
+        tl_json_bool(strcmp(state, "decided") == 0 && tl_json_has_str(row, "verdict", "switch")));
+    tl_json_add(arms, arm_words(row, "trial", "Trial"));
+    tl_json_add(arms, arm_words(row, "usual", "As usual"));
+    tl_json_set(words, "arms", arms);
+    return words;
+}
+
+static void list_set(struct tl_page *page, const struct tl_json *all)
+{
+    const struct tl_json *rows = tl_json_get(all, "experiments");
+    const struct tl_json *idea = tl_json_get(all, "suggestion");
+    const bool open =
+        tl_json_count(rows) > 0 && tl_json_get(tl_json_at(rows, 0), "outcome") == NULL;
+    struct tl_json *list = tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(rows); i++)
+        tl_json_add(list, experiment_words(tl_json_at(rows, i)));
+    tl_json_set(page->data, "trials", list);
+    tl_json_set(page->data, "may_start", tl_json_bool(!open));
+    if (!open)
+        tl_json_set(page->data, "outlook",
+                    tl_json_keep(tl_json_get(tl_page_figures(page, &outlook, NULL), "outlook")));
+    if (tl_json_get(idea, "what") != NULL) {
+        tl_json_set_str(page->data, "idea", tl_json_get_str(idea, "what"));
+        tl_json_set(page->data, "idea_link",
+                    TL_LINK(TL_EXPERIMENTS_PATH "/new", "varies", tl_json_get_str(idea, "varies"),
+                            "value", tl_json_get_str(idea, "value")));
+    }
+}
+
+void tl_experiments_page(struct tl_page *page)
+{
+    struct tl_json *shown = tl_settings_frame(page, "experiments");
+    struct tl_why why = {0};
+    struct tl_sink *sink;
+    enum tl_status status;
+
+    if (shown == NULL)
+        return;
+    tl_json_free(shown);
+    sink = tl_sink_tree();
+    status = tl_experiments_list(page->ws, sink, &why);
+    if (status == TL_OK) {
+        list_set(page, tl_sink_tree_value(sink));
+        tl_page_show(page, "settings/experiments", "Experiments");
+    } else {
+        (void)tl_page_fail(page, status, &why);
+    }
+    tl_sink_free(sink);
+}
+
+static void answer(struct tl_page *page, enum tl_status status, const struct tl_why *why,
+                   const char *done)
+{
+    if (status == TL_OK) {
+        tl_page_notice(page, "%s", done);
+        tl_page_go(page, TL_EXPERIMENTS_PATH);
+    } else {
+        tl_page_error_of(page, status, why);
+        tl_experiments_page(page);
+    }
+}
+
+void tl_experiment_stop_post(struct tl_page *page)
+{
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status =
+        tl_experiment_stop(page->ws, tl_page_number(page, "experiment", 0), sink, &why);
+
+    answer(page, status, &why, "The experiment is stopped, and everybody is treated as usual.");
+    tl_sink_free(sink);
+}
+
+void tl_experiment_adopt_post(struct tl_page *page)
+{
+    const struct tl_adoption_request request = {tl_page_number(page, "experiment", 0), page->me.id,
+                                                page->me.name};
+    struct tl_sink *sink = tl_sink_tree();
+    struct tl_why why = {0};
+    const enum tl_status status = tl_experiment_adopt(page->ws, &request, sink, &why);
+
+    answer(page, status, &why,
+           tl_json_has_str(tl_sink_tree_value(sink), "state", "adopted")
+               ? "Adopted. All customers get this from now on."
+               : "Saved. The daily routine has yet to make the change.");
+    tl_sink_free(sink);
+}
+
+void tl_experiment_arms_page(struct tl_page *page)
+{
+    struct tl_why why = {0};
+    const enum tl_status status = tl_experiment_arms(
+        page->ws, tl_page_number(page, "experiment", 0), tl_page_csv(page, "arms.csv"), &why);
+
+    if (status != TL_OK)
+        (void)tl_page_fail(page, status, &why);
+}

@@ -1,0 +1,270 @@
+/* Stores each experiment as a JSON object, and finds a debt's arm. */
+#include "experiments.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+
+#include "tl/experiment.h"
+
+#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
+
+static const char *const steps[] = {
+    "CREATE TABLE experiment (id INTEGER PRIMARY KEY, state INTEGER NOT NULL, body TEXT NOT NULL);"
+    "CREATE TABLE experiment_debt (experiment INTEGER NOT NULL, case_id TEXT NOT NULL, customer"
+    " TEXT NOT NULL, subject TEXT NOT NULL, arm INTEGER NOT NULL, currency INTEGER NOT NULL,"
+    " owed_minor INTEGER NOT NULL, PRIMARY KEY (experiment, case_id));"
+    "CREATE INDEX experiment_debt_customer ON experiment_debt (experiment, customer);"
+    "CREATE INDEX experiment_debt_subject ON experiment_debt (experiment, subject);"};
+static const struct tl_records_part part = {"experiments", steps, sizeof steps / sizeof steps[0]};
+
+enum tl_status tl_experiment_tables_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+/* ---- rows ---- */
+
+struct field {
+    const char *key; /* stored */
+    size_t at;
+    size_t text; /* its capacity; 0: it is an int64_t */
+};
+#define AT(MEMBER)   offsetof(struct tl_experiment_row, MEMBER)
+#define ROOM(MEMBER) sizeof((struct tl_experiment_row *)NULL)->MEMBER
+static const struct field fields[] = {{"varies", AT(varies), 0},
+                                      {"share", AT(share), 0},
+                                      {"size", AT(size), 0},
+                                      {"started_s", AT(started_s), 0},
+                                      {"started_on", AT(started_on), 0},
+                                      {"first_leaf", AT(first_leaf), 0},
+                                      {"leaf", AT(leaf), 0},
+                                      {"counted_on", AT(counted_on), 0},
+                                      {"gain_bp", AT(gain_bp), 0},
+                                      {"low_bp", AT(low_bp), 0},
+                                      {"high_bp", AT(high_bp), 0},
+                                      {"customers_0", AT(arm[0].customers), 0},
+                                      {"customers_1", AT(arm[1].customers), 0},
+                                      {"reminded_0", AT(arm[0].reminded), 0},
+                                      {"reminded_1", AT(arm[1].reminded), 0},
+                                      {"complaints_0", AT(arm[0].complaints), 0},
+                                      {"complaints_1", AT(arm[1].complaints), 0},
+                                      {"opt_outs_0", AT(arm[0].opt_outs), 0},
+                                      {"opt_outs_1", AT(arm[1].opt_outs), 0},
+                                      {"paid_bp_0", AT(arm[0].paid_bp), 0},
+                                      {"paid_bp_1", AT(arm[1].paid_bp), 0},
+                                      {"reference", AT(reference), ROOM(reference)},
+                                      {"population", AT(population), ROOM(population)},
+                                      {"block", AT(block), ROOM(block)},
+                                      {"subject", AT(subject), ROOM(subject)},
+                                      {"asked", AT(asked), ROOM(asked)},
+                                      {"usual", AT(usual), ROOM(usual)},
+                                      {"trial", AT(trial), ROOM(trial)},
+                                      {"context", AT(context), ROOM(context)},
+                                      {"schedule", AT(schedule), ROOM(schedule)},
+                                      {"outcome", AT(outcome), ROOM(outcome)},
+                                      {"change", AT(change), ROOM(change)},
+                                      {"text", AT(text), ROOM(text)}};
+#define FIELDS (sizeof fields / sizeof fields[0])
+
+static char *body_of(const struct tl_experiment_row *row)
+{
+    struct tl_json *body = tl_json_object();
+    char *text;
+
+    for (const struct field *f = fields; f < fields + FIELDS; f++) {
+        const char *at = (const char *)row + f->at;
+        int64_t number;
+
+        if (f->text > 0) {
+            tl_json_set_str(body, f->key, at);
+        } else {
+            memcpy(&number, at, sizeof number);
+            tl_json_set_int(body, f->key, number);
+        }
+    }
+    text = tl_json_dump(body);
+    tl_json_free(body);
+    return text;
+}
+
+struct reading {
+    struct tl_db *db;
+    struct tl_experiment_row *row;
+};
+
+/* id, state, body */
+static bool take_row(void *host, const struct tl_db_row *row)
+{
+    struct reading *r = host;
+    char fault[200];
+    struct tl_json *body = tl_json_parse(row->cell[2].bytes, fault, sizeof fault);
+
+    if (body == NULL || (uint64_t)row->cell[1].number > TL_EXPERIMENT_ADOPTED) {
+        tl_db_fail(r->db, TL_ERR_ENCODING, "an experiment in the member's records is damaged");
+        tl_json_free(body);
+        return false;
+    }
+    r->row = tl_mem_new(1, sizeof *r->row);
+    r->row->id = row->cell[0].number;
+    r->row->state = row->cell[1].number;
+    for (const struct field *f = fields; f < fields + FIELDS; f++) {
+        char *at = (char *)r->row + f->at;
+        const int64_t number = tl_json_get_int(body, f->key);
+
+        if (f->text > 0)
+            (void)snprintf(at, f->text, "%s", tl_json_get_str(body, f->key));
+        else
+            memcpy(at, &number, sizeof number);
+    }
+    tl_json_free(body);
+    return false;
+}
+
+static struct tl_experiment_row *row_where(struct tl_records *records, const char *sql,
+                                           int64_t value)
+{
+    const struct tl_cell cell = tl_cell_int(value);
+    struct reading r = {records->db, NULL};
+
+    if (tl_db_has(records->db, "experiment"))
+        tl_db_few(records->db, sql, &cell, 1, &(struct tl_db_visitor){take_row, &r});
+    return r.row;
+}
+
+#define SELECT "SELECT id, state, body FROM experiment WHERE "
+
+struct tl_experiment_row *tl_experiment_numbered(struct tl_records *records, int64_t id)
+{
+    return row_where(records, SELECT "id = ?", id);
+}
+
+struct tl_experiment_row *tl_experiment_before(struct tl_records *records, int64_t id)
+{
+    return row_where(records, SELECT "id < CAST(? AS BIGINT) ORDER BY id DESC LIMIT 1", id);
+}
+
+struct tl_experiment_row *tl_experiment_in_force(struct tl_records *records)
+{
+    struct tl_experiment_row *row = row_where(records, SELECT "state = ?", TL_EXPERIMENT_RUNNING);
+
+    if (row == NULL || tl_today() <= tl_experiment_ends_on(row))
+        return row;
+    tl_mem_free(row);
+    return NULL;
+}
+
+bool tl_experiment_add(struct tl_records *records, struct tl_experiment_row *row)
+{
+    const struct tl_cell running = tl_cell_int(TL_EXPERIMENT_RUNNING);
+    char *body;
+
+    if (tl_db_number(records->db, "SELECT 1 FROM experiment WHERE state <= ?", &running, 1, 0) != 0)
+        return false;
+    row->id = tl_db_number(records->db, "SELECT max(id) FROM experiment", NULL, 0, 0) + 1;
+    body = body_of(row);
+    tl_db_put(
+        records->db, "INSERT INTO experiment VALUES (?, ?, ?)",
+        (const struct tl_cell[]){tl_cell_int(row->id), tl_cell_int(row->state), tl_cell_text(body)},
+        3);
+    tl_mem_free(body);
+    return true;
+}
+
+bool tl_experiment_save(struct tl_records *records, const struct tl_experiment_row *row,
+                        enum tl_experiment_stage from)
+{
+    char *body = body_of(row);
+    const int64_t changed = tl_db_run(
+        records->db, "UPDATE experiment SET state = ?, body = ? WHERE id = ? AND state = ?",
+        (const struct tl_cell[]){tl_cell_int(row->state), tl_cell_text(body), tl_cell_int(row->id),
+                                 tl_cell_int(from)},
+        4);
+
+    tl_mem_free(body);
+    return changed == 1;
+}
+
+void tl_experiment_drop(struct tl_records *records, int64_t id)
+{
+    const struct tl_cell cells[] = {tl_cell_int(id), tl_cell_int(TL_EXPERIMENT_STARTING)};
+
+    if (tl_db_run(records->db, "DELETE FROM experiment WHERE id = ? AND state = ?", cells, 2) == 1)
+        tl_db_put(records->db, "DELETE FROM experiment_debt WHERE experiment = ?", cells, 1);
+}
+
+/* ---- arms ---- */
+
+struct tl_customer_id tl_experiment_customer(struct tl_records *records, const struct tl_id *id)
+{
+    const struct tl_customer_id own = tl_customer_id_of_case(records, id);
+    const struct tl_customer_care care = tl_customer_care(records, &own);
+
+    return care.parent.text[0] != '\0' ? care.parent : own;
+}
+
+static bool take_enrolled(void *host, const struct tl_db_row *row)
+{
+    struct tl_enrolled *enrolled = host;
+
+    enrolled->found = true;
+    enrolled->arm = row->cell[0].number == TL_ARM_TRIAL ? TL_ARM_TRIAL : TL_ARM_USUAL;
+    tl_cell_copy(enrolled->subject, sizeof enrolled->subject, &row->cell[1]);
+    return false;
+}
+
+#define ENROLLED "SELECT arm, subject FROM experiment_debt WHERE experiment = ? AND "
+
+struct tl_enrolled tl_experiment_enrolled(struct tl_records *records, int64_t experiment,
+                                          const struct tl_id *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    struct tl_cell cells[] = {tl_cell_int(experiment), tl_cell_case(hex, id)};
+    struct tl_enrolled enrolled = {.found = false};
+    const struct tl_db_visitor visitor = {take_enrolled, &enrolled};
+    struct tl_customer_id customer;
+
+    tl_db_few(records->db, ENROLLED "case_id = ?", cells, 2, &visitor);
+    if (enrolled.found)
+        return enrolled;
+    customer = tl_experiment_customer(records, id);
+    cells[1] = tl_cell_text(customer.text);
+    if (customer.text[0] != '\0')
+        tl_db_few(records->db, ENROLLED "customer = ? LIMIT 1", cells, 2, &visitor);
+    return enrolled;
+}
+
+bool tl_experiment_tries(struct tl_records *records, const struct tl_experiment_row *row,
+                         const struct tl_id *id)
+{
+    return row != NULL && tl_experiment_enrolled(records, row->id, id).arm == TL_ARM_TRIAL;
+}
+
+static struct tl_call_effect effect_of(const struct tl_experiment_row *row)
+{
+    const bool trial_calls = row->trial[0] != '\0';
+    struct tl_call_effect effect = {.gain_bp = trial_calls ? row->gain_bp : -row->gain_bp,
+                                    .low_bp = trial_calls ? row->low_bp : -row->high_bp,
+                                    .high_bp = trial_calls ? row->high_bp : -row->low_bp,
+                                    .decided_on = (int32_t)row->counted_on};
+
+    effect.measured = effect.low_bp > 0;
+    return effect;
+}
+
+struct tl_call_effect tl_experiment_call_effect(struct tl_records *records)
+{
+    struct tl_call_effect effect = {.measured = false};
+    struct tl_experiment_row *row;
+
+    for (int64_t id = INT32_MAX; (row = tl_experiment_before(records, id)) != NULL;) {
+        const bool fits = row->varies == TL_VARIES_CALLS && row->state >= TL_EXPERIMENT_DECIDED;
+
+        if (fits)
+            effect = effect_of(row);
+        id = fits ? 0 : row->id;
+        tl_mem_free(row);
+    }
+    return effect;
+}

@@ -1,0 +1,252 @@
+/* Finds the debts that take part, joins those of one customer, and draws each customer's arm. */
+#include "inside.h"
+
+#include "base/fnv.h"
+#include "base/mem.h"
+#include "base/today.h"
+#include "book/table.h"
+#include "people/consumer_facts.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define OPEN_DEBTS                                                                                 \
+    " FROM case_now c CROSS JOIN progress p LEFT JOIN name n ON n.case_id = c.case_id WHERE"       \
+    " c.party <> 0 AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND (c.due_day IS" \
+    " NULL OR c.due_day <= ?)"
+
+struct tl_enrolled_debt {
+    struct tl_id case_id;
+    struct tl_customer_id customer;
+    struct tl_hash subject; /* its own, and once the debts are joined, its customer's */
+    bool made_up;           /* the debt has no subject, so its id stands in */
+    size_t first;           /* toward the debt that stands for the customer */
+    int64_t currency;
+    int64_t owed_minor;
+};
+
+/* Something that two debts of one customer share.  A collision only puts two customers together. */
+struct key {
+    uint64_t hash;
+    size_t debt;
+};
+
+struct reading {
+    struct tl_population *out;
+    size_t cap;
+    const struct tl_experiment_row *row;
+    struct tl_records *records;
+    struct tl_casebook *book;
+    struct tl_facets *facets;
+    struct key *key;
+    size_t keys;
+    size_t keys_cap;
+};
+
+static void key_add(struct reading *r, struct tl_bytes bytes)
+{
+    r->key = tl_mem_grow(r->key, &r->keys_cap, r->keys + 1u, sizeof *r->key);
+    r->key[r->keys++] = (struct key){tl_fnv(TL_FNV_START, bytes), r->out->debts};
+}
+
+/* Only the owner can move a debt to the trial's schedule. */
+static bool can_vary(const struct tl_experiment_row *row, const struct tl_case *c, bool own)
+{
+    return !tl_experiment_is_of_schedule(row) ||
+           (own && c->placement == TL_PLACEMENT_NONE &&
+            tl_bytes_eq(c->policy_name, tl_bytes_str(row->subject)));
+}
+
+static void debt_add(struct reading *r, const struct tl_case *c, int64_t owed_minor)
+{
+    struct tl_population *out = r->out;
+    struct tl_enrolled_debt debt = {.case_id = c->id,
+                                    .customer = tl_experiment_customer(r->records, &c->id),
+                                    .first = out->debts,
+                                    .currency = c->currency,
+                                    .owed_minor = owed_minor};
+    struct tl_ties ties;
+
+    debt.made_up = !tl_case_subject(c, &debt.subject);
+    if (debt.made_up)
+        tl_hash_domain(&debt.subject, "tallystick/lone-subject/v1", tl_bytes(c->id.b, TL_ID_BYTES));
+    key_add(r, tl_bytes(debt.subject.b, TL_HASH_BYTES));
+    tl_facets_read(r->facets, c->facets);
+    ties = tl_ties_of(&r->facets->debtor[0]);
+    for (uint32_t i = 0; i < ties.count; i++)
+        key_add(r, tl_bytes(ties.key[i].b, TL_HASH_BYTES));
+    if (debt.customer.text[0] != '\0')
+        key_add(r, tl_bytes_str(debt.customer.text));
+    out->debt = tl_mem_grow(out->debt, &r->cap, out->debts + 1u, sizeof debt);
+    out->debt[out->debts++] = debt;
+}
+
+/* case_id, record, owed_minor, whether the member owns it */
+static bool take_debt(void *host, const struct tl_db_row *row)
+{
+    struct reading *r = host;
+    struct tl_case c;
+
+    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
+        tl_book_damaged(r->book, "case", row->cell[0].bytes);
+        return false;
+    }
+    if (!c.undone && can_vary(r->row, &c, row->cell[3].number != 0))
+        debt_add(r, &c, row->cell[2].number);
+    return true;
+}
+
+/* ---- customers ---- */
+
+static int by_hash(const void *a, const void *b)
+{
+    const struct key *x = a;
+    const struct key *y = b;
+
+    return x->hash < y->hash ? -1 : x->hash > y->hash;
+}
+
+static int by_subject(const void *a, const void *b)
+{
+    return memcmp(((const struct tl_enrolled_debt *)a)->subject.b,
+                  ((const struct tl_enrolled_debt *)b)->subject.b, TL_HASH_BYTES);
+}
+
+static size_t root_of(struct tl_enrolled_debt *debt, size_t at)
+{
+    while (debt[at].first != at)
+        at = debt[at].first = debt[debt[at].first].first;
+    return at;
+}
+
+/* The smallest subject that is on the ledger stands for the customer. */
+static void join(struct tl_enrolled_debt *debt, size_t one, size_t other)
+{
+    const size_t a = root_of(debt, one);
+    const size_t b = root_of(debt, other);
+    const bool keeps_a =
+        debt[a].made_up != debt[b].made_up ? debt[b].made_up : by_subject(&debt[a], &debt[b]) <= 0;
+
+    debt[keeps_a ? b : a].first = keeps_a ? a : b;
+}
+
+static void customers_find(struct reading *r)
+{
+    struct tl_population *out = r->out;
+    struct tl_hash *subjects = tl_mem_new(out->debts, sizeof *subjects);
+
+    qsort(r->key, r->keys, sizeof *r->key, by_hash);
+    for (size_t i = 1; i < r->keys; i++)
+        if (r->key[i - 1u].hash == r->key[i].hash)
+            join(out->debt, r->key[i - 1u].debt, r->key[i].debt);
+    for (size_t i = 0; i < out->debts; i++)
+        subjects[i] = out->debt[root_of(out->debt, i)].subject;
+    for (size_t i = 0; i < out->debts; i++)
+        out->debt[i].subject = subjects[i];
+    qsort(out->debt, out->debts, sizeof *out->debt, by_subject);
+    for (size_t i = 0; i < out->debts; i++)
+        if (i == 0 || by_subject(&out->debt[i - 1u], &out->debt[i]) != 0)
+            subjects[out->customers++] = out->debt[i].subject;
+    tl_experiment_population(&out->hash, subjects, out->customers);
+    tl_mem_free(subjects);
+}
+
+/* A debt whose call comes after the end would only blur what a call does. */
+static int32_t last_due_day(const struct tl_experiment_row *row)
+{
+    const char *call = row->usual[0] != '\0' ? row->usual : row->trial;
+
+    return tl_today() + TL_EXPERIMENT_DAYS -
+           (row->varies == TL_VARIES_CALLS ? (int32_t)strtol(call, NULL, 10) : 0);
+}
+
+enum tl_status tl_population_read(struct tl_workspace *ws, const struct tl_experiment_row *row,
+                                  struct tl_population *out, struct tl_why *why)
+{
+    const struct tl_cell until = tl_cell_int(last_due_day(row));
+    struct reading r = {.out = out, .row = row, .records = &ws->records};
+    enum tl_status status = tl_workspace_book(ws, &r.book, why);
+
+    *out = (struct tl_population){.debt = NULL};
+    if (status != TL_OK)
+        return status;
+    out->first_leaf = r.book->next;
+    r.facets = tl_mem_new(1, sizeof *r.facets);
+    tl_db_each(r.book->db,
+               "SELECT c.case_id, c.record, c.owed_minor, CASE WHEN c.owner = p.member THEN 1 ELSE"
+               " 0 END AS own" OPEN_DEBTS,
+               &until, 1, &(struct tl_db_visitor){take_debt, &r});
+    if (out->debts > 0)
+        customers_find(&r);
+    tl_mem_free(r.key);
+    tl_mem_free(r.facets);
+    status = tl_casebook_status(r.book, why);
+    return status == TL_OK ? tl_db_status(ws->records.db, why) : status;
+}
+
+bool tl_population_may_do(struct tl_casebook *book)
+{
+    const int64_t least = (int64_t)TL_ARMS * TL_ARM_SIZE_MIN;
+    const struct tl_cell cells[] = {tl_cell_int(tl_today() + TL_EXPERIMENT_DAYS),
+                                    tl_cell_int(least)};
+
+    return tl_db_number(book->db,
+                        "SELECT count(*) FROM (SELECT DISTINCT coalesce(n.customer, c.case_id) AS"
+                        " who" OPEN_DEBTS " LIMIT ?) AS few",
+                        cells, 2, 0) == least;
+}
+
+/* ---- in the records ---- */
+
+void tl_population_store(struct tl_records *records, const struct tl_population *population,
+                         int64_t experiment)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+    char subject[TL_HASH_TEXT];
+
+    for (size_t i = 0; i < population->debts; i++) {
+        const struct tl_enrolled_debt *debt = &population->debt[i];
+
+        tl_hex(subject, tl_bytes(debt->subject.b, TL_HASH_BYTES));
+        tl_db_put(
+            records->db, "INSERT INTO experiment_debt VALUES (?, ?, ?, ?, 0, ?, ?)",
+            (const struct tl_cell[]){tl_cell_int(experiment), tl_cell_case(hex, &debt->case_id),
+                                     tl_cell_text(debt->customer.text), tl_cell_text(subject),
+                                     tl_cell_int(debt->currency), tl_cell_int(debt->owed_minor)},
+            6);
+    }
+}
+
+static bool take_subject(void *subjects, const struct tl_db_row *row)
+{
+    tl_json_add(subjects, tl_json_text(row->cell[0].bytes));
+    return true;
+}
+
+void tl_population_assign(struct tl_records *records, struct tl_experiment_row *row,
+                          const struct tl_hash *block)
+{
+    const uint16_t share_bp[TL_ARMS] = {(uint16_t)(100 * (100 - row->share)),
+                                        (uint16_t)(100 * row->share)};
+    struct tl_cell cells[] = {tl_cell_int(row->id), tl_cell_text(NULL)};
+    struct tl_json *subjects = tl_json_array();
+
+    tl_db_each(records->db, "SELECT DISTINCT subject FROM experiment_debt WHERE experiment = ?",
+               cells, 1, &(struct tl_db_visitor){take_subject, subjects});
+    for (size_t i = 0; i < tl_json_count(subjects); i++) {
+        const char *hex = tl_json_chars(tl_json_at(subjects, i));
+        struct tl_hash subject = {{0}};
+        bool tries;
+
+        if (!tl_unhex(subject.b, TL_HASH_BYTES, hex))
+            tl_db_fail(records->db, TL_ERR_ENCODING, "an experiment's customer is damaged");
+        tries = tl_experiment_arm(block, &subject, share_bp, TL_ARMS) == TL_ARM_TRIAL;
+        row->arm[tries ? TL_ARM_TRIAL : TL_ARM_USUAL].customers++;
+        cells[1] = tl_cell_text(hex);
+        if (tries)
+            tl_db_put(records->db,
+                      "UPDATE experiment_debt SET arm = 1 WHERE experiment = ? AND subject = ?",
+                      cells, 2);
+    }
+    tl_json_free(subjects);
+}

@@ -1,0 +1,59 @@
+/* Gives a reminder the hour, channel and wording of its customer's arm. */
+#include "trial.h"
+
+#include "records/experiments.h"
+
+#include <stdlib.h>
+
+void tl_trial_load(struct tl_pass *p)
+{
+    p->trial = tl_experiment_in_force(p->records);
+}
+
+static bool is_ordinary(const struct tl_pass *p, const struct tl_due *due)
+{
+    return p->own == NULL && tl_queue_is_reminder(due->kind) && due->news == TL_PLAN_NO_NEWS &&
+           due->writing == TL_WRITING_NONE && !due->debit && due->automatic_minor == 0;
+}
+
+static bool tries(const struct tl_pass *p, enum tl_varies varies, const struct tl_id *case_id)
+{
+    return p->trial != NULL && p->trial->varies == varies &&
+           tl_experiment_tries(p->records, p->trial, case_id);
+}
+
+uint32_t tl_trial_minute(const struct tl_pass *p, const struct tl_due *due)
+{
+    if (!is_ordinary(p, due))
+        return 0;
+    return tries(p, TL_VARIES_HOUR, &due->case_id)
+               ? 60u * (uint32_t)strtoul(p->trial->asked, NULL, 10)
+               : p->rules->reminder_min;
+}
+
+enum tl_way tl_trial_way(const struct tl_pass *p)
+{
+    const bool varies = p->trial != NULL && p->trial->varies == TL_VARIES_CHANNEL;
+
+    for (uint32_t i = 0; varies && i < p->rules->reminder_count; i++)
+        if (p->rules->reminders[i] == tl_way_named(p->trial->asked))
+            return p->rules->reminders[i];
+    return (enum tl_way)TL_ALL_WAYS;
+}
+
+bool tl_trial_takes_way(const struct tl_pass *p, uint8_t kind, const struct tl_id *case_id)
+{
+    return tl_queue_is_reminder(kind) && tries(p, TL_VARIES_CHANNEL, case_id);
+}
+
+void tl_trial_dress(const struct tl_pass *p, const struct tl_due *due, struct tl_json *facts)
+{
+    struct tl_json *trial;
+
+    if (!is_ordinary(p, due) || !tries(p, TL_VARIES_WORDING, &due->case_id))
+        return;
+    trial = tl_json_object();
+    tl_json_set_str(trial, "file", p->trial->subject);
+    tl_json_set_str(trial, "text", p->trial->text);
+    tl_json_set(facts, "trial", trial);
+}

@@ -1,0 +1,44 @@
+/* Loads a trial's template with the member's own partials. */
+#include "variant.h"
+
+#include "files.h"
+#include "view.h"
+
+#include <stdio.h>
+
+#define FILE_TEXT 160u
+
+struct shelf {
+    struct tl_wording_files files; /* a shallow copy */
+    const char *language;
+};
+
+static bool find(void *host, const char *name, struct tl_template_source *out)
+{
+    struct shelf *shelf = host;
+    char file[FILE_TEXT];
+
+    (void)snprintf(file, sizeof file, "%s/%s.txt", shelf->language, name);
+    return tl_wording_files_find(&shelf->files, file, out);
+}
+
+enum tl_status tl_variant_open(struct tl_template **out, const struct tl_wording *w,
+                               const struct tl_occasion *o, struct tl_why *why)
+{
+    const struct tl_json *trial = tl_json_get(o->facts, "trial");
+    struct shelf shelf = {w->files, tl_language_codes[o->language]};
+    char file[FILE_TEXT];
+    struct tl_json *shape;
+    enum tl_status status;
+
+    *out = NULL;
+    (void)snprintf(file, sizeof file, "%s/%s.txt", shelf.language, tl_forms[o->form].file);
+    if (!tl_json_has_str(trial, "file", file))
+        return TL_OK;
+    shape = tl_view_shape(tl_forms[o->form].discreet);
+    status = tl_template_open(
+        out, &(struct tl_template_source){file, tl_bytes_str(tl_json_get_str(trial, "text"))},
+        &(struct tl_template_config){TL_TEMPLATE_TEXT, shape, find, &shelf}, why);
+    tl_json_free(shape);
+    return status;
+}
