@@ -28,7 +28,7 @@ def as_if_large(node, database):
         admin = sign_in(servers[0])
         first = figures(admin, "/portfolio")[0]
         stored = "SELECT count(*) FROM tallystick.stored_figure WHERE value IS NOT NULL"
-        expect(int(database.psql(stored)) > 0, "no figures are stored")
+        expect(database.psql(stored) != [["0"]], "no figures are stored")
         second, aged = figures(beside(admin, servers[1]), "/portfolio")
         expect(aged and second == first, f"the second server has other figures: {first}\n{second}")
         for path in ("/", "/search?q=nobody", "/customers?find=a", "/cases?stage=ended", "/queue"):
