@@ -6,7 +6,7 @@ import urllib.parse
 
 from consortium import expect
 
-APPS = pathlib.Path(__file__).parents[2] / "cli/apps"
+APPS = pathlib.Path(__file__).resolve().parents[2] / "cli/apps"
 AREAS = {"staff": "serve/pages/areas.c", "guest": "serve/guest/site.c", "portal": "portal/pages/portal_areas.c"}
 ROOTS = {"staff": "", "guest": "/guest", "portal": ""}
 

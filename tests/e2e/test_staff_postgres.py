@@ -1,4 +1,7 @@
 """Accounts, sessions and the page Compliance work with the records and the reporting database in PostgreSQL."""
+import copy
+import functools
+
 import postgres
 from consortium import expect
 from guesting import invited
@@ -21,10 +24,13 @@ def a_guest(server):
 
 def as_if_large(node, database):
     """A second server shows the figures that the first has stored."""
-    servers = [Server(node, "large_from: 1\n") for _ in range(2)]
+    own = copy.copy(node)
+    own.command = functools.partial(node.command, key=f"{node.dir}/keys/author-serve.key")  # TALLY_BOOK is for that key alone
+    servers = [Server(own, "large_from: 1\n") for _ in range(2)]
     for server in servers:
         server.environment = server.environment | {"TALLY_BOOK": database.connection()}
     with servers[0], servers[1]:
+        servers[0].node = node
         admin = sign_in(servers[0])
         first = figures(admin, "/portfolio")[0]
         stored = "SELECT count(*) FROM tallystick.stored_figure WHERE value IS NOT NULL"
