@@ -75,7 +75,7 @@ def page(acme, server, admin):
     with routine(acme):
         settled(admin, path).submit("Check now")
         settled(admin, path).has("accepts your login", "Servers were last tried").lacks("were not checked")
-        Findings(server.client("monitor", "health").get("/v1/doctor")).are("routine", "ok").are("mail", "ok")
+        Findings(server.client("monitor", "read,health").get("/v1/doctor")).are("routine", "ok").are("mail", "ok")
     examine(acme.node).are("routine", "failed", "NOT RUNNING", "tally run")
 
 
@@ -87,7 +87,7 @@ def doctor(build, _rng):
          .are("pages", "failed", "tally serve").are("portal", "unused").are("https", "unused", "tally https").are("mail", "unused"))
         server.start(port)
         try:
-            admin, monitor = paging.sign_in(server), server.client("watch", "health")
+            admin, monitor = paging.sign_in(server), server.client("watch", "read,health")
             mail(node, smtp, resolver)
             page(acme, server, admin)
             key = str(acme.home / "backup.key")

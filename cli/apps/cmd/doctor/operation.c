@@ -90,6 +90,6 @@ const struct tl_operation tl_op_doctor = {
         "A state is ok, unused, unchecked, warning or failed. The findings about the clock and "
         "other servers are those of an admin's last check on the pages, for one day.",
     .params = tl_no_params,
-    .needs = TL_MAY_HEALTH,
+    .needs = TL_MAY_READ | TL_MAY_HEALTH, /* a task's problem can name an account */
     .shape = &tl_doctor_shape,
     .run = run};
