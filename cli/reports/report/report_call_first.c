@@ -5,6 +5,7 @@
 #include "base/mem.h"
 #include "base/tell.h"
 #include "book/receivables.h"
+#include "records/experiments.h"
 #include "records/money_at_risk.h"
 #include "records/predictions.h"
 #include "result/emit.h"
@@ -197,8 +198,18 @@ static void set_reason(struct tl_json *row, const struct call *call)
     tl_json_set_str(row, "reason", text);
 }
 
+/* The effect is one figure for all customers, so it changes no rank. */
+static int64_t gain_of(const struct call *call, const struct tl_call_effect *effect)
+{
+    return call->at_risk_minor / 10000 * effect->gain_bp +
+           call->at_risk_minor % 10000 * effect->gain_bp / 10000;
+}
+
 static enum tl_status send(const struct tl_report_job *job, const struct calls *calls)
 {
+    const struct tl_call_effect effect = calls->records != NULL
+                                             ? tl_experiment_call_effect(calls->records)
+                                             : (struct tl_call_effect){.measured = false};
     enum tl_status status = tl_emit_begin(job->sink, &shape, job->why);
     int64_t rank = 0;
 
@@ -213,6 +224,8 @@ static enum tl_status send(const struct tl_report_job *job, const struct calls *
         tl_json_set_int(row, "past_due_minor", tl_receivable_demand(&call->sums));
         if (calls->records != NULL)
             tl_json_set_int(row, "at_risk_minor", call->at_risk_minor);
+        if (effect.measured)
+            tl_json_set_int(row, "expected_gain_minor", gain_of(call, &effect));
         tl_json_set_int(row, "days_past_due", call->sums.days_past_due);
         tl_json_set_int(row, "broken_promises", call->conduct.broken);
         tl_report_set_date(row, "contacted_on", call->conduct.contacted_on);

@@ -1,5 +1,6 @@
 /* The job that records risk bands after each refresh of the predictions. */
 #include "jobs.h"
+#include "learning.h"
 
 #include "workspace/risk_bands.h"
 
@@ -16,7 +17,9 @@ void tl_job_bands(const struct tl_round *round)
 
     if (day == TL_DATE_NONE)
         return;
-    refresh = day;
+    /* New debts bring further refreshes on the same day. */
+    tl_routine_job_read(round->records, TL_JOB_LEARN, &job);
+    refresh = job.at_s + day;
     tl_routine_job_read(round->records, TL_JOB_BANDS, &job);
     if ((job.period == refresh && !round->once) || tl_job_rests(round, &job))
         return;
