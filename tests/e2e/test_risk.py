@@ -11,8 +11,8 @@ from sending import invoice, sender
 
 OWNER = "robin@example.com"
 DUE = START + datetime.timedelta(20)
-# Days late of each past invoice, oldest first: reliable, risky, slowed down.  K4 is new.
-HABITS = {1: [-2, 0, -1] * 6, 2: [24, 27, 22] * 6, 3: [0, -1] * 7 + [19, 21, 20, 19]}
+# Days late of each past invoice, oldest first: reliable, risky, slowed down.  K4 is new, and the others owe nothing now.
+HABITS = {1: [-2, 0, -1] * 6, 2: [24, 27, 22] * 6, 3: [0, -1] * 7 + [19, 21, 20, 19], **{n: [0, 2, -1] * 6 for n in range(70, 78)}}
 
 
 def history(m):

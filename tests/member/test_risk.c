@@ -145,14 +145,19 @@ static void no_band_is_recorded_unless_a_policy_reads_it(void **state)
     assert_false(record(0));
 }
 
-static void a_late_debt_is_not_reliable_and_stays_risky(void **state)
+static void a_late_or_slowing_customer_is_not_reliable(void **state)
 {
     const struct tl_prediction soon = {.risk_permille = 1000, .unpaid_permille = 20};
+    const struct tl_prediction safe = {.risk_permille = 20};
+    const struct tl_pay_habit steady = {.paid = 9, .worse_on = TL_DATE_NONE};
+    const struct tl_pay_habit slower = {.paid = 9, .worse_on = 1};
 
     (void)state;
-    assert_int_equal(tl_risk_band_next(TL_RISK_LOW, &soon, 9, 8), TL_RISK_MEDIUM);
-    assert_int_equal(tl_risk_band_next(TL_RISK_HIGH, &soon, 9, 8), TL_RISK_HIGH);
-    assert_int_equal(tl_risk_band_next(TL_RISK_NONE, &soon, 9, 7), TL_RISK_HIGH);
+    assert_int_equal(tl_risk_band_next(TL_RISK_LOW, &soon, &steady, 8), TL_RISK_MEDIUM);
+    assert_int_equal(tl_risk_band_next(TL_RISK_HIGH, &soon, &steady, 8), TL_RISK_HIGH);
+    assert_int_equal(tl_risk_band_next(TL_RISK_NONE, &soon, &steady, 7), TL_RISK_HIGH);
+    assert_int_equal(tl_risk_band_next(TL_RISK_NONE, &safe, &steady, 0), TL_RISK_LOW);
+    assert_int_equal(tl_risk_band_next(TL_RISK_LOW, &safe, &slower, 0), TL_RISK_MEDIUM);
 }
 
 static const char *fault_of(const char *schedule)
@@ -231,7 +236,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(bands_change_who_is_reminded),
         MEMBER_TEST(no_band_is_recorded_unless_a_policy_reads_it),
-        cmocka_unit_test(a_late_debt_is_not_reliable_and_stays_risky),
+        cmocka_unit_test(a_late_or_slowing_customer_is_not_reliable),
         MEMBER_TEST(the_form_shows_what_a_schedule_says),
         MEMBER_TEST(calls_go_by_the_money_at_risk),
     };

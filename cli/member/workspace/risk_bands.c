@@ -19,17 +19,18 @@
 #define PAID_MIN  3 /* with fewer, the chance is everybody's and not the customer's own */
 
 enum tl_risk tl_risk_band_next(enum tl_risk now, const struct tl_prediction *prediction,
-                               int64_t paid, int32_t days_late)
+                               const struct tl_pay_habit *habit, int32_t days_late)
 {
     const bool late = days_late > LATE_DAYS;
     const uint32_t chance = late ? prediction->unpaid_permille : prediction->risk_permille;
 
-    if (!late && paid < PAID_MIN)
+    if (!late && habit->paid < PAID_MIN)
         return TL_RISK_MEDIUM;
     if (chance >= (now == TL_RISK_HIGH ? HIGH_KEEP : HIGH_GET) || (late && now == TL_RISK_HIGH))
         return TL_RISK_HIGH;
-    return !late && chance <= (now == TL_RISK_LOW ? LOW_KEEP : LOW_GET) ? TL_RISK_LOW
-                                                                        : TL_RISK_MEDIUM;
+    if (late || habit->worse_on != TL_DATE_NONE) /* a median is slow to show that */
+        return TL_RISK_MEDIUM;
+    return chance <= (now == TL_RISK_LOW ? LOW_KEEP : LOW_GET) ? TL_RISK_LOW : TL_RISK_MEDIUM;
 }
 
 /* ---- where a band matters ---- */
@@ -126,9 +127,9 @@ static void plan_case(struct plan *p, const struct tl_policy *policy, const stru
     if (!tl_policy_reads(policy, TL_FEATURE_RISK) || !any_matters(policy, c, today) ||
         !tl_prediction_of(p->records, &c->id, &prediction))
         return;
-    band = tl_risk_band_next((enum tl_risk)c->risk, &prediction,
-                             tl_pay_habit_of(p->records, &prediction.customer, &habit) ? habit.paid
-                                                                                       : 0,
+    if (!tl_pay_habit_of(p->records, &prediction.customer, &habit))
+        habit.paid = 0;
+    band = tl_risk_band_next((enum tl_risk)c->risk, &prediction, &habit,
                              c->due_on == TL_DATE_NONE ? 0 : prediction.made_on - c->due_on);
     if (!tl_risk_band_matters(policy, c, band, today))
         return;

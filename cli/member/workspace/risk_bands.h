@@ -10,9 +10,9 @@
 #include "tl/policy.h"
 #include "tl/workspace.h"
 
-/* The band that follows `now`.  `paid`: how many debts the customer has paid. */
+/* The band that follows `now`, for a debt of the customer with that habit. */
 enum tl_risk tl_risk_band_next(enum tl_risk now, const struct tl_prediction *prediction,
-                               int64_t paid, int32_t days_late);
+                               const struct tl_pay_habit *habit, int32_t days_late);
 /* Whether a rule that has yet to act would judge the case otherwise with that band. */
 bool tl_risk_band_matters(const struct tl_policy *policy, const struct tl_case *c,
                           enum tl_risk band, int32_t today);
