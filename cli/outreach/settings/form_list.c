@@ -83,6 +83,8 @@ static const struct tl_setting_field email[] = {
      .rare = true, .note = "Those of Microsoft and Google are known. 0 is no limit."},
     {"email.per_minute", TL_ENTER_NUMBER, "Your provider’s limit for a minute", RANGE(0, 1000000),
      .rare = true},
+    {"email.connections", TL_ENTER_NUMBER, "Connections to the mail server", RANGE(1, 32),
+     .rare = true, .note = "The most at once. More are faster on a busy morning."},
     {"email.return_path", TL_ENTER_TEXT, "Address for bounces", .rare = true},
     {"email.unsubscribe_url", TL_ENTER_TEXT, "Your own link for unsubscribing", .rare = true,
      .note = "It begins with https:// and has {id}. Your website must record each opt-out."},

@@ -45,8 +45,10 @@ void tl_office_close(struct tl_office *office);
 /* False: several debts have this account number, or the records cannot tell. */
 bool tl_office_number_is_unique(struct tl_office *office, const char *number);
 
-/* carrier.c.  tl_office_compose fills in `composed`, which the calls after it use. */
+/* carrier.c */
 struct tl_carrier tl_office_carrier(struct tl_office *office);
+
+/* printing.c.  tl_office_compose fills in `composed`, which the calls after it use. */
 TL_MUST_USE enum tl_status tl_office_compose(struct tl_office *office,
                                              const struct tl_outbound *message, struct tl_why *why);
 /* Checks the page, and if need be respells its names (paper/respelling.h).  tl_office_print also
