@@ -22,21 +22,33 @@ static void start(void)
 
 /* ---- writing ---- */
 
-static void set_content(GMimePart *part, struct tl_bytes bytes, GMimeContentEncoding encoding)
+/* GMime's objects cost more than the rest of an email, so only its encoders are used.  Neither
+ * encoding can give "=_", with which each boundary begins. */
+static void put_encoded(struct tl_mail_text *out, struct tl_bytes bytes, GMimeContentEncoding how)
 {
-    GMimeStream *stream = g_mime_stream_mem_new_with_buffer((const char *)bytes.ptr, bytes.len);
-    GMimeDataWrapper *content =
-        g_mime_data_wrapper_new_with_stream(stream, GMIME_CONTENT_ENCODING_DEFAULT);
+    GMimeEncoding state;
+    struct tl_bytes rest;
+    char *encoded;
 
-    g_mime_part_set_content(part, content);
-    g_mime_part_set_content_encoding(part, encoding);
-    g_object_unref(content);
-    g_object_unref(stream);
+    g_mime_encoding_init_encode(&state, how);
+    encoded = tl_mem_new(g_mime_encoding_outlen(&state, bytes.len) + 1u, 1);
+    rest = tl_bytes(encoded,
+                    g_mime_encoding_flush(&state, bytes.len > 0 ? (const char *)bytes.ptr : "",
+                                          bytes.len, encoded));
+    tl_mail_add(out, "Content-Transfer-Encoding: ");
+    tl_mail_add(out, g_mime_content_encoding_to_string(how));
+    tl_mail_add(out, "\r\n\r\n");
+    while (rest.len > 0) {
+        const struct tl_bytes line = tl_mail_line(&rest);
+
+        tl_mail_put(out, line.ptr, line.len);
+        tl_mail_add(out, "\r\n");
+    }
+    tl_mem_free(encoded);
 }
 
-static GMimeObject *text_part(const char *subtype, const char *text)
+static void put_text_part(struct tl_mail_text *out, const char *subtype, const char *text)
 {
-    GMimePart *part = g_mime_part_new_with_type("text", subtype);
     char *valid = g_utf8_make_valid(text, -1);
     size_t len = 0;
 
@@ -45,15 +57,16 @@ static GMimeObject *text_part(const char *subtype, const char *text)
             valid[len++] = *at;
         else if (at[1] != '\n')
             valid[len++] = '\n';
-    g_mime_object_set_content_type_parameter((GMimeObject *)part, "charset", "utf-8");
-    set_content(part, tl_bytes(valid, len), GMIME_CONTENT_ENCODING_QUOTEDPRINTABLE);
+    tl_mail_add(out, "Content-Type: text/");
+    tl_mail_add(out, subtype);
+    tl_mail_add(out, "; charset=utf-8\r\n");
+    put_encoded(out, tl_bytes(valid, len), GMIME_CONTENT_ENCODING_QUOTEDPRINTABLE);
     g_free(valid);
-    return (GMimeObject *)part;
 }
 
 /* Without the characters that file systems refuse.  A long name loses its start, not its type.
- * It stays in one piece (RFC 2231), because GMime would fold it inside a character. */
-static void set_file_name(GMimeObject *part, const char *name)
+ * It stays in one piece (RFC 2231). */
+static void put_file_name(struct tl_mail_text *out, const char *name)
 {
     char *valid = g_utf8_make_valid(name, -1);
     const size_t len = strlen(valid);
@@ -61,88 +74,75 @@ static void set_file_name(GMimeObject *part, const char *name)
                      ? g_utf8_next_char(g_utf8_prev_char(valid + len - FILE_NAME_MAX))
                      : valid;
     char *escaped;
-    char *value;
 
     for (char *at = kept; *at != '\0'; at++)
         if (g_ascii_iscntrl(*at) || strchr("/\\:*?\"<>|", *at) != NULL)
             *at = '_';
-    escaped = g_uri_escape_string(kept, NULL, FALSE);
-    value = g_str_is_ascii(kept) ? g_strdup_printf(" attachment;\n filename=\"%s\"\n", kept)
-                                 : g_strdup_printf(" attachment;\n filename*=utf-8''%s\n", escaped);
-    g_mime_object_set_header(part, "Content-Disposition", "attachment", NULL);
-    g_mime_header_set_raw_value(
-        g_mime_header_list_get_header(g_mime_object_get_header_list(part), "Content-Disposition"),
-        value);
-    g_free(value);
+    escaped = g_str_is_ascii(kept) ? NULL : g_uri_escape_string(kept, NULL, FALSE);
+    tl_mail_add(out, "Content-Disposition: attachment;\r\n filename");
+    tl_mail_add(out, escaped != NULL ? "*=utf-8''" : "=\"");
+    tl_mail_add(out, escaped != NULL ? escaped : kept);
+    tl_mail_add(out, escaped != NULL ? "\r\n" : "\"\r\n");
     g_free(escaped);
     g_free(valid);
 }
 
-static GMimeObject *file_part(const struct tl_email_file *file)
+static void put_file_part(struct tl_mail_text *out, const struct tl_email_file *file)
 {
     GMimeContentType *type = g_mime_content_type_parse(NULL, file->type != NULL ? file->type : "");
     /* These two may not be encoded, so they travel as plain files. */
     const bool nested = g_mime_content_type_is_type(type, "message", "*") ||
                         g_mime_content_type_is_type(type, "multipart", "*");
-    GMimePart *part = nested
-                          ? g_mime_part_new()
-                          : g_mime_part_new_with_type(g_mime_content_type_get_media_type(type),
-                                                      g_mime_content_type_get_media_subtype(type));
+    char *name = g_mime_content_type_get_mime_type(type);
 
+    tl_mail_add(out, "Content-Type: ");
+    tl_mail_add(out, nested ? "application/octet-stream" : name);
     if (g_mime_content_type_is_type(type, "text", "*") && file->bytes.len > 0 &&
         g_utf8_validate_len((const char *)file->bytes.ptr, file->bytes.len, NULL))
-        g_mime_object_set_content_type_parameter((GMimeObject *)part, "charset", "utf-8");
-    set_file_name((GMimeObject *)part, file->name);
-    set_content(part, file->bytes, GMIME_CONTENT_ENCODING_BASE64);
+        tl_mail_add(out, "; charset=utf-8");
+    tl_mail_add(out, "\r\n");
+    put_file_name(out, file->name);
+    put_encoded(out, file->bytes, GMIME_CONTENT_ENCODING_BASE64);
+    g_free(name);
     g_object_unref(type);
-    return (GMimeObject *)part;
 }
 
-static void take_part(GMimeObject *multipart, GMimeObject *part)
+/* `end` is "" before a part, and "--" after the last. */
+static void put_boundary(struct tl_mail_text *out, const char *subtype, const char *end)
 {
-    g_mime_multipart_add((GMimeMultipart *)multipart, part);
-    g_object_unref(part);
+    tl_mail_add(out, "\r\n--=_");
+    tl_mail_add(out, subtype);
+    tl_mail_add(out, end);
+    tl_mail_add(out, "\r\n");
 }
 
-static GMimeObject *take_into(const char *subtype, GMimeObject *first)
+static void begin_multipart(struct tl_mail_text *out, const char *subtype, const char *more)
 {
-    GMimeObject *multipart = (GMimeObject *)g_mime_multipart_new_with_subtype(subtype);
-
-    take_part(multipart, first);
-    return multipart;
+    tl_mail_add(out, "Content-Type: multipart/");
+    tl_mail_add(out, subtype);
+    tl_mail_add(out, more);
+    tl_mail_add(out, "; boundary=\"=_");
+    tl_mail_add(out, subtype);
+    tl_mail_add(out, "\"\r\n");
+    put_boundary(out, subtype, "");
 }
 
-static GMimeObject *html_part(const struct tl_email *email)
+static void put_html_part(struct tl_mail_text *out, const struct tl_email *email)
 {
-    GMimeObject *html = text_part("html", email->html);
-    GMimePart *logo;
+    const bool logo =
+        email->logo.len > 0 && strstr(email->html, "\"" TL_BRAND_LOGO_URL "\"") != NULL;
 
-    if (email->logo.len == 0 || strstr(email->html, "\"" TL_BRAND_LOGO_URL "\"") == NULL)
-        return html;
-    logo = g_mime_part_new_with_type("image", "png");
-    g_mime_object_set_disposition((GMimeObject *)logo, "inline");
-    g_mime_part_set_filename(logo, "logo.png");
-    g_mime_part_set_content_id(logo, TL_BRAND_LOGO_ID);
-    set_content(logo, email->logo, GMIME_CONTENT_ENCODING_BASE64);
-    html = take_into("related", html);
-    g_mime_object_set_content_type_parameter(html, "type", "text/html");
-    take_part(html, (GMimeObject *)logo);
-    return html;
-}
-
-static GMimeObject *body_of(const struct tl_email *email)
-{
-    GMimeObject *body = text_part("plain", email->text);
-
-    if (email->html != NULL) {
-        body = take_into("alternative", body);
-        take_part(body, html_part(email));
-    }
-    if (email->file_count > 0)
-        body = take_into("mixed", body);
-    for (size_t i = 0; i < email->file_count; i++)
-        take_part(body, file_part(&email->files[i]));
-    return body;
+    if (logo)
+        begin_multipart(out, "related", "; type=\"text/html\"");
+    put_text_part(out, "html", email->html);
+    if (!logo)
+        return;
+    put_boundary(out, "related", "");
+    tl_mail_add(out, "Content-Type: image/png; name=logo.png\r\n"
+                     "Content-Disposition: inline; filename=logo.png\r\n"
+                     "Content-Id: <" TL_BRAND_LOGO_ID ">\r\n");
+    put_encoded(out, email->logo, GMIME_CONTENT_ENCODING_BASE64);
+    put_boundary(out, "related", "--");
 }
 
 static void put_date(struct tl_mail_text *out)
@@ -159,22 +159,23 @@ static void put_date(struct tl_mail_text *out)
 
 static void put_body(struct tl_mail_text *out, const struct tl_email *email)
 {
-    GMimeObject *body = body_of(email);
-    GMimeStream *stream = g_mime_stream_mem_new();
-    const GByteArray *bytes = g_mime_stream_mem_get_byte_array((GMimeStreamMem *)stream);
-    struct tl_bytes rest;
-
-    if (g_mime_object_write_to_stream(body, NULL, stream) < 0)
-        tl_mem_out();
     tl_mail_add(out, "MIME-Version: 1.0\r\n");
-    for (rest = tl_bytes(bytes->data, bytes->len); rest.len > 0;) {
-        const struct tl_bytes line = tl_mail_line(&rest);
-
-        tl_mail_put(out, line.ptr, line.len);
-        tl_mail_add(out, "\r\n");
+    if (email->file_count > 0)
+        begin_multipart(out, "mixed", "");
+    if (email->html != NULL)
+        begin_multipart(out, "alternative", "");
+    put_text_part(out, "plain", email->text);
+    if (email->html != NULL) {
+        put_boundary(out, "alternative", "");
+        put_html_part(out, email);
+        put_boundary(out, "alternative", "--");
     }
-    g_object_unref(stream);
-    g_object_unref(body);
+    for (size_t i = 0; i < email->file_count; i++) {
+        put_boundary(out, "mixed", "");
+        put_file_part(out, &email->files[i]);
+    }
+    if (email->file_count > 0)
+        put_boundary(out, "mixed", "--");
 }
 
 enum tl_status tl_email_write(const struct tl_email_settings *settings,

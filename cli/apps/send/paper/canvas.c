@@ -17,6 +17,8 @@
 #define USUAL_FAMILY "Liberation Sans"
 #define FAMILY       USUAL_FAMILY ", Arial, Helvetica, sans-serif"
 #define TEXTS_KEPT   1024u
+#define SIZES_KEPT   32u
+#define PLAIN_MAX    200u
 #define LEAN_FONTS   2u /* regular and bold */
 /* In the key of a text these stand around bold spans.  A checked page has no control characters. */
 #define BOLD_ON  '\001'
@@ -29,7 +31,15 @@ struct lean_font {
     cairo_font_face_t *face; /* NULL: it could not be made, and the original serves */
 };
 
+struct sized_font {
+    int size;
+    bool bold;
+    PangoFont *font;
+};
+
 struct tl_fonts {
+    struct sized_font sized[SIZES_KEPT];
+    hb_buffer_t *shaped;
     struct lean_font lean[LEAN_FONTS];
     PangoFontMap *map;
     PangoContext *context;
@@ -39,8 +49,9 @@ struct tl_fonts {
 };
 
 struct tl_glyphs {
-    PangoLayoutLine *line;
+    PangoLayoutLine *line; /* NULL: see set_plainly */
     struct tl_fonts *fonts;
+    struct entry *entry;
     struct tl_latin_line latin; /* its `glyph` is NULL if the line is not Latin */
 };
 
@@ -48,6 +59,8 @@ struct entry {
     struct tl_set_text text;
     PangoLayout *layout;
     struct tl_glyphs *glyphs;
+    char *plain; /* with `type`, what makes the layout if there is none yet */
+    struct tl_type type;
 };
 
 struct tl_canvas {
@@ -166,7 +179,8 @@ static void entry_free(void *memory)
 {
     struct entry *entry = memory;
 
-    g_object_unref(entry->layout);
+    g_clear_object(&entry->layout);
+    g_free(entry->plain);
     for (size_t i = 0; i < entry->text.count; i++)
         tl_mem_free(entry->glyphs[i].latin.glyph);
     tl_mem_free(entry->text.lines);
@@ -194,6 +208,7 @@ struct tl_fonts *tl_fonts_new(void)
     pango_font_description_set_family_static(fonts->face, FAMILY);
     fonts->texts = g_hash_table_new_full(g_str_hash, g_str_equal, g_free, entry_free);
     fonts->key = g_string_new(NULL);
+    fonts->shaped = hb_buffer_create();
     make_lean_fonts(fonts);
     return fonts;
 }
@@ -204,6 +219,9 @@ void tl_fonts_free(struct tl_fonts *fonts)
         cairo_font_face_destroy(fonts->lean[i].original);
         cairo_font_face_destroy(fonts->lean[i].face);
     }
+    for (size_t i = 0; i < SIZES_KEPT; i++)
+        g_clear_object(&fonts->sized[i].font);
+    hb_buffer_destroy(fonts->shaped);
     g_hash_table_destroy(fonts->texts);
     (void)g_string_free(fonts->key, TRUE);
     pango_font_description_free(fonts->face);
@@ -312,6 +330,12 @@ static uint8_t latin_code(gunichar c)
     return c > 0xa0 && c <= 0xff ? (uint8_t)c : 0;
 }
 
+static int16_t kerning_of(hb_font_t *font, uint32_t glyph, int advance, double size)
+{
+    return (int16_t)lround(
+        pango_units_to_double(advance - hb_font_get_glyph_h_advance(font, glyph)) * 1000 / size);
+}
+
 static bool add_latin_run(struct tl_glyphs *line, const PangoGlyphItem *run, const char *start)
 {
     PangoFont *font = run->item->analysis.font;
@@ -325,18 +349,16 @@ static bool add_latin_run(struct tl_glyphs *line, const PangoGlyphItem *run, con
     for (int i = 0; i < run->glyphs->num_glyphs; i++, at = g_utf8_next_char(at)) {
         const PangoGlyphInfo *info = &run->glyphs->glyphs[i];
         const uint8_t code = latin_code(g_utf8_get_char(at));
-        double kerning;
 
         if (info->glyph == PANGO_GLYPH_EMPTY && info->geometry.width == 0)
             continue;
         if (code == 0 || info->glyph == PANGO_GLYPH_EMPTY ||
             run->glyphs->log_clusters[i] != at - start)
             return false;
-        kerning = pango_units_to_double(
-            info->geometry.width -
-            hb_font_get_glyph_h_advance(pango_font_get_hb_font(font), info->glyph));
-        latin->glyph[latin->count++] = (struct tl_latin_glyph){
-            code, lean != line->fonts->lean[0].face, (int16_t)lround(kerning * 1000 / latin->size)};
+        latin->glyph[latin->count++] =
+            (struct tl_latin_glyph){code, lean != line->fonts->lean[0].face,
+                                    kerning_of(pango_font_get_hb_font(font), info->glyph,
+                                               info->geometry.width, latin->size)};
     }
     return true;
 }
@@ -375,7 +397,7 @@ static void keep_lines(struct entry *entry, struct tl_fonts *fonts, double size)
         PangoRectangle extent;
 
         pango_layout_line_get_extents(lines->data, NULL, &extent);
-        entry->glyphs[i] = (struct tl_glyphs){lines->data, fonts, {.size = size}};
+        entry->glyphs[i] = (struct tl_glyphs){lines->data, fonts, entry, {.size = size}};
         keep_latin(&entry->glyphs[i]);
         text->lines[i] =
             (struct tl_set_line){pango_units_to_double(extent.width), &entry->glyphs[i]};
@@ -383,16 +405,21 @@ static void keep_lines(struct entry *entry, struct tl_fonts *fonts, double size)
     }
 }
 
-static struct entry *entry_new(struct tl_fonts *fonts, const char *marked, struct tl_type type)
+static const PangoFontDescription *face_for(struct tl_fonts *fonts, struct tl_type type)
 {
-    struct entry *entry = tl_mem_new(1, sizeof *entry);
-    PangoLayout *layout = pango_layout_new(fonts->context);
-
-    entry->layout = layout;
     pango_font_description_set_size(fonts->face, pango_units_from_double(type.size));
     pango_font_description_set_weight(fonts->face,
                                       type.bold ? PANGO_WEIGHT_BOLD : PANGO_WEIGHT_NORMAL);
-    pango_layout_set_font_description(layout, fonts->face);
+    return fonts->face;
+}
+
+static void lay_out(struct entry *entry, struct tl_fonts *fonts, const char *marked,
+                    struct tl_type type)
+{
+    PangoLayout *layout = pango_layout_new(fonts->context);
+
+    entry->layout = layout;
+    pango_layout_set_font_description(layout, face_for(fonts, type));
     pango_layout_set_auto_dir(layout, FALSE);
     pango_layout_set_wrap(layout, PANGO_WRAP_WORD_CHAR);
     pango_layout_set_width(layout, type.width > 0 ? pango_units_from_double(type.width) : -1);
@@ -400,8 +427,87 @@ static struct entry *entry_new(struct tl_fonts *fonts, const char *marked, struc
         !fill(layout, marked, type.language) || pango_layout_get_unknown_glyphs_count(layout) > 0;
     if (type.width > 0 && strchr(marked, '-') != NULL && pango_layout_is_wrapped(layout))
         keep_words_whole(layout);
+}
+
+/* NULL: the usual font is not installed, or too many sizes are in use. */
+static hb_font_t *usual_font(struct tl_fonts *fonts, struct tl_type type)
+{
+    const int size = pango_units_from_double(type.size);
+    struct sized_font *at = fonts->sized;
+
+    while (at < fonts->sized + SIZES_KEPT && at->font != NULL &&
+           (at->size != size || at->bold != type.bold))
+        at++;
+    if (at == fonts->sized + SIZES_KEPT || fonts->lean[type.bold].face == NULL)
+        return NULL;
+    if (at->font == NULL)
+        *at = (struct sized_font){size, type.bold,
+                                  pango_context_load_font(fonts->context, face_for(fonts, type))};
+    return at->font != NULL ? pango_font_get_hb_font(at->font) : NULL;
+}
+
+/* Most names, numbers and amounts are one line of ASCII, which HarfBuzz alone measures in a
+ * fraction of Pango's time.  Such a text gets its layout only if cairo draws it. */
+static bool set_plainly(struct entry *entry, struct tl_fonts *fonts, const char *text,
+                        struct tl_type type)
+{
+    static const hb_feature_t no_ligatures = {HB_TAG('l', 'i', 'g', 'a'), 0, 0, UINT_MAX};
+    const hb_glyph_position_t *place;
+    const hb_glyph_info_t *info;
+    struct tl_latin_glyph *glyph;
+    hb_font_t *font;
+    unsigned len = 0;
+    int width = 0;
+
+    while (len <= PLAIN_MAX && text[len] >= ' ' && text[len] <= '~')
+        len++;
+    font = text[len] == '\0' ? usual_font(fonts, type) : NULL;
+    if (font == NULL)
+        return false;
+    hb_buffer_clear_contents(fonts->shaped);
+    hb_buffer_add_utf8(fonts->shaped, text, (int)len, 0, (int)len);
+    hb_buffer_guess_segment_properties(fonts->shaped);
+    hb_shape(font, fonts->shaped, &no_ligatures, 1);
+    info = hb_buffer_get_glyph_infos(fonts->shaped, NULL);
+    place = hb_buffer_get_glyph_positions(fonts->shaped, NULL);
+    for (unsigned i = 0; i < hb_buffer_get_length(fonts->shaped); i++)
+        width += place[i].x_advance;
+    if (hb_buffer_get_length(fonts->shaped) != len ||
+        (type.width > 0 && width >= pango_units_from_double(type.width)))
+        return false;
+    glyph = tl_mem_new(len, sizeof *glyph);
+    for (unsigned i = 0; i < len; i++)
+        glyph[i] = (struct tl_latin_glyph){
+            (uint8_t)text[i], type.bold,
+            kerning_of(font, info[i].codepoint, place[i].x_advance, type.size)};
+    entry->glyphs = tl_mem_new(1, sizeof *entry->glyphs);
+    *entry->glyphs = (struct tl_glyphs){NULL, fonts, entry, {type.size, len, glyph}};
+    entry->text = (struct tl_set_text){1, tl_mem_new(1, sizeof *entry->text.lines),
+                                       pango_units_to_double(width), false};
+    *entry->text.lines = (struct tl_set_line){entry->text.width, entry->glyphs};
+    entry->plain = g_strdup(text);
+    entry->type = (struct tl_type){type.size, type.bold, 0, "en"};
+    return true;
+}
+
+static struct entry *entry_new(struct tl_fonts *fonts, const char *marked, struct tl_type type)
+{
+    struct entry *entry = tl_mem_new(1, sizeof *entry);
+
+    if (set_plainly(entry, fonts, marked, type))
+        return entry;
+    lay_out(entry, fonts, marked, type);
     keep_lines(entry, fonts, type.size);
     return entry;
+}
+
+static const PangoLayoutLine *line_of(const struct tl_glyphs *glyphs)
+{
+    struct entry *entry = glyphs->entry;
+
+    if (entry->layout == NULL)
+        lay_out(entry, glyphs->fonts, entry->plain, entry->type);
+    return glyphs->line != NULL ? glyphs->line : pango_layout_get_line_readonly(entry->layout, 0);
 }
 
 const struct tl_set_text *tl_fonts_set(struct tl_fonts *fonts, const struct tl_json *text,
@@ -494,10 +600,11 @@ static bool gather(struct tl_canvas *canvas, const PangoGlyphItem *run, const ch
 
 static void draw_line(struct tl_canvas *canvas, const struct tl_glyphs *glyphs, double x, double y)
 {
-    const char *text = pango_layout_get_text(glyphs->line->layout);
+    const PangoLayoutLine *line = line_of(glyphs);
+    const char *text = pango_layout_get_text(line->layout);
     cairo_t *cairo = canvas->cairo;
 
-    for (GSList *runs = glyphs->line->runs; runs != NULL; runs = runs->next) {
+    for (GSList *runs = line->runs; runs != NULL; runs = runs->next) {
         PangoGlyphItem *run = runs->data;
         cairo_font_face_t *lean = lean_face_of(glyphs->fonts, run->item->analysis.font);
 
