@@ -42,7 +42,8 @@ static void put_encoded(struct tl_mail_text *out, struct tl_bytes bytes, GMimeCo
         const struct tl_bytes line = tl_mail_line(&rest);
 
         tl_mail_put(out, line.ptr, line.len);
-        tl_mail_add(out, "\r\n");
+        if (rest.len > 0 || line.ptr[line.len] != '\0')
+            tl_mail_add(out, "\r\n");
     }
     tl_mem_free(encoded);
 }
@@ -176,6 +177,8 @@ static void put_body(struct tl_mail_text *out, const struct tl_email *email)
     }
     if (email->file_count > 0)
         put_boundary(out, "mixed", "--");
+    if (out->chars[out->len - 1u] != '\n')
+        tl_mail_add(out, "\r\n");
 }
 
 enum tl_status tl_email_write(const struct tl_email_settings *settings,
