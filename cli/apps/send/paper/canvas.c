@@ -446,40 +446,69 @@ static hb_font_t *usual_font(struct tl_fonts *fonts, struct tl_type type)
     return at->font != NULL ? pango_font_get_hb_font(at->font) : NULL;
 }
 
+/* Gives the width of a run of ASCII, in Pango's units; -1: it cannot be set plainly. */
+static int shape_plainly(struct tl_fonts *fonts, struct tl_bytes text, struct tl_type type,
+                         struct tl_latin_glyph *out)
+{
+    static const hb_feature_t no_ligatures = {HB_TAG('l', 'i', 'g', 'a'), 0, 0, UINT_MAX};
+    hb_font_t *font = usual_font(fonts, type);
+    const hb_glyph_position_t *place;
+    const hb_glyph_info_t *info;
+    int width = 0;
+
+    if (font == NULL)
+        return -1;
+    hb_buffer_clear_contents(fonts->shaped);
+    hb_buffer_add_utf8(fonts->shaped, (const char *)text.ptr, (int)text.len, 0, (int)text.len);
+    hb_buffer_guess_segment_properties(fonts->shaped);
+    hb_shape(font, fonts->shaped, &no_ligatures, 1);
+    if (hb_buffer_get_length(fonts->shaped) != text.len)
+        return -1;
+    info = hb_buffer_get_glyph_infos(fonts->shaped, NULL);
+    place = hb_buffer_get_glyph_positions(fonts->shaped, NULL);
+    for (size_t i = 0; i < text.len; i++) {
+        width += place[i].x_advance;
+        out[i] = (struct tl_latin_glyph){
+            text.ptr[i], type.bold,
+            kerning_of(font, info[i].codepoint, place[i].x_advance, type.size)};
+    }
+    return width;
+}
+
+static bool is_plain(const char *marked)
+{
+    for (size_t i = 0; i <= PLAIN_MAX; i++)
+        if ((marked[i] < ' ' || marked[i] > '~') && marked[i] != BOLD_ON && marked[i] != BOLD_OFF)
+            return marked[i] == '\0';
+    return false;
+}
+
 /* Most names, numbers and amounts are one line of ASCII, which HarfBuzz alone measures in a
  * fraction of Pango's time.  Such a text gets its layout only if cairo draws it. */
 static bool set_plainly(struct entry *entry, struct tl_fonts *fonts, const char *text,
                         struct tl_type type)
 {
-    static const hb_feature_t no_ligatures = {HB_TAG('l', 'i', 'g', 'a'), 0, 0, UINT_MAX};
-    const hb_glyph_position_t *place;
-    const hb_glyph_info_t *info;
+    struct tl_latin_glyph shaped[PLAIN_MAX];
     struct tl_latin_glyph *glyph;
-    hb_font_t *font;
-    unsigned len = 0;
+    struct tl_type run = type;
+    size_t len = 0;
     int width = 0;
 
-    while (len <= PLAIN_MAX && text[len] >= ' ' && text[len] <= '~')
-        len++;
-    font = text[len] == '\0' ? usual_font(fonts, type) : NULL;
-    if (font == NULL)
+    if (!is_plain(text))
         return false;
-    hb_buffer_clear_contents(fonts->shaped);
-    hb_buffer_add_utf8(fonts->shaped, text, (int)len, 0, (int)len);
-    hb_buffer_guess_segment_properties(fonts->shaped);
-    hb_shape(font, fonts->shaped, &no_ligatures, 1);
-    info = hb_buffer_get_glyph_infos(fonts->shaped, NULL);
-    place = hb_buffer_get_glyph_positions(fonts->shaped, NULL);
-    for (unsigned i = 0; i < hb_buffer_get_length(fonts->shaped); i++)
-        width += place[i].x_advance;
-    if (hb_buffer_get_length(fonts->shaped) != len ||
-        (type.width > 0 && width >= pango_units_from_double(type.width)))
-        return false;
-    glyph = tl_mem_new(len, sizeof *glyph);
-    for (unsigned i = 0; i < len; i++)
-        glyph[i] = (struct tl_latin_glyph){
-            (uint8_t)text[i], type.bold,
-            kerning_of(font, info[i].codepoint, place[i].x_advance, type.size)};
+    for (const char *at = text; *at != '\0';) {
+        const size_t count = strcspn(at, (const char[]){BOLD_ON, BOLD_OFF, '\0'});
+        const int more =
+            count > 0 ? shape_plainly(fonts, tl_bytes(at, count), run, shaped + len) : 0;
+
+        width += more;
+        if (more < 0 || (type.width > 0 && width >= pango_units_from_double(type.width)))
+            return false;
+        len += count;
+        run.bold = type.bold || at[count] == BOLD_ON;
+        at += count + (at[count] != '\0');
+    }
+    glyph = memcpy(tl_mem_new(len, sizeof *glyph), shaped, len * sizeof *glyph);
     entry->glyphs = tl_mem_new(1, sizeof *entry->glyphs);
     *entry->glyphs = (struct tl_glyphs){NULL, fonts, entry, {type.size, len, glyph}};
     entry->text = (struct tl_set_text){1, tl_mem_new(1, sizeof *entry->text.lines),
