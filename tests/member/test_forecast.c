@@ -155,6 +155,22 @@ static void past_invoices_count_once(void **state)
     same_number(number(tally("learn"), "paid_debts"), 1);
 }
 
+static void a_file_finds_its_customers_in_any_source(void **state)
+{
+    const char *past = format("%s%s%s", past_of("C1", 2, 4), past_of("Birch Tools Inc", 3, 6),
+                              past_of("C3", 4, 8));
+
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    listed("OLD-1 C7 50", 0, "--yes --source old");
+    load(past);
+    listed("INV-1 C1 100; INV-2 C2 100", 0, "--yes --source east");
+    listed("INV-3 C3 100", 0, "--yes");
+    same(habits("paid usual_days"), "C1 2 4; C2 3 6; C3 4 8; C7 0 -");
+    same(fields(at(load(past), "loaded"), "added matched"), "0 3");
+    same_number(number(tally("learn forget --customer C2"), "loaded.deleted"), 3);
+}
+
 static void a_bad_file_loads_nothing(void **state)
 {
     const char *good = past_of("C1", 2, 5);
@@ -350,6 +366,7 @@ int main(void)
         MEMBER_TEST(only_money_that_stays_is_a_payment),
         MEMBER_TEST(a_payment_that_only_lists_show_has_the_middle_day),
         MEMBER_TEST(past_invoices_count_once),
+        MEMBER_TEST(a_file_finds_its_customers_in_any_source),
         MEMBER_TEST(a_bad_file_loads_nothing),
         MEMBER_TEST(an_erasure_reaches_past_invoices),
         MEMBER_TEST(forecasts_are_kept_beside_what_happened),

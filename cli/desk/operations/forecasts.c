@@ -3,9 +3,11 @@
 
 #include "base/mem.h"
 
+#include "tl/customer_records.h"
 #include "tl/forecast_operations.h"
 #include "tl/past_books.h"
 
+#define RECORDS_A_STEP 1000u
 #define SOURCE_PARAM                                                                               \
     TL_PARAM("source", "whose customers these are, if you have several sources", TEXT)
 
@@ -50,6 +52,9 @@ static enum tl_status load(struct tl_workspace *ws, const struct tl_arguments *i
     if (tl_in(in, "history") == NULL)
         return TL_OK;
     status = tl_in_file(in, "history", &file.content, why);
+    /* Names are found in the customers' records, which imported debts may still lack. */
+    for (bool more = true; more && status == TL_OK;)
+        status = tl_customers_catch_up(ws, RECORDS_A_STEP, &more, why);
     if (status == TL_OK)
         status = tl_past_file_load(ws, &file, change, why);
     tl_mem_free((void *)file.content.ptr);

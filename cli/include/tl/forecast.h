@@ -27,7 +27,7 @@ struct tl_past_change {
 struct tl_past_file {
     struct tl_bytes content; /* a table with the columns customer, issued, due, paid and amount */
     const char *currency;    /* default: that of the member's debts, and without any USD */
-    const char *source;      /* whose customers these are; default: the member's only source */
+    const char *source;      /* whose customers these are; default: any source that has them */
 };
 /* A row that cannot be read fails the whole file.  Loading an invoice again adds nothing. */
 TL_MUST_USE enum tl_status tl_past_file_load(struct tl_workspace *ws,

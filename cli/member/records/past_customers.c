@@ -1,25 +1,157 @@
-/* Finds the customer of a past invoice. */
+/* Finds the customer of a past invoice, when it is loaded or later. */
 #include "past_invoices.h"
 
-enum tl_past_match tl_past_customer_find(struct tl_records *records,
-                                         const struct tl_past_name *name,
-                                         struct tl_customer_id *out)
+#include <stdio.h>
+
+static bool take_text(void *texts, const struct tl_db_row *row)
 {
-    const struct tl_customer_id numbered = tl_customer_id(records, name->source, name->key);
-    const struct tl_customer_id called = tl_customer_name_mark(records, name->source, name->name);
+    tl_json_add(texts, tl_json_text(row->cell[0].bytes));
+    return true;
+}
+
+struct tl_json *tl_past_sources(struct tl_records *records)
+{
+    struct tl_json *sources = tl_json_array();
+
+    tl_db_each(records->db, "SELECT DISTINCT source FROM label WHERE learned = 0 AND source <> ''",
+               NULL, 0, &(struct tl_db_visitor){take_text, sources});
+    return sources;
+}
+
+/* ---- when it is loaded ---- */
+
+static enum tl_past_match find_in(struct tl_records *records, const char *source,
+                                  const struct tl_past_name *name, struct tl_customer_id *out)
+{
+    const struct tl_customer_id numbered = tl_customer_id(records, source, name->key);
+    const struct tl_customer_id called = tl_customer_name_mark(records, source, name->name);
     const struct tl_cell cells[] = {tl_cell_text(numbered.text), tl_cell_text(called.text)};
     const int64_t erased = tl_db_number(
         records->db,
         "SELECT CASE WHEN sealed IS NULL THEN 1 ELSE 0 END FROM customer_record WHERE id = ?",
         cells, 1, -1);
 
-    *out = erased >= 0 ? numbered : tl_customer_id_named(records, name->source, name->name);
+    *out = erased >= 0 ? numbered : tl_customer_id_named(records, source, name->name);
     if (out->text[0] != '\0')
         return erased == 1 ? TL_PAST_ERASED : TL_PAST_KNOWN;
-    *out = numbered;
-    if (tl_db_number(records->db, "SELECT 1 FROM past_erased WHERE called = ?", &cells[1], 1, 0) !=
-        0)
-        return TL_PAST_ERASED;
-    tl_db_put(records->db, "INSERT INTO past_name VALUES (?, ?) ON CONFLICT DO NOTHING", cells, 2);
+    return tl_db_number(records->db, "SELECT 1 FROM past_erased WHERE called = ?", &cells[1], 1,
+                        0) != 0
+               ? TL_PAST_ERASED
+               : TL_PAST_UNKNOWN;
+}
+
+/* One that several sources have stays unknown. */
+static enum tl_past_match find_elsewhere(struct tl_records *records,
+                                         const struct tl_past_name *name,
+                                         struct tl_customer_id *out)
+{
+    enum tl_past_match found = TL_PAST_UNKNOWN;
+
+    for (size_t i = 0; i < tl_json_count(name->others); i++) {
+        struct tl_customer_id id;
+        const enum tl_past_match match =
+            find_in(records, tl_json_chars(tl_json_at(name->others, i)), name, &id);
+
+        if (match == TL_PAST_UNKNOWN)
+            continue;
+        if (found != TL_PAST_UNKNOWN)
+            return TL_PAST_UNKNOWN;
+        found = match;
+        *out = id;
+    }
+    return found;
+}
+
+enum tl_past_match tl_past_customer_find(struct tl_records *records,
+                                         const struct tl_past_name *name,
+                                         struct tl_customer_id *out)
+{
+    enum tl_past_match match = find_in(records, name->source, name, out);
+    struct tl_customer_id called;
+
+    if (match == TL_PAST_UNKNOWN)
+        match = find_elsewhere(records, name, out);
+    if (match != TL_PAST_UNKNOWN)
+        return match;
+    *out = tl_customer_id(records, name->source, name->key);
+    called = tl_customer_name_mark(records, name->source, name->name);
+    tl_db_put(records->db, "INSERT INTO past_name VALUES (?, ?) ON CONFLICT DO NOTHING",
+              (const struct tl_cell[]){tl_cell_text(out->text), tl_cell_text(called.text)}, 2);
     return TL_PAST_UNKNOWN;
+}
+
+/* ---- later ---- */
+
+struct refiling {
+    struct tl_records *records;
+    struct tl_json *moves; /* by the id that the invoices have: their customer, or "" for several */
+    const char *candidate;
+};
+
+static bool take_move(void *host, const struct tl_db_row *row)
+{
+    const struct refiling *r = host;
+    const char *from = (const char *)row->cell[0].bytes.ptr;
+    const char *to = r->candidate != NULL ? r->candidate : (const char *)row->cell[1].bytes.ptr;
+
+    tl_json_set_str(r->moves, from, tl_json_get(r->moves, from) != NULL ? "" : to);
+    return true;
+}
+
+/* Invoices that were loaded without a source wait under the unnamed one. */
+static bool see_record(void *host, const struct tl_customer_record *record)
+{
+    struct refiling *r = host;
+    const struct tl_customer_id numbered =
+        tl_customer_id(r->records, "", tl_json_get_str(record->about, "number"));
+    const struct tl_customer_id called =
+        tl_customer_name_mark(r->records, "", tl_json_get_str(record->details, "name"));
+
+    r->candidate = record->id.text;
+    if (tl_json_get_str(record->about, "source")[0] != '\0')
+        tl_db_few(r->records->db, "SELECT customer FROM past_name WHERE customer = ? OR called = ?",
+                  (const struct tl_cell[]){tl_cell_text(numbered.text), tl_cell_text(called.text)},
+                  2, &(struct tl_db_visitor){take_move, r});
+    return true;
+}
+
+static void move(void *records, const char *from, const struct tl_json *to)
+{
+    struct tl_db *db = ((struct tl_records *)records)->db;
+    struct tl_customer_id id[2];
+
+    (void)snprintf(id[0].text, sizeof id[0].text, "%s", from);
+    (void)snprintf(id[1].text, sizeof id[1].text, "%s", tl_json_chars(to));
+    if (id[1].text[0] == '\0')
+        return;
+    tl_db_begin(db);
+    tl_past_invoices_move(records, &id[0], &id[1]);
+    tl_db_script(db, "COMMIT");
+}
+
+void tl_past_invoices_refile(struct tl_records *records)
+{
+    struct refiling r = {.records = records};
+    struct tl_json *sources;
+
+    if (tl_past_invoices_revision(records) == 0)
+        return;
+    (void)tl_db_run(records->db,
+                    "DELETE FROM past_name WHERE EXISTS (SELECT 1 FROM customer_record r WHERE r.id"
+                    " = past_name.customer)",
+                    NULL, 0);
+    if (tl_db_number(records->db, "SELECT 1 FROM past_name LIMIT 1", NULL, 0, 0) == 0)
+        return;
+    r.moves = tl_json_object();
+    sources = tl_past_sources(records);
+    tl_db_each(records->db,
+               "SELECT n.customer, r.id FROM past_name n JOIN customer_record r ON r.called ="
+               " n.called",
+               NULL, 0, &(struct tl_db_visitor){take_move, &r});
+    if (tl_json_count(sources) > 0)
+        tl_customer_records_each(records, &(struct tl_customer_filter){.group = NULL},
+                                 &(struct tl_customer_visitor){see_record, &r});
+    tl_json_each(r.moves, move, records);
+    tl_json_free(sources);
+    tl_json_free(r.moves);
 }

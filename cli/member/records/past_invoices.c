@@ -1,9 +1,5 @@
-/* Stores past invoices, and files them under the member's customers. */
+/* Stores past invoices. */
 #include "past_invoices.h"
-
-#include "tl/json.h"
-
-#include <stdio.h>
 
 /* past_name: a customer without a record, with the hash of its name (customer_record.called).
  * past_erased: that hash of erased customers.  past_load: one row. */
@@ -164,40 +160,4 @@ void tl_past_invoices_move(struct tl_records *records, const struct tl_customer_
               " WHERE customer = ? ON CONFLICT DO NOTHING",
               cells, 2);
     (void)tl_past_invoices_delete(records, from);
-}
-
-/* ---- customers ---- */
-
-static bool take_pair(void *pairs, const struct tl_db_row *row)
-{
-    tl_json_add(pairs, tl_json_text(row->cell[0].bytes));
-    tl_json_add(pairs, tl_json_text(row->cell[1].bytes));
-    return true;
-}
-
-void tl_past_invoices_refile(struct tl_records *records)
-{
-    struct tl_json *pairs = tl_json_array();
-
-    if (exist(records)) {
-        (void)tl_db_run(records->db,
-                        "DELETE FROM past_name WHERE EXISTS (SELECT 1 FROM customer_record r WHERE"
-                        " r.id = past_name.customer)",
-                        NULL, 0);
-        tl_db_each(records->db,
-                   "SELECT n.customer, min(r.id) FROM past_name n JOIN customer_record r ON"
-                   " r.called = n.called GROUP BY n.customer HAVING count(*) = 1",
-                   NULL, 0, &(struct tl_db_visitor){take_pair, pairs});
-    }
-    for (size_t i = 0; i < tl_json_count(pairs); i += 2u) {
-        struct tl_customer_id id[2];
-
-        for (size_t k = 0; k < 2u; k++)
-            (void)snprintf(id[k].text, sizeof id[k].text, "%s",
-                           tl_json_chars(tl_json_at(pairs, i + k)));
-        tl_db_begin(records->db);
-        tl_past_invoices_move(records, &id[0], &id[1]);
-        tl_db_script(records->db, "COMMIT");
-    }
-    tl_json_free(pairs);
 }

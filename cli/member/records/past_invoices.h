@@ -44,8 +44,8 @@ void tl_past_invoices_erase(struct tl_records *records, const struct tl_customer
 /* In a transaction, when a customer gets another number. */
 void tl_past_invoices_move(struct tl_records *records, const struct tl_customer_id *from,
                            const struct tl_customer_id *to);
-/* Outside a transaction.  Invoices that were loaded under a name go to the customer who has since
- * got that name. */
+/* Outside a transaction.  Invoices of an unknown customer go to the one who has since got that
+ * number or name, unless there are several. */
 void tl_past_invoices_refile(struct tl_records *records);
 
 /* Outside a transaction, after tl_customer_tables_need. */
@@ -59,9 +59,12 @@ void tl_past_invoice_put(struct tl_records *records, const struct tl_past_invoic
 enum tl_past_match { TL_PAST_KNOWN, TL_PAST_UNKNOWN, TL_PAST_ERASED };
 struct tl_past_name {
     const char *source;
-    const char *key;  /* a customer number or a name */
-    const char *name; /* or the same again */
+    const char *key;              /* a customer number or a name */
+    const char *name;             /* or the same again */
+    const struct tl_json *others; /* sources to try if `source` lacks it; optional */
 };
+/* The caller gets an array of the member's named sources. */
+struct tl_json *tl_past_sources(struct tl_records *records);
 /* In a transaction.  It finds the customer by number, and then by name.  An unknown one gets the id
  * that a list would give that key. */
 enum tl_past_match tl_past_customer_find(struct tl_records *records,

@@ -14,44 +14,23 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define SOURCE_TEXT   256u
 #define NAMELESS_TEXT 40u
 #define DOLLARS       840
 
-/* ---- what the request leaves out ---- */
+/* ---- the currency ---- */
 
 struct two {
     size_t count;
     int64_t number;
-    char text[SOURCE_TEXT];
 };
 
-static bool take_first(void *host, const struct tl_db_row *row)
+static bool take_currency(void *host, const struct tl_db_row *row)
 {
     struct two *two = host;
 
-    if (two->count++ == 0) {
-        two->number = row->cell[0].number;
-        tl_cell_copy(two->text, sizeof two->text, &row->cell[0]);
-    }
+    two->count++;
+    two->number = row->cell[0].number;
     return true;
-}
-
-/* Among several, the unnamed source is the default. */
-static enum tl_status source_find(struct tl_records *records, const char *given,
-                                  char out[SOURCE_TEXT], struct tl_why *why)
-{
-    struct two found = {0};
-
-    if (given == NULL)
-        tl_db_few(records->db,
-                  "SELECT DISTINCT source FROM label WHERE learned = 0 ORDER BY source LIMIT 2",
-                  NULL, 0, &(struct tl_db_visitor){take_first, &found});
-    if (found.count > 1 && found.text[0] != '\0')
-        return tl_why_field(why, TL_ERR_USAGE, "source",
-                            "your debts have several sources, so say whose customers these are");
-    (void)snprintf(out, SOURCE_TEXT, "%s", given != NULL ? given : found.text);
-    return tl_db_status(records->db, why);
 }
 
 static enum tl_status currency_find(struct tl_casebook *book, const char *given,
@@ -63,7 +42,7 @@ static enum tl_status currency_find(struct tl_casebook *book, const char *given,
         tl_db_few(book->db,
                   "SELECT DISTINCT c.currency FROM case_now c WHERE c.party <> 0 AND c.undone = 0"
                   " AND " TL_RECEIVABLE_OURS " LIMIT 2",
-                  NULL, 0, &(struct tl_db_visitor){take_first, &found});
+                  NULL, 0, &(struct tl_db_visitor){take_currency, &found});
     if (found.count > 1)
         return tl_why_field(why, TL_ERR_USAGE, "currency",
                             "your debts have several currencies, so give that of the file");
@@ -171,14 +150,11 @@ enum tl_status tl_past_file_load(struct tl_workspace *ws, const struct tl_past_f
     struct rows rows = {0};
     struct tl_records *records;
     struct tl_casebook *book;
-    char source[SOURCE_TEXT];
     int32_t last = 0;
     enum tl_status status = tl_forecast_records(ws, &records, why);
 
     if (status == TL_OK)
         status = tl_workspace_book(ws, &book, why);
-    if (status == TL_OK)
-        status = source_find(records, file->source, source, why);
     if (status == TL_OK)
         status = currency_find(book, file->currency, &currency, why);
     if (status == TL_OK && currency != NULL)
@@ -188,7 +164,7 @@ enum tl_status tl_past_file_load(struct tl_workspace *ws, const struct tl_past_f
     status = last_day_find(&invoices, &last, why);
     if (status == TL_OK) {
         rows_make(&rows, &invoices, (uint16_t)currency->number, last);
-        status = tl_past_store(ws, source, rows.at, rows.count, change, why);
+        status = tl_past_store(ws, file->source, rows.at, rows.count, change, why);
     }
     change->read = (int64_t)invoices.rows;
     tl_mem_free(rows.at);
@@ -201,15 +177,17 @@ enum tl_status tl_past_file_load(struct tl_workspace *ws, const struct tl_past_f
 
 static int64_t customer_forget(struct tl_records *records, const char *source, const char *text)
 {
-    struct tl_customer_id id = tl_customer_id(records, source, text);
-    int64_t deleted = tl_past_invoices_delete(records, &id);
+    struct tl_json *others = source == NULL ? tl_past_sources(records) : NULL;
+    struct tl_customer_id id = {""};
+    int64_t deleted;
 
-    if (deleted == 0 && tl_past_invoices_revision(records) != 0) {
-        id = tl_customer_id_named(records, source, text);
-        deleted = tl_past_invoices_delete(records, &id);
-    }
+    if (tl_past_invoices_revision(records) != 0)
+        (void)tl_past_customer_find(
+            records, &(struct tl_past_name){source != NULL ? source : "", text, text, others}, &id);
+    deleted = tl_past_invoices_delete(records, &id);
     if (deleted > 0)
         tl_pay_habit_erase(records, &id);
+    tl_json_free(others);
     return deleted;
 }
 
@@ -217,18 +195,15 @@ enum tl_status tl_past_forget(struct tl_workspace *ws, const char *customer, con
                               struct tl_past_change *change, struct tl_why *why)
 {
     struct tl_records *records;
-    char found[SOURCE_TEXT] = "";
     enum tl_status status = tl_forecast_records(ws, &records, why);
 
     if (status == TL_OK && customer == NULL && source != NULL)
         return tl_why_field(why, TL_ERR_USAGE, "customer", "a source needs a customer");
-    if (status == TL_OK && customer != NULL)
-        status = source_find(records, source, found, why);
     if (status != TL_OK)
         return status;
     change->made = true;
     tl_db_begin(records->db);
-    change->deleted = customer != NULL ? customer_forget(records, found, customer)
+    change->deleted = customer != NULL ? customer_forget(records, source, customer)
                                        : tl_past_invoices_delete(records, NULL);
     status = tl_records_commit(records->db, why);
     if (status == TL_OK && customer != NULL && change->deleted == 0)

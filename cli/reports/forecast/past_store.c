@@ -59,18 +59,22 @@ static void find_customers(struct tl_records *records, const char *source, struc
 {
     enum tl_past_match match = TL_PAST_UNKNOWN;
     struct tl_customer_id id = {""};
+    struct tl_json *others = source == NULL ? tl_past_sources(records) : NULL;
 
     qsort(rows, count, sizeof *rows, by_key);
     for (size_t i = 0; i < count; i++) {
         if (i == 0 || strcmp(rows[i].key, rows[i - 1u].key) != 0) {
-            match = tl_past_customer_find(
-                records, &(struct tl_past_name){source, rows[i].key, rows[i].name}, &id);
+            match = tl_past_customer_find(records,
+                                          &(struct tl_past_name){source != NULL ? source : "",
+                                                                 rows[i].key, rows[i].name, others},
+                                          &id);
             change->matched += match == TL_PAST_KNOWN;
             next_batch(records->db, (size_t)++change->customers);
         }
         rows[i].invoice.customer = match != TL_PAST_ERASED ? id : (struct tl_customer_id){""};
         change->erased += match == TL_PAST_ERASED;
     }
+    tl_json_free(others);
 }
 
 static void put_rows(struct tl_records *records, struct tl_past_row *rows, size_t count,

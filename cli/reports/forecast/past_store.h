@@ -13,7 +13,8 @@ struct tl_past_row {
     size_t place;                   /* private */
 };
 
-/* It reorders the rows.  After a failure some may be stored, and storing them again adds the rest.
+/* With `source` NULL, a customer may be of any.  It reorders the rows.  After a failure some may be
+ * stored, and storing them again adds the rest.
  */
 TL_MUST_USE enum tl_status tl_past_store(struct tl_workspace *ws, const char *source,
                                          struct tl_past_row *rows, size_t count,

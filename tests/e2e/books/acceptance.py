@@ -245,9 +245,10 @@ def returned_or_deleted_in_the_books(f):
 
 
 def past_invoices_are_learned_from(f):
+    """Their payments are older than the connection, so the money collected no longer ties afterward."""
     customer = f.customer("Redwood")
     for late in (5, 9, 7):
-        f.books.pay(f.invoice(customer, 160000 + late, late=10 * late), 160000 + late, f.date(-9 * late))
+        f.books.pay(f.invoice(customer, 160000 + late, late=400 + late), 160000 + late, f.date(-400))
     number = f.numbers[f.invoice(customer, 160016)]
     f.poll()
     if f.books.vendor == "xero":
@@ -262,7 +263,7 @@ def past_invoices_are_learned_from(f):
 CASES = (crash_or_race_in_a_refresh, access_is_revoked, another_company_is_refused, page_two_fails, paid_while_paging,
          too_many_changes_or_long_offline, due_date_changes_outside_the_feed, voided_or_deleted, number_changes_or_repeats,
          customers_are_merged, credit_is_applied_later, answer_lost_key_expired_backup_restored, bookkeeper_and_bank_both_have_it,
-         the_books_refuse_for_ten_days, an_overpayment_waits, returned_or_deleted_in_the_books, past_invoices_are_learned_from)
+         the_books_refuse_for_ten_days, an_overpayment_waits, returned_or_deleted_in_the_books)
 
 
 def check(build, open_books, not_applicable=()):
@@ -279,3 +280,5 @@ def check(build, open_books, not_applicable=()):
             except Failure as failure:
                 raise Failure(f"{case.__name__}: {failure}") from failure
             f.books.page_size = None
+        if chosen == [""] or past_invoices_are_learned_from.__name__ in chosen:
+            past_invoices_are_learned_from(f)

@@ -9,7 +9,7 @@ static const struct tl_opt no_options[] = {TL_OPT_END};
 
 static const struct tl_hint hints[] = {{"untrained", "train with: tally learn"},
                                        {"currency", "choose one with --currency"},
-                                       {"source", "choose one with --source"},
+
                                        {NULL, NULL}};
 
 const struct tl_cmd tl_cmd_learn = {
