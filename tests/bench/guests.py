@@ -24,6 +24,7 @@ from serving import Server, today
 FEW = 10
 ROUNDS = 9
 RATIO_MAX = 2
+WAITING = "large_from: 100000000\n"  # it times the pages themselves, and no progress page
 PAGES = ("/", "/work", "/approvals", "/cases", "/cases?creditor=Clinic+0007", "/cases/{case}", "/customers", "/customers/{case}",
          "/search?q=7x0", "/money", "/money/inbox", "/money/remittances?month={month}",
          "/money/remittances?month={month}&with=Clinic+0007", "/portfolio", "/sending", "/settings")
@@ -62,7 +63,7 @@ def main():
         for clients in (FEW, args.guests):
             host = stack.enter_context(Host(args.build))
             host.add_clients(clients, args.cases)
-            admin = paging.sign_in(stack.enter_context(Server(host.node)))
+            admin = paging.sign_in(stack.enter_context(Server(host.node, WAITING)))
             sides.append((admin, paths_of(host, admin)))
         print(f"{'milliseconds':52}{FEW:>9,}{args.guests:>9,}{'ratio':>7}")
         for place, page in enumerate(PAGES):
