@@ -2,6 +2,7 @@
  * the future. */
 #include "payers.h"
 
+#include "learn/curve.h"
 #include "learn/numbers.h"
 #include "learn/trial.h"
 #include "tl/entry.h"
@@ -238,6 +239,91 @@ static void promises_and_part_payments_count(void **state)
     free(debts);
 }
 
+/* Every third debt gets a plan and every third a dispute, on its second day.  One of the two delays
+ * payment by 20 days, and the other hastens it by 10. */
+static void check_direction(enum tl_learn_fact_kind slow, enum tl_learn_fact_kind fast)
+{
+    enum { DEBTS = 450, ALL = DEBTS + 3 };
+    static const int32_t delay[] = {-10, 0, 20};
+    struct tl_learn_debt debts[ALL];
+    struct tl_learn_fact facts[ALL];
+    struct tl_learn_outlook outlook[3];
+    struct tl_learn_fit *fit = calloc(1, sizeof *fit);
+    struct tl_learn_history *history;
+    struct gen gen = gen_seed(1);
+    size_t count = 0;
+
+    for (uint32_t i = 0; i < ALL; i++) {
+        int32_t issued = i < DEBTS ? PAYERS_FIRST_DAY + payers_below(&gen, DAYS - 70) : TODAY - 3;
+
+        debts[i] = (struct tl_learn_debt)OPEN(issued, issued + 30);
+        debts[i].customer = i < DEBTS ? (uint32_t)payers_below(&gen, 20) : 0;
+        debts[i].closed = issued + 26 + delay[i % 3] + payers_below(&gen, 16);
+        debts[i].paid = true;
+        if (i % 3 != 1)
+            facts[count++] =
+                (struct tl_learn_fact){0, i, i % 3 == 0 ? fast : slow, issued + 1, issued + 1};
+    }
+    history = tl_learn_history_new(debts, ALL, facts, count);
+    tl_learn_fit_make(history, TODAY, fit);
+    for (size_t i = 0; i < 3; i++) {
+        const struct tl_vantage at = {history, &history->debt[DEBTS + i], TODAY, false};
+        struct tl_situation situation;
+
+        tl_situation_read(&at, &fit->crowd, TL_WHOLE_CURVE, &situation);
+        tl_situation_study(&situation);
+        tl_curve_outlook(fit, TL_BY_MODEL, &situation, &outlook[i]);
+    }
+    for (size_t i = 1; i < 3; i++)
+        assert_true(outlook[i - 1].expected + 2 < outlook[i].expected &&
+                    outlook[i - 1].risk + 0.1 < outlook[i].risk);
+    tl_learn_history_free(history);
+    free(fit);
+}
+
+static void plans_and_disputes_count_as_the_history_shows(void **state)
+{
+    (void)state;
+    check_direction(TL_LEARN_DISPUTE, TL_LEARN_PLAN);
+    check_direction(TL_LEARN_PLAN, TL_LEARN_DISPUTE);
+}
+
+/* Even where the hazards take no notice of the customer.  Of two customers, one pays 12 days late.
+ */
+static void the_customers_record_steadies_the_risk(void **state)
+{
+    enum { DEBTS = 22 };
+    struct tl_learn_debt debts[DEBTS];
+    struct tl_learn_outlook outlook[2];
+    struct tl_learn_fit *fit = calloc(1, sizeof *fit);
+    struct tl_learn_history *history;
+
+    (void)state;
+    for (int32_t i = 0; i < DEBTS; i++) {
+        const int32_t issued = TODAY - i / 2 * 25;
+
+        debts[i] = (struct tl_learn_debt)OPEN(issued, issued + 10);
+        debts[i].customer = (uint32_t)i % 2;
+        debts[i].closed = debts[i].due + i % 2 * 12;
+        debts[i].paid = true;
+    }
+    history = tl_learn_history_new(debts, DEBTS, NULL, 0);
+    tl_learn_fit_make(history, TODAY, fit);
+    (void)memset(fit->weight, 0, sizeof fit->weight);
+    fit->weight[TL_LEARN_FEATURE_CONSTANT][0] = -1;
+    for (size_t i = 0; i < 2; i++) {
+        const struct tl_vantage at = {history, &history->debt[i], TODAY, false};
+        struct tl_situation situation;
+
+        tl_situation_read(&at, &fit->crowd, TL_WHOLE_CURVE, &situation);
+        tl_situation_study(&situation);
+        tl_curve_outlook(fit, TL_BY_MODEL, &situation, &outlook[i]);
+    }
+    assert_true(outlook[0].risk < 0.3 && outlook[1].risk > 0.5);
+    tl_learn_history_free(history);
+    free(fit);
+}
+
 static void a_new_member_gets_the_due_day(void **state)
 {
     const struct tl_learn_debt debts[] = {OPEN(TODAY, TODAY + 30), OPEN(TODAY - 800, TODAY - 770)};
@@ -358,6 +444,8 @@ int main(void)
         cmocka_unit_test(only_the_known_past_shapes_a_model),
         cmocka_unit_test(a_trial_uses_only_what_was_known_at_issue),
         cmocka_unit_test(promises_and_part_payments_count),
+        cmocka_unit_test(plans_and_disputes_count_as_the_history_shows),
+        cmocka_unit_test(the_customers_record_steadies_the_risk),
         cmocka_unit_test(a_new_member_gets_the_due_day),
         cmocka_unit_test(worse_habits_need_more_than_one_slip),
         cmocka_unit_test(extreme_values_are_survived),
