@@ -137,7 +137,7 @@ coverage: ## line and branch coverage of the unit tests, room by room; fails bel
 
 postgres: ## the book in a real PostgreSQL server, which the test starts for itself
 	$(call built,dev,postgres,,programs tally_faults member_tests)
-	cd build/dev && $(CTEST) --tests-regex '^e2e_(bank_|send_|staff_)?postgres$$'
+	cd build/dev && $(CTEST) --tests-regex '^e2e_(bank_|machines_|send_|staff_)?postgres$$'
 
 dovecot: ## the mailbox on a real IMAP server, which the test starts for itself
 	$(call built,dev,dovecot,,programs tally_faults mail_driver)

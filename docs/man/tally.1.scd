@@ -1922,6 +1922,13 @@ programs, and keep amounts in minor units. With *--json* an error is an object o
 	list from the ledger. Messages, debits, card charges and webhooks then wait as after a restore. Run it on the
 	node's machine, while the node runs.
 
+*tally records move* URL
+	Move the member's records to PostgreSQL.
+
+	Several machines can then share them. The command tries the database, names it in tallyd.conf, copies the
+	records and removes their file. Nothing needs a restart. Run it on the node's machine, and again if it was
+	interrupted. The URL takes no password: each user needs it in ~/.pgpass.
+
 *tally rejoin* DIR [--alone]
 	Let a member vote again after losing its signer's journal.
 

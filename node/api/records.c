@@ -10,8 +10,8 @@
 #define CASES_A_PAGE 1024u
 
 /* For clients that cannot reach the folder (tl/records_witness.h). */
-static enum tl_status witness(const char *folder, const struct tl_asking *asking, bool may_raise,
-                              struct tl_buf *out)
+static enum tl_status witness(const char *folder, const struct tl_records_place *place,
+                              const struct tl_asking *asking, struct tl_buf *out)
 {
     char text[TL_RECORDS_MARK_TEXT];
     struct tl_records_witness files;
@@ -21,14 +21,21 @@ static enum tl_status witness(const char *folder, const struct tl_asking *asking
 
     if (st != TL_OK)
         return st;
+    if (tl_bytes_eq(blob.bytes, tl_bytes_str(TL_RECORDS_STOP_FILE))) {
+        blob.bytes = tl_records_stop_waits(folder) ? blob.bytes : TL_BYTES_NONE;
+        tl_record_write(&tl_blob_record, &blob, out);
+        return TL_OK;
+    }
     tl_records_witness_init(&files, folder);
     mark = tl_records_mark_of(blob.bytes);
-    if (may_raise)
+    if (place->key.len > 0)
         st = tl_records_witness_write(&files, &mark, TL_WITNESS_NOTE, NULL);
     if (st == TL_OK)
         st = tl_records_witness_read(&files, &mark, NULL);
     if (st != TL_OK)
         return st;
+    if (place->server.len > 0 && tl_records_file_waits(folder))
+        mark = (struct tl_records_mark){TL_RECORDS_MARK_UNKNOWN, TL_RECORDS_MARK_MOVING};
     tl_records_mark_text(text, &mark);
     tl_record_write(&tl_blob_record, &(struct tl_blob){tl_bytes_str(text)}, out);
     return TL_OK;
@@ -53,7 +60,7 @@ enum tl_status tl_query_records(struct tl_node *node, const struct tl_asking *as
     if (!uses_records)
         place.key = TL_BYTES_NONE;
     if (st == TL_OK && asking->request->body.len > 0)
-        st = witness(folder, asking, uses_records, out);
+        st = witness(folder, &place, asking, out);
     else if (st == TL_OK)
         tl_record_write(&tl_records_place_record, &place, out);
     tl_file_bytes_free(&file);

@@ -3,6 +3,9 @@
 #define _DEFAULT_SOURCE /* flock */
 #include "tl/records_witness.h"
 
+#include "tl/records_place.h"
+
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
@@ -169,4 +172,26 @@ enum tl_status tl_records_witness_make(const char *folder, struct tl_why *why)
                                         ? TL_WITNESS_REPLACE
                                         : TL_WITNESS_RAISE,
                                     why);
+}
+
+bool tl_records_file_waits(const char *folder)
+{
+    char path[TL_PATH_MAX];
+
+    return (tl_path_join(path, sizeof path, folder, TL_RECORDS_FILE) && tl_file_exists(path)) ||
+           (tl_path_join(path, sizeof path, folder, TL_RECORDS_RESTORED) && tl_file_exists(path));
+}
+
+bool tl_records_stop_waits(const char *folder)
+{
+    DIR *dir = opendir(folder);
+    const struct dirent *entry;
+    bool found = false;
+
+    if (dir == NULL)
+        return false;
+    while (!found && (entry = readdir(dir)) != NULL) /* NOLINT: its own stream */
+        found = strncmp(entry->d_name, TL_RECORDS_STOP_FILE, strlen(TL_RECORDS_STOP_FILE)) == 0;
+    (void)closedir(dir);
+    return found;
 }

@@ -44,11 +44,13 @@ static void a_repeat_is_one_upload_and_each_owner_has_a_limit(void **state)
     assert_int_equal(pending(uploads, "pat"), TL_UPLOADS_PER_OWNER);
     assert_int_equal(add(uploads, "pat", "z", id), TL_ERR_FULL);
     assert_int_equal(add(uploads, "lou", "a", id), TL_OK);
-    assert_int_equal(tl_upload_cancel(uploads, (struct tl_upload_name){first, "lou"}, &why),
+    assert_int_equal(tl_upload_cancel(uploads, (struct tl_upload_name){first, "lou", NULL}, &why),
                      TL_ERR_NOT_FOUND);
-    assert_int_equal(tl_upload_confirm(uploads, (struct tl_upload_name){first, "pat"}, "", &why),
-                     TL_ERR_CONFLICT);
-    assert_int_equal(tl_upload_cancel(uploads, (struct tl_upload_name){first, "pat"}, &why), TL_OK);
+    assert_int_equal(
+        tl_upload_confirm(uploads, (struct tl_upload_name){first, "pat", NULL}, "", &why),
+        TL_ERR_CONFLICT);
+    assert_int_equal(tl_upload_cancel(uploads, (struct tl_upload_name){first, "pat", NULL}, &why),
+                     TL_OK);
     assert_int_equal(add(uploads, "pat", "z", id), TL_OK);
     tl_uploads_free(uploads);
 }
@@ -61,7 +63,7 @@ static void a_name_is_only_text(void **state)
 
     (void)state;
     assert_int_equal(add(uploads, "pat", "a", id), TL_OK);
-    assert_int_equal(tl_upload_view(uploads, (struct tl_upload_name){id, "pat"},
+    assert_int_equal(tl_upload_view(uploads, (struct tl_upload_name){id, "pat", NULL},
                                     &(struct tl_upload_view_request){.wait_ms = 600000}, &view,
                                     &(struct tl_why){0}),
                      TL_OK);

@@ -46,13 +46,14 @@ tl_e2e(COST 4 TESTS demo fines policydiff outcome understood openitems begin own
        allowance heartbeat inventory segments flip replay work approvals collector booktables vault vaultkeys states
        join liars damaged auditor deferred closed)
 # These need a PostgreSQL server, and the programs of 0.1.0, which take minutes to build.
-tl_e2e(COST 60 LABELS long part-servers TESTS postgres bank_postgres webhooks_postgres send_postgres staff_postgres)
+tl_e2e(COST 60 LABELS long part-servers TESTS postgres bank_postgres webhooks_postgres send_postgres staff_postgres
+       machines_postgres machines_month)
 tl_e2e(COST 60 LABELS long more TESTS feedpast)
 
 # A file test_NAME.py is the test NAME, and needs no line above.
 file(GLOB found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.py)
 list(TRANSFORM found REPLACE "^test_(.*)\\.py$" "\\1")
-list(REMOVE_ITEM found bank_postgres webhooks_postgres send_postgres staff_postgres options growth lost_people)
+list(REMOVE_ITEM found bank_postgres webhooks_postgres send_postgres staff_postgres machines_postgres machines_month options growth lost_people)
 # These run only at the large size.  agency_day, furnisher, month_end and bank_quarter cover their features.
 list(REMOVE_ITEM found half_year quarter portal_half_year)
 # It walks every page on two ledgers.

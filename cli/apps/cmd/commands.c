@@ -482,6 +482,7 @@ const struct tl_subject tl_subjects[] = {
          &tl_cmd_backup,
          &tl_cmd_restore,
          &tl_cmd_records_recover,
+         &tl_cmd_records_move,
          &tl_cmd_rejoin,
          &tl_cmd_resume,
          &tl_cmd_clock_accept,

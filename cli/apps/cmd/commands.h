@@ -288,6 +288,7 @@ extern const struct tl_cmd tl_cmd_backup_make;
 extern const struct tl_cmd tl_cmd_backup_verify;
 extern const struct tl_cmd tl_cmd_prune;
 extern const struct tl_cmd tl_cmd_restore;
+extern const struct tl_cmd tl_cmd_records_move;
 extern const struct tl_cmd tl_cmd_records_recover;
 extern const struct tl_cmd tl_cmd_rejoin;
 extern const struct tl_cmd tl_cmd_clock_accept;

@@ -43,10 +43,26 @@ void tl_cell_copy(char *out, size_t cap, const struct tl_cell *cell)
 
 void tl_db_close(struct tl_db *db)
 {
-    if (db == NULL)
-        return;
-    tl_mem_free(db->watch);
-    db->library->close(db); /* a transaction that was not committed never was */
+    for (struct tl_db *next; db != NULL; db = next) {
+        next = db->replaced;
+        tl_mem_free(db->watch);
+        db->library->close(db); /* a transaction that was not committed never was */
+    }
+}
+
+void tl_db_replace(struct tl_db *db, struct tl_db *take)
+{
+    TL_CHECK(db->replaced == NULL);
+    tl_db_rollback(take);
+    tl_db_fail(take, TL_ERR_STORE, "the database has moved; try again");
+    db->replaced = take;
+}
+
+void tl_db_durable(struct tl_db *db)
+{
+    db->durable = true;
+    if (!tl_db_is_far(db))
+        tl_db_script(db, "PRAGMA synchronous = FULL");
 }
 
 void tl_db_watch_take(struct tl_db *db, struct tl_db_watch *watch)

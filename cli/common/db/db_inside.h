@@ -5,6 +5,12 @@
 #include "db.h"
 #include "db_watch.h"
 
+/* For a transaction that holds locks: the server ends it half a minute after our machine is gone.
+ */
+#define TL_DB_NOTICE_DEATH                                                                         \
+    "SET LOCAL tcp_keepalives_idle = 15; SET LOCAL tcp_keepalives_interval = 5;"                   \
+    "SET LOCAL tcp_keepalives_count = 3;"
+
 struct tl_db_question {
     const char *sql;
     const struct tl_cell *cells;
@@ -44,6 +50,8 @@ struct tl_db {
     enum tl_status status; /* the first failure */
     struct tl_why why;
     struct tl_db_watch *watch;
+    struct tl_db *replaced; /* closed with this one */
+    bool durable;
 };
 
 /* tl_db_postgres_load loads libpq, once; it must succeed before the other PostgreSQL functions. */

@@ -18,6 +18,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <libpq-fe.h>
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -34,9 +35,9 @@ enum { BOOL = 16, BYTEA = 17, INT8 = 20, INT2 = 21, INT4 = 23, NUMERIC = 1700 };
 struct postgres {
     struct tl_db db; /* first: the two are one */
     PGconn *server;
-    char *schema;   /* its name, as an SQL literal */
-    char *settings; /* the statement that each transaction starts with */
-    char *unnamed;  /* our text of the server's unnamed statement; NULL: not known */
+    char *schema;      /* its name, as an SQL literal */
+    char *settings[2]; /* the statement that each transaction starts with, by db.durable */
+    char *unnamed;     /* our text of the server's unnamed statement; NULL: not known */
     unsigned unread;
     unsigned cursors;    /* that are open: one visitor may ask within another */
     bool in_transaction; /* one that the caller began */
@@ -225,13 +226,35 @@ static void rollback(struct tl_db *db)
     PQclear(answers(pg));
 }
 
+/* Between transactions a server has nothing to say, except that it ends the connection.  libpq
+ * would notice that only by failing the next statement. */
+static void reconnect(struct tl_db *db)
+{
+    struct postgres *pg = (struct postgres *)db;
+    struct pollfd idle = {.fd = PQsocket(pg->server), .events = POLLIN};
+
+    if (pg->in_transaction || pg->unread != 0 ||
+        (PQstatus(pg->server) == CONNECTION_OK && poll(&idle, 1, 0) <= 0))
+        return;
+    forget_unnamed(pg);
+    PQreset(pg->server);
+    if (PQstatus(pg->server) != CONNECTION_OK || PQenterPipelineMode(pg->server) != 1)
+        fail(pg, NULL);
+}
+
+static const char *settings_of(const struct postgres *pg)
+{
+    return pg->settings[pg->db.durable];
+}
+
 /* What is asked outside the caller's transaction gets one of its own. */
 static void enter(struct postgres *pg)
 {
     if (pg->in_transaction)
         return;
+    reconnect(&pg->db);
     send_text(pg, "BEGIN");
-    send_text(pg, pg->settings);
+    send_text(pg, settings_of(pg));
 }
 
 /* Gives the last answer, as answers does. */
@@ -300,8 +323,9 @@ static void execute(struct postgres *pg, const char *text)
 static void script(struct tl_db *db, const char *sql)
 {
     struct postgres *pg = (struct postgres *)db;
-    char *theirs = tl_pg_sql(pg->schema, pg->in_transaction ? "" : pg->settings, sql);
+    char *theirs = tl_pg_sql(pg->schema, pg->in_transaction ? "" : settings_of(pg), sql);
 
+    reconnect(db);
     execute(pg, theirs);
     tl_mem_free(theirs);
 }
@@ -560,7 +584,8 @@ static void close_connection(struct tl_db *db)
     struct postgres *pg = (struct postgres *)db;
 
     tl_mem_free(pg->schema);
-    tl_mem_free(pg->settings);
+    tl_mem_free(pg->settings[false]);
+    tl_mem_free(pg->settings[true]);
     tl_mem_free(pg->unnamed);
     PQfinish(pg->server);
     tl_mem_free(pg);
@@ -573,20 +598,10 @@ static void begin_writing(struct tl_db *db)
 {
     struct postgres *pg = (struct postgres *)db;
 
+    reconnect(db);
     execute(pg, "BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE");
-    send_text(pg, pg->settings);
-    tl_db_script(db, LOCK "SET LOCAL enable_seqscan = off");
-}
-
-static void reconnect(struct tl_db *db)
-{
-    struct postgres *pg = (struct postgres *)db;
-
-    if (PQstatus(pg->server) == CONNECTION_OK)
-        return;
-    PQreset(pg->server);
-    if (PQstatus(pg->server) != CONNECTION_OK || PQenterPipelineMode(pg->server) != 1)
-        fail(pg, NULL);
+    send_text(pg, settings_of(pg));
+    tl_db_script(db, TL_DB_NOTICE_DEATH LOCK "SET LOCAL enable_seqscan = off");
 }
 
 /* Tables must not land in the next schema of the path, which is pg_temp. */
@@ -625,12 +640,13 @@ static const struct tl_db_library library = {
     .keyless = "REPLICA IDENTITY FULL",
     .fill = fill};
 
-/* Nobody waits for the disk (db.h), nor for ever for another program, nor that one for us should
+/* Nobody waits for ever for another program, nor that one for us should
  * this machine be gone in the middle.  pg_temp comes last, or the temporary tables that another
  * program left on a pooled connection would hide ours. */
-#define SETTINGS                                                                                   \
+#define SETTINGS(synchronous)                                                                      \
     "SELECT set_config('search_path', quote_ident(OUR_SCHEMA) || ', pg_temp', true),"              \
-    " set_config('bytea_output', 'hex', true), set_config('synchronous_commit', 'off', true),"     \
+    " set_config('bytea_output', 'hex', true), set_config('synchronous_commit', '" synchronous     \
+    "', true),"                                                                                    \
     " set_config('lock_timeout', '60s', true), set_config('jit', 'off', true),"                    \
     " set_config('idle_in_transaction_session_timeout', '10min', true);"
 
@@ -653,6 +669,14 @@ static bool keeps_every_letter(struct postgres *pg)
     return false;
 }
 
+/* A server whose machine is gone sends nothing, and is given up after two minutes.  That time also
+ * limits how long a busy server may leave data unread, so it exceeds the wait for a lock. */
+static const char *const defaults[][2] = {
+    {"connect_timeout", "30"},      {"keepalives_idle", "15"},
+    {"keepalives_interval", "5"},   {"keepalives_count", "3"},
+    {"tcp_user_timeout", "120000"}, {"fallback_application_name", "tally"}};
+#define DEFAULTS (sizeof defaults / sizeof defaults[0])
+
 /* Connects with what the connection string gives, less its search_path.  Of two values for a key
  * the later counts. */
 static void connect_with(struct postgres *pg, PQconninfoOption *given, char *schema)
@@ -663,20 +687,20 @@ static void connect_with(struct postgres *pg, PQconninfoOption *given, char *sch
 
     while (given[count].keyword != NULL)
         count++;
-    keys = tl_mem_new(count + 4u, sizeof *keys);
-    values = tl_mem_new(count + 4u, sizeof *values);
-    keys[0] = "connect_timeout";
-    values[0] = "30";
+    keys = tl_mem_new(DEFAULTS + count + 2u, sizeof *keys);
+    values = tl_mem_new(DEFAULTS + count + 2u, sizeof *values);
+    for (size_t i = 0; i < DEFAULTS; i++) {
+        keys[i] = defaults[i][0];
+        values[i] = defaults[i][1];
+    }
     for (size_t i = 0; i < count; i++) {
         if (given[i].val != NULL && strcmp(given[i].keyword, "options") == 0)
             pg->db.status = tl_db_schema_take(given[i].val, schema, &pg->db.why);
-        keys[i + 1] = given[i].keyword;
-        values[i + 1] = given[i].val;
+        keys[DEFAULTS + i] = given[i].keyword;
+        values[DEFAULTS + i] = given[i].val;
     }
-    keys[count + 1] = "fallback_application_name";
-    values[count + 1] = "tally";
-    keys[count + 2] = "client_encoding";
-    values[count + 2] = "UTF8";
+    keys[DEFAULTS + count] = "client_encoding";
+    values[DEFAULTS + count] = "UTF8";
     if (pg->db.status == TL_OK)
         pg->server = PQconnectdbParams(keys, values, 0);
     tl_mem_free((void *)keys);
@@ -696,7 +720,8 @@ static void find_schema(struct postgres *pg, char *schema)
         tl_mem_free(options);
     }
     pg->schema = tl_pg_literal(schema[0] == '\0' ? "tallystick" : schema);
-    pg->settings = tl_pg_sql(pg->schema, "", SETTINGS);
+    pg->settings[false] = tl_pg_sql(pg->schema, "", SETTINGS("off"));
+    pg->settings[true] = tl_pg_sql(pg->schema, "", SETTINGS("on"));
 }
 
 void tl_db_open_postgres(struct tl_db **out, const char *connection)

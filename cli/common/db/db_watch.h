@@ -18,5 +18,11 @@ struct tl_db_watch *tl_db_watch_of(const struct tl_db *db);
  * pointer stay valid.  If there is none, the handle has failed, and has no tables.  Not from a
  * visitor. */
 void tl_db_reopen(struct tl_db *db, const char *path);
+/* tl_db_replace keeps a handle whose data has moved until `db` closes, so that copies of its
+ * pointer stay valid.  The old handle has failed. */
+void tl_db_replace(struct tl_db *db, struct tl_db *take);
+
+/* From now on, a write returns only when it is on disk, also outside a transaction. */
+void tl_db_durable(struct tl_db *db);
 
 #endif

@@ -5,9 +5,17 @@
 
 #include <string.h>
 
+/* Each server that has an upload reads it through another descriptor, so its number is left out. */
 void tl_result_hash_add(struct tl_result_hash *hash, size_t section, const char *row)
 {
+    static const char unnamed[] = "/dev/fd/";
+
     tl_hasher_u64(&hash->hasher, section);
+    for (const char *at; (at = strstr(row, unnamed)) != NULL;) {
+        at += strlen(unnamed);
+        tl_hasher_put(&hash->hasher, tl_bytes(row, (size_t)(at - row)));
+        row = at + strspn(at, "0123456789");
+    }
     tl_hasher_put(&hash->hasher, tl_bytes(row, strlen(row) + 1u));
 }
 

@@ -5,8 +5,9 @@
  * that plan.  From then until the upload is recorded, no automatic message goes out.
  *
  * Files and plans are kept in temporary files without names, so they end with the program at the
- * latest.  A file is deleted when it is recorded or canceled, or after a day.  An upload exists
- * only for its owner: for others, each function gives TL_ERR_NOT_FOUND.  Thread safe. */
+ * latest, unless servers share them (tl_uploads_share).  A file is deleted when it is recorded or
+ * canceled, or after a day.  An upload exists only for its owner: for others, each function gives
+ * TL_ERR_NOT_FOUND.  Thread safe. */
 #ifndef TL_UPLOADS_H
 #define TL_UPLOADS_H
 
@@ -20,6 +21,10 @@
 struct tl_uploads;
 /* `keep_s`: how long an upload lasts; 0 is a day.  It starts two threads. */
 struct tl_uploads *tl_uploads_new(uint32_t keep_s);
+/* While the member's records are in PostgreSQL, uploads are also kept there, so that any server can
+ * show, answer, confirm or cancel one.  One whose server died at work is planned again.  Call it
+ * before the first upload. */
+void tl_uploads_share(struct tl_uploads *uploads, const struct tl_workspace_config *config);
 /* It first records what was confirmed.  Accepts NULL. */
 void tl_uploads_free(struct tl_uploads *uploads);
 
@@ -58,6 +63,7 @@ TL_MUST_USE enum tl_status tl_upload_add(struct tl_uploads *uploads,
 struct tl_upload_name {
     const char *id;
     const char *owner;
+    const struct tl_workspace_config *config; /* as in a request; needed if uploads are shared */
 };
 
 /* Plans again, with these options over the earlier ones; NULL: with the same.  A repeat while it is

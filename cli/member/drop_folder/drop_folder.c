@@ -228,16 +228,6 @@ bool tl_inbox_holds(const char *top, struct tl_why *why)
     return status != TL_OK;
 }
 
-bool tl_inbox_of_settings_holds(struct tl_fields *fields, struct tl_why *why)
-{
-    const char *in = tl_inbox_top(fields);
-
-    if (fields->status == TL_OK)
-        return tl_inbox_holds(in, why);
-    *why = fields->why;
-    return true;
-}
-
 /* ---- whether a file is complete ---- */
 
 /* A file server's clock may differ from this machine's. */

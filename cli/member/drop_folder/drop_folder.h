@@ -71,8 +71,6 @@ bool tl_inbox_is_note(const struct tl_inbox_file *file);
 /* tl_inbox_holds: a file that may have payments waits, is being read or has failed, or the folder
  * cannot be listed.  `why` then says which, without the file's name, which may be a person's. */
 bool tl_inbox_holds(const char *top, struct tl_why *why);
-/* The same for the folder that these settings name; a mistake in that name holds too. */
-bool tl_inbox_of_settings_holds(struct tl_fields *fields, struct tl_why *why);
 
 /* tl_inbox_now_s is the time by the clock that stamps the folder's files. */
 TL_MUST_USE enum tl_status tl_inbox_now_s(int64_t *now_s, const char *top, struct tl_why *why);

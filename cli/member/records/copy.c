@@ -1,6 +1,7 @@
 /* Copies and merges records, table by table. */
 #include "copy.h"
 
+#include "items.h"
 #include "labels.h"
 
 #include <stdio.h>
@@ -70,7 +71,8 @@ static bool take_table(void *host, const struct tl_db_row *row)
     (void)snprintf(table, sizeof table, "%.*s", (int)row->cell[0].bytes.len,
                    (const char *)row->cell[0].bytes.ptr);
     (void)snprintf(query, sizeof query, "SELECT * FROM \"%s\"", table);
-    if (tl_db_has(c->to, table) && (!c->merging || is_merged(table)))
+    if (strcmp(table, TL_ITEMS_TABLE) != 0 && tl_db_has(c->to, table) &&
+        (!c->merging || is_merged(table)))
         tl_records_copy_rows(c->to, table, c->from, query);
     return true;
 }
@@ -80,7 +82,6 @@ static enum tl_status end(const struct copying *c, struct tl_why *why)
 {
     const enum tl_status status = tl_db_status(c->from, why);
 
-    tl_db_rollback(c->from);
     if (status == TL_OK)
         return tl_records_commit(c->to, why);
     tl_db_rollback(c->to);
@@ -103,6 +104,7 @@ enum tl_status tl_records_copy(const char *location, const char *path, struct tl
         tl_db_begin(c.to);
         tl_db_tables(c.from, &(struct tl_db_visitor){take_table, &c});
         status = end(&c, why);
+        tl_db_rollback(c.from);
     }
     /* The caller takes the file without its log. */
     if (status == TL_OK) {

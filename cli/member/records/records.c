@@ -75,8 +75,8 @@ enum tl_status tl_records_connect(struct tl_db **db, const char *location, struc
     }
     status = tl_db_open(db, location, why);
     /* What was exported cannot be rebuilt, so a power cut must not undo it. */
-    if (status == TL_OK && !tl_db_is_far(*db))
-        tl_db_script(*db, "PRAGMA synchronous = FULL");
+    if (status == TL_OK)
+        tl_db_durable(*db);
     return status;
 }
 

@@ -73,8 +73,10 @@ enum tl_status tl_takeover_file(const struct tl_takeover *plan, const char *path
     status = tl_records_open(&from, path, plan->owner, why);
     if (status == TL_OK)
         status = tl_records_merge(plan->records, &from, why);
+    if (status == TL_OK)
+        status = tl_records_remove(path, why);
     tl_records_close(&from);
-    return status == TL_OK ? tl_records_remove(path, why) : status;
+    return status;
 }
 
 /* ---- release 0.2.0 ---- */

@@ -4,12 +4,13 @@
 #include "base/today.h"
 
 #include "tl/records_place.h"
+#include "tl/records_witness.h"
 
 #include <dirent.h>
 #include <inttypes.h>
 #include <string.h>
 
-#define PREFIX    "stop-"
+#define PREFIX    TL_RECORDS_STOP_FILE
 #define NAME_TEXT 64u
 #define FILES_MAX 2000u /* for links, which anybody can make up */
 

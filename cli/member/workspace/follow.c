@@ -17,6 +17,7 @@
 #include "records/debtors.h"
 #include "records/drafts.h"
 #include "records/exported.h"
+#include "records/items.h"
 #include "records/kept_files.h"
 #include "records/label_index.h"
 #include "records/labels.h"
@@ -145,6 +146,7 @@ static void erase(struct tl_labeling *labeling, const struct tl_id *id)
     tl_callbacks_drop(labeling->records, id);
     tl_debtor_tables_erase(labeling->records, id);
     tl_search_tables_erase(labeling->records, id);
+    tl_items_erase(labeling->records);
     replies_erase(labeling->records->db);
     if (tl_kept_exist(labeling->records))
         tl_kept_drop(labeling->records, id);

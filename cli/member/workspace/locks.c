@@ -1,6 +1,8 @@
 /* A fixed table of locks, which names share by their hash. */
 #include "locks.h"
 
+#include "turns.h"
+
 #include "base/mem.h"
 
 #include "tl/check.h"
@@ -22,12 +24,14 @@ struct slot {
     bool held;
     uint64_t released;    /* the value of `releases` after its last holder */
     struct waiter *first; /* in order of arrival, so that none starves */
+    struct tl_turn turn;  /* its holder's, against other servers */
 };
 
 struct tl_customer_locks {
     pthread_mutex_t lock;
     pthread_cond_t changed;
     uint64_t releases;
+    struct tl_turns *turns;
     struct slot slot[SLOTS];
 };
 
@@ -36,6 +40,7 @@ struct tl_customer_locks *tl_customer_locks_new(void)
     struct tl_customer_locks *locks = tl_mem_new(1, sizeof *locks);
     pthread_condattr_t attr;
 
+    locks->turns = tl_turns_new();
     TL_CHECK(pthread_mutex_init(&locks->lock, NULL) == 0);
     TL_CHECK(pthread_condattr_init(&attr) == 0);
     TL_CHECK(pthread_condattr_setclock(&attr, CLOCK_MONOTONIC) == 0);
@@ -48,6 +53,7 @@ void tl_customer_locks_free(struct tl_customer_locks *locks)
 {
     if (locks == NULL)
         return;
+    tl_turns_free(locks->turns);
     (void)pthread_cond_destroy(&locks->changed);
     (void)pthread_mutex_destroy(&locks->lock);
     tl_mem_free(locks);
@@ -112,11 +118,30 @@ static bool wait_in_line(struct tl_customer_locks *locks, struct slot *slot, uin
     return self.granted;
 }
 
+/* Nothing tells when another server last had the lock. */
+static enum tl_status take_turn(struct tl_workspace *ws, bool *stale, struct tl_why *why)
+{
+    struct tl_customer_locks *locks = ws->config.locks;
+    char which[16];
+    enum tl_status status;
+
+    if (!tl_workspace_has_server(ws))
+        return TL_OK;
+    (void)snprintf(which, sizeof which, "%u", (unsigned)ws->lock);
+    *stale = true;
+    status = tl_turn_take(&locks->slot[ws->lock].turn, locks->turns, ws,
+                          (struct tl_turn_name){"customer", which}, ws->config.timeout_ms, why);
+    if (status != TL_OK)
+        tl_lock_release(ws);
+    return status;
+}
+
 enum tl_status tl_lock_take(struct tl_workspace *ws, const char *name, uint64_t mark, bool *stale,
                             struct tl_why *why)
 {
     struct tl_customer_locks *locks = ws->config.locks;
     struct slot *slot;
+    enum tl_status status;
 
     TL_CHECK(tl_lock_wanted(ws));
     ws->lock = slot_of(name);
@@ -126,10 +151,12 @@ enum tl_status tl_lock_take(struct tl_workspace *ws, const char *name, uint64_t 
     slot->held = true;
     *stale = slot->released > mark;
     (void)pthread_mutex_unlock(&locks->lock);
-    return ws->has_lock ? TL_OK
-                        : tl_why_set(why, TL_ERR_FULL,
-                                     "other operations on this customer have not ended, so nothing "
-                                     "was recorded; try again");
+    status = ws->has_lock ? take_turn(ws, stale, why) : TL_ERR_CONFLICT;
+    return status != TL_ERR_CONFLICT
+               ? status
+               : tl_why_set(why, TL_ERR_FULL,
+                            "other operations on this customer have not ended, so nothing "
+                            "was recorded; try again");
 }
 
 void tl_lock_release(struct tl_workspace *ws)
@@ -139,6 +166,7 @@ void tl_lock_release(struct tl_workspace *ws)
 
     TL_CHECK(ws->has_lock);
     ws->has_lock = false;
+    tl_turn_end(&slot->turn);
     (void)pthread_mutex_lock(&locks->lock);
     slot->released = ++locks->releases;
     slot->held = slot->first != NULL;

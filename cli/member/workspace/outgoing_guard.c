@@ -95,14 +95,34 @@ static enum tl_status compare_with_ledger(struct tl_workspace *ws, struct tl_why
                                 "the ledger shows");
 }
 
+/* The portal on the node's machine leaves opt-outs in the folder while the server is down. */
+static enum tl_status ask_for_stops(struct tl_workspace *ws, struct tl_why *why)
+{
+    struct tl_blob question = {tl_bytes_str(TL_RECORDS_STOP_FILE)};
+    struct tl_blob answer;
+    const struct tl_exchange exchange = {TL_METHOD_RECORDS, &tl_blob_record, &question,
+                                         &tl_blob_record, &answer};
+    enum tl_status status = tl_workspace_connect(ws, why);
+
+    if (status == TL_OK)
+        status = tl_client_call(ws->client, &exchange, why);
+    if (status == TL_OK && tl_bytes_eq(answer.bytes, question.bytes))
+        return tl_why_set(why, TL_ERR_FULL,
+                          "an opt-out waits on the node's machine, so nothing goes out; the next "
+                          "command there takes it in");
+    return status;
+}
+
 enum tl_status tl_workspace_may_send(struct tl_workspace *ws, struct tl_why *why)
 {
     enum tl_status status = tl_workspace_records_examine(ws, why);
     const struct tl_witnessed *w = tl_witnessed_of(ws);
     struct tl_lineage lineage;
 
-    if (status == TL_OK && w != NULL && ws->place.folder[0] != '\0')
-        status = tl_waiting_stops_take(&ws->records, ws->place.folder, why);
+    if (status == TL_OK && w != NULL)
+        status = ws->place.folder[0] != '\0'
+                     ? tl_waiting_stops_take(&ws->records, ws->place.folder, why)
+                     : ask_for_stops(ws, why);
     if (status != TL_OK || w == NULL)
         return status;
     lineage = tl_lineage_read(ws->records.db, w->mark.id);

@@ -1,138 +1,25 @@
-/* Finds the member's records and opens them. */
-#include "inside.h"
+/* Opens the member's records, and follows them when they move. */
+#include "place.h"
 #include "recovery.h"
 #include "witness.h"
 
 #include "base/tell.h"
 #include "records/lineage.h"
+#include "records/reposts.h"
 #include "records/takeover.h"
+#include "records/waiting_stops.h"
 
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-
-/* ---- finding ---- */
-
-static void text_copy(char out[TL_PATH_MAX], struct tl_bytes text)
-{
-    (void)snprintf(out, TL_PATH_MAX, "%.*s", (int)text.len,
-                   text.len > 0 ? (const char *)text.ptr : "");
-}
-
-static void place_take(struct tl_workspace_place *place, const struct tl_records_place *from)
-{
-    place->exists = true;
-    text_copy(place->server, from->server);
-    if (from->key.len != sizeof place->key)
-        return;
-    (void)memcpy(place->key, from->key.ptr, sizeof place->key);
-    place->has_key = true;
-}
-
-/* `run`, unless NULL, is the one that the node named. */
-static bool look_in(struct tl_workspace *ws, const char *folder, const uint64_t *run)
-{
-    struct tl_records_place found;
-    struct tl_file_bytes file;
-    const bool ours = tl_records_place_read(&found, &file, folder, NULL) == TL_OK &&
-                      tl_hash_eq(&found.ledger, &ws->genesis.chain_id) &&
-                      tl_bytes_eq(found.member, tl_bytes_str(ws->key.member)) &&
-                      (run == NULL || *run == found.run);
-
-    if (ours) {
-        place_take(&ws->place, &found);
-        (void)snprintf(ws->place.folder, sizeof ws->place.folder, "%s", folder);
-    }
-    tl_file_bytes_free(&file);
-    return ours;
-}
-
-static bool look_beside(struct tl_workspace *ws, const char *file, const char *way)
-{
-    const char *slash = strrchr(file, '/');
-    char folder[TL_PATH_MAX];
-
-    return snprintf(folder, sizeof folder, "%.*s%s" TL_RECORDS_FOLDER,
-                    slash != NULL ? (int)(slash - file) + 1 : 0, file, way) < (int)sizeof folder &&
-           look_in(ws, folder, NULL);
-}
-
-/* A node of 0.2.0, or another member's, does not say. */
-static enum tl_status ask_node(struct tl_workspace *ws, struct tl_why *why)
-{
-    struct tl_records_place told;
-    const struct tl_exchange exchange = {TL_METHOD_RECORDS, NULL, NULL, &tl_records_place_record,
-                                         &told};
-    char folder[TL_PATH_MAX];
-    enum tl_status status = tl_workspace_connect(ws, why);
-
-    if (status == TL_OK)
-        status = tl_client_call(ws->client, &exchange, why);
-    if (status != TL_OK)
-        return status;
-    place_take(&ws->place, &told);
-    text_copy(folder, told.folder);
-    (void)look_in(ws, folder, &told.run);
-    return TL_OK;
-}
-
-static void find_place(struct tl_workspace *ws)
-{
-    static const char ipc[] = "ipc://";
-    const char *node = ws->config.node;
-    struct tl_why ignored = {0};
-
-    if (node != NULL && strncmp(node, ipc, strlen(ipc)) == 0 &&
-        look_beside(ws, node + strlen(ipc), ""))
-        return;
-    if (ask_node(ws, &ignored) != TL_OK && !look_beside(ws, ws->config.key, "../"))
-        (void)look_beside(ws, ws->config.genesis, "");
-}
-
-enum tl_status tl_workspace_place(struct tl_workspace *ws, struct tl_why *why)
-{
-    const enum tl_status status = tl_workspace_identity(ws, why);
-
-    if (status == TL_OK && !ws->place.exists && ws->records.db == NULL)
-        find_place(ws);
-    return status;
-}
-
-/* ---- opening ---- */
+#include <sys/file.h>
+#include <unistd.h>
 
 static struct tl_records_owner owner_of(const struct tl_workspace *ws)
 {
     return (struct tl_records_owner){
         ws->genesis.chain_id, ws->key.member,
         ws->place.has_key ? tl_bytes(ws->place.key, sizeof ws->place.key) : TL_BYTES_NONE};
-}
-
-static enum tl_status apart_path(struct tl_workspace *ws, char out[TL_PATH_MAX], struct tl_why *why)
-{
-    const struct tl_records_owner owner = owner_of(ws);
-
-    if (ws->config.data_dir == NULL)
-        return tl_why_field(why, TL_ERR_USAGE, "data_dir",
-                            "no data folder is set for the member's records");
-    if (!tl_takeover_apart_path(out, ws->config.data_dir, &owner))
-        return tl_why_set(why, TL_ERR_LIMIT, "the path of their folder is too long");
-    return tl_dir_make(ws->config.data_dir, TL_FILE_SECRET, why);
-}
-
-static enum tl_status choose(struct tl_workspace *ws, char out[TL_PATH_MAX], bool *apart,
-                             struct tl_why *why)
-{
-    const struct tl_workspace_place *place = &ws->place;
-    const char *named = ws->config.records;
-
-    if (named == NULL && place->server[0] != '\0' && place->has_key)
-        named = place->server;
-    *apart = named == NULL && place->folder[0] == '\0';
-    if (*apart)
-        return apart_path(ws, out, why);
-    if (named != NULL ? snprintf(out, TL_PATH_MAX, "%s", named) >= (int)TL_PATH_MAX
-                      : !tl_path_join(out, TL_PATH_MAX, place->folder, TL_RECORDS_FILE))
-        return tl_why_set(why, TL_ERR_LIMIT, "their location is too long");
-    return TL_OK;
 }
 
 static struct tl_takeover takeover_of(struct tl_workspace *ws, const struct tl_records_owner *owner)
@@ -159,11 +46,31 @@ static enum tl_status take_leftovers(struct tl_workspace *ws, struct tl_why *why
     const struct tl_takeover plan = takeover_of(ws, &owner);
     char file[TL_PATH_MAX];
     enum tl_status status = TL_OK;
+    int folder;
 
-    for (size_t i = 0; i < 2 && status == TL_OK; i++)
-        if (leftover(ws, i, file))
-            status = tl_takeover_file(&plan, file, why);
+    if (!leftover(ws, 0, file) && !leftover(ws, 1, file))
+        return TL_OK;
+    /* A second merge would bring back the rows that were deleted after the first. */
+    folder = open(ws->place.folder, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (folder < 0)
+        return tl_why_errno(why, TL_ERR_IO, "cannot open \"%s\"", ws->place.folder);
+    (void)flock(folder, LOCK_EX);
+    if (leftover(ws, 0, file))
+        status = tl_takeover_file(&plan, file, why);
+    if (status == TL_OK && leftover(ws, 1, file))
+        status = tl_reposts_note(&ws->records, file, why);
+    if (status == TL_OK && leftover(ws, 1, file))
+        status = tl_takeover_file(&plan, file, why);
+    (void)close(folder);
     return status;
+}
+
+/* Other machines send nothing while one waits.  The next pass reports a failure. */
+static void take_waiting_stops(struct tl_workspace *ws)
+{
+    if (tl_db_is_far(ws->records.db) && ws->place.folder[0] != '\0' &&
+        tl_waiting_stops_take(&ws->records, ws->place.folder, &(struct tl_why){0}) != TL_OK)
+        tl_db_reset(ws->records.db);
 }
 
 static enum tl_status take_home(struct tl_workspace *ws, struct tl_why *why)
@@ -218,16 +125,22 @@ static enum tl_status open_own(struct tl_workspace *ws, const char *location, st
     char file[TL_PATH_MAX];
     enum tl_status status = tl_witness_read(ws, &known, why);
     const bool moving = leftover(ws, 0, file) || leftover(ws, 1, file);
+    const bool unwitnessed = ws->place.folder[0] == '\0' && ws->client == NULL;
 
     if (status == TL_OK)
-        status = connect_own(
-            ws, location,
-            !moving && (known.id[0] != '\0' || ws->records.db != NULL || was_backed_up(ws)), why);
+        status = connect_own(ws, location,
+                             !moving && (known.id[0] != '\0' || unwitnessed ||
+                                         ws->records.db != NULL || was_backed_up(ws)),
+                             why);
     if (status == TL_OK)
         status = tl_records_prepare(&ws->records, &owner, why);
     if (status == TL_OK)
         status = take_leftovers(ws, why);
-    return status == TL_OK ? tl_witness_attach(ws, location, &known, why) : status;
+    if (status == TL_OK)
+        status = tl_witness_attach(ws, location, &known, why);
+    if (status == TL_OK)
+        take_waiting_stops(ws);
+    return status;
 }
 
 static enum tl_status explain(const char *location, bool own, enum tl_status status,
@@ -265,7 +178,7 @@ static enum tl_status open_records(struct tl_workspace *ws, struct tl_why *why)
     char location[TL_PATH_MAX] = "";
     struct tl_why cause = {0};
     bool apart;
-    enum tl_status status = choose(ws, location, &apart, &cause);
+    enum tl_status status = tl_place_choose(ws, location, &apart, &cause);
     const bool own =
         !apart && (ws->config.records == NULL || strcmp(ws->config.records, ws->place.server) == 0);
 
@@ -281,6 +194,26 @@ static enum tl_status open_records(struct tl_workspace *ws, struct tl_why *why)
     return explain(location, own, status, &cause, why);
 }
 
+/* If the server cannot be used, the old handle stays, and the next operation tries again. */
+static enum tl_status follow(struct tl_workspace *ws, const char *from, struct tl_why *why)
+{
+    struct tl_records before = ws->records;
+    enum tl_status status;
+
+    ws->records = (struct tl_records){.db = NULL};
+    status = open_records(ws, why);
+    if (status != TL_OK) {
+        ws->records = before;
+        tl_db_fail(before.db, status, "the member's records have moved to a server");
+    } else {
+        if (!tl_db_is_far(before.db))
+            tl_db_reopen(before.db, from); /* lets go of the deleted file */
+        tl_db_replace(ws->records.db, before.db);
+    }
+    tl_wipe(&before, sizeof before);
+    return status;
+}
+
 /* The handle stays, because an operation that is under way may have the pointer. */
 static enum tl_status reopen_own(struct tl_workspace *ws, const char *location, struct tl_why *why)
 {
@@ -288,15 +221,15 @@ static enum tl_status reopen_own(struct tl_workspace *ws, const char *location, 
     struct tl_why cause = {0};
     enum tl_status status;
 
-    find_place(ws); /* the node makes a lost folder again */
-    if (!tl_db_is_far(db) && ws->place.server[0] != '\0')
-        return tl_why_set(why, TL_ERR_STORE,
-                          "the member's records have moved to a server; restart this program");
+    tl_place_find(ws); /* the node makes a lost folder again */
+    if (ws->config.records == NULL && ws->place.server[0] != '\0' &&
+        strcmp(location, ws->place.server) != 0)
+        return follow(ws, location, why);
     ws->salts.seen = 0;
     tl_db_reset(db);
     if (!tl_db_is_far(db)) {
         tl_db_reopen(db, location);
-        tl_db_script(db, "PRAGMA synchronous = FULL");
+        tl_db_durable(db);
     }
     status = open_own(ws, location, &cause);
     if (status == TL_OK)
@@ -325,7 +258,7 @@ enum tl_status tl_workspace_records(struct tl_workspace *ws, struct tl_records *
                    : reopen_own(ws, witnessed->location, why);
     }
     if (ws->place.folder[0] != '\0' && !tl_file_exists(ws->place.folder))
-        find_place(ws);
+        tl_place_find(ws);
     status = tl_workspace_place(ws, why);
     ws->asked_node = ws->client != NULL;
     return status == TL_OK ? open_records(ws, why) : status;

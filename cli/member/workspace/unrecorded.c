@@ -1,8 +1,9 @@
 /* Applies the routine's rule about unrecorded files to operations that a person starts. */
 #include "unrecorded.h"
 
+#include "machines.h"
+
 #include "base/tell.h"
-#include "drop_folder/drop_folder.h"
 #include "records/books_reading.h"
 #include "records/loading.h"
 #include "records/messages.h"
@@ -20,14 +21,14 @@ bool tl_workspace_routine_path(const struct tl_workspace *ws, char out[TL_PATH_M
     return genesis != NULL && tl_file_exists(out);
 }
 
-static bool dropped_file_holds(const char *path, struct tl_why *why)
+static bool dropped_file_holds(struct tl_workspace *ws, const char *path, struct tl_why *why)
 {
     struct tl_fields fields;
     bool holds;
 
     if (tl_fields_open(&fields, path, why) != TL_OK)
         return true;
-    holds = tl_inbox_of_settings_holds(&fields, why);
+    holds = tl_machines_settings_hold(ws, &fields, why);
     tl_fields_close(&fields);
     return holds;
 }
@@ -47,11 +48,11 @@ bool tl_workspace_may_lack_payments(struct tl_workspace *ws, struct tl_why *why)
         return true;
     }
     if (!tl_workspace_routine_path(ws, path))
-        return false;
+        return tl_machines_files_hold(ws, NULL, why);
     if (access(path, R_OK) == 0)
-        return dropped_file_holds(path, why);
+        return dropped_file_holds(ws, path, why);
     /* A colleague may share the records but not the settings, and could never end such a hold. */
     tl_warn(tl_workspace_listener(ws), NULL,
             "cannot check for dropped files with payments, because you may not read '%s'", path);
-    return false;
+    return tl_machines_files_hold(ws, NULL, why);
 }

@@ -51,7 +51,11 @@ static enum tl_status ask_node(struct tl_workspace *ws, const struct tl_records_
     status = tl_client_call_aside(ws->client, &exchange, &cause);
     if (status == TL_OK)
         *out = tl_records_mark_of(answer.bytes);
-    if (status == TL_OK || status == TL_ERR_ENCODING)
+    if (strcmp(out->id, TL_RECORDS_MARK_UNKNOWN) == 0 && out->count == TL_RECORDS_MARK_MOVING)
+        return tl_why_set(why, TL_ERR_FULL,
+                          "the records have yet to move to their server; the next command on the "
+                          "node's machine moves them");
+    if (status == TL_OK || status == TL_ERR_ENCODING || tl_client_is_cut_off(ws->client))
         return TL_OK;
     return tl_why_set(why, status, "cannot ask the node about the member's records: %s",
                       cause.text);

@@ -6,6 +6,7 @@
 
 #include "base/today.h"
 #include "records/loading.h"
+#include "records/machines.h"
 #include "records/restores.h"
 #include "records/waiting_stops.h"
 
@@ -145,6 +146,7 @@ enum tl_status tl_send_switch(struct tl_workspace *ws, bool on, struct tl_why *w
         tl_sender_set(records, "held", 0, "");
         tl_faults_clear(records);
         tl_loading_clear(records);
+        tl_folder_holds_end_silent(records);
         tl_journal_wake(records, true);
     }
     return tl_given_end(&given, why);

@@ -8,6 +8,7 @@
 #include "base/today.h"
 #include "customer/copies.h"
 #include "records/debtors.h"
+#include "records/reposts.h"
 #include "result/emit.h"
 #include "workspace/inside.h"
 #include "workspace/outgoing_guard.h"
@@ -97,6 +98,17 @@ static enum tl_status follow_customers(struct tl_pass *p, struct tl_why *why)
     return status == TL_OK ? tl_letters_review(p->ws, p->records, why) : status;
 }
 
+static enum tl_status repost(struct tl_pass *p, struct tl_why *why)
+{
+    struct tl_casebook *book;
+    enum tl_status status;
+
+    if (p->request->dry_run || !tl_reposts_wait(p->records))
+        return TL_OK;
+    status = tl_workspace_book(p->ws, &book, why);
+    return status == TL_OK ? tl_reposts_release(p->records, book->db, why) : status;
+}
+
 /* Limits on contacts count what the ledger has, so it gets everything before more goes out. */
 static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
 {
@@ -108,6 +120,8 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
         status = tl_debtor_tables_need(p->records, why);
     if (status == TL_OK && !p->request->dry_run)
         status = recover(p, why);
+    if (status == TL_OK)
+        status = repost(p, why);
     if (status == TL_OK)
         status = tl_faults_begin(p, why);
     if (status == TL_OK && !p->request->dry_run)

@@ -113,8 +113,9 @@ bool tl_stop_must_wait(struct tl_workspace *ws)
 {
     struct tl_records *records;
     struct tl_why why = {0};
+    const enum tl_status status = tl_workspace_records(ws, &records, &why);
 
-    return tl_workspace_records(ws, &records, &why) != TL_OK && tl_records_are_lost(&why) &&
+    return status != TL_OK && (status == TL_ERR_UNREACHABLE || tl_records_are_lost(&why)) &&
            can_wait(ws);
 }
 
@@ -132,7 +133,8 @@ enum tl_status tl_stop_address_later(struct tl_workspace *ws, const char *addres
     status = tl_waiting_stop_add(ws->place.folder, &stop, why);
     if (status == TL_OK)
         tl_warn(tl_workspace_listener(ws), NULL,
-                "the member's records are lost, so nothing goes out; the opt-out is kept, and "
+                "the member's records are lost or out of reach, so nothing goes out; the opt-out "
+                "is kept, and "
                 "joins the stop list once they are back");
     return status;
 }

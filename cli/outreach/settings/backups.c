@@ -4,6 +4,7 @@
 #include "checks.h"
 
 #include "base/mem.h"
+#include "records/items.h"
 #include "records/routine.h"
 #include "workspace/inside.h"
 
@@ -120,6 +121,19 @@ enum tl_status tl_backups_show(struct tl_workspace *ws, struct tl_json **out, st
     return tl_settings_result(records, shown, out, why);
 }
 
+static enum tl_status item_write(struct tl_workspace *ws, FILE *to, struct tl_why *why)
+{
+    struct tl_records *records;
+    enum tl_status status = tl_settings_records(ws, &records, why);
+
+    if (status != TL_OK || (tl_db_has(records->db, TL_ITEMS_TABLE) &&
+                            tl_item_get_file(records, TL_BACKUP_HANDOUT_ITEM, to)))
+        return status;
+    status = tl_db_status(records->db, why);
+    return status == TL_OK ? tl_why_set(why, TL_ERR_NOT_FOUND, "no backup is ready for download")
+                           : status;
+}
+
 /* The portal can write to that folder, so a link is not followed. */
 enum tl_status tl_backup_handout_write(struct tl_workspace *ws, FILE *to, struct tl_why *why)
 {
@@ -133,7 +147,7 @@ enum tl_status tl_backup_handout_write(struct tl_workspace *ws, FILE *to, struct
                        : -1;
 
     if (fd < 0)
-        return tl_why_set(why, TL_ERR_NOT_FOUND, "no backup is ready for download");
+        return item_write(ws, to, why);
     if (fstat(fd, &info) == 0 && S_ISREG(info.st_mode) &&
         (uint64_t)info.st_size <= TL_BACKUP_HANDOUT_BYTES)
         do

@@ -9,7 +9,10 @@
 #include "tl/workspace.h"
 
 /* The routine leaves a backup under this name in the folder of the records, for a day. */
-#define TL_BACKUP_HANDOUT       "backup.download"
+#define TL_BACKUP_HANDOUT "backup.download"
+/* With records in PostgreSQL it is also this item (records/items.h), for servers on other machines.
+ */
+#define TL_BACKUP_HANDOUT_ITEM  ((struct tl_item_name){"handout", "backup"})
 #define TL_BACKUP_HANDOUT_BYTES ((size_t)512 << 20)
 #define TL_BACKUP_KEY_HEX       (2u * TL_PUBKEY_BYTES + 1u)
 #define TL_BACKUP_KEY_TEXT      256u

@@ -5,6 +5,7 @@
 #include "base/today.h"
 #include "drop_folder/drop_folder.h"
 #include "records/routine.h"
+#include "workspace/machines.h"
 #include "workspace/unrecorded.h"
 
 #include "tl/entry.h"
@@ -30,6 +31,7 @@ struct dropped {
 
 struct folder {
     char top[TL_PATH_MAX];
+    struct tl_workspace *ws;
     struct tl_records *records;
     struct dropped *at;
     size_t count;
@@ -141,7 +143,7 @@ static enum tl_status folder_open(struct folder *f, struct tl_workspace *ws, str
     char settings[TL_PATH_MAX];
     enum tl_status status;
 
-    *f = (struct folder){.count = 0};
+    *f = (struct folder){.ws = ws};
     if (!tl_workspace_routine_path(ws, settings))
         return TL_OK;
     status = top_find(f, settings, why);
@@ -308,8 +310,8 @@ static enum tl_status set_aside(struct folder *f, struct dropped *d, const char 
     status = tl_inbox_move(f->top, &d->file, &(struct tl_inbox_move){d->tree, tree, note}, why);
     /* The notice must not outlast its cause until the routine's next round. */
     tl_routine_job_read(f->records, JOB, &job);
-    if (status == TL_OK && job.state == TL_ROUTINE_PERSON &&
-        !tl_inbox_holds(f->top, &(struct tl_why){0}))
+    if (status == TL_OK && !tl_machines_files_hold(f->ws, f->top, &(struct tl_why){0}) &&
+        job.state == TL_ROUTINE_PERSON)
         tl_routine_job_write(f->records, JOB, &(struct tl_routine_job){.at_s = job.at_s});
     return status;
 }

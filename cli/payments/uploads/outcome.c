@@ -219,3 +219,59 @@ enum tl_status tl_upload_outcome_show(const struct tl_upload_outcome *outcome,
     tl_json_set(view, "stopped", tl_json_bool(outcome->stopped));
     return rows_show(outcome, request, view, why);
 }
+
+/* ---- for another server ---- */
+
+/* A row is one number: its length, its group, and whether it is a problem. */
+struct tl_json *tl_upload_outcome_save(const struct tl_upload_outcome *outcome)
+{
+    struct tl_json *saved = tl_json_object();
+    struct tl_json *groups = tl_json_array();
+    struct tl_json *rows = tl_json_array();
+
+    for (size_t i = 0; i < outcome->groups; i++)
+        group_add(groups, outcome->group[i].word, outcome->group[i].rows);
+    for (const struct tl_outcome_row *row = outcome->row; tl_json_count(rows) < outcome->rows;
+         row++)
+        tl_json_add(rows, tl_json_int((int64_t)row->len << 9 | row->group << 1 | row->problem));
+    tl_json_set(saved, "view", tl_upload_copy(outcome->view));
+    tl_json_set(saved, "result", tl_upload_copy(outcome->result));
+    tl_json_set(saved, "plan", tl_json_hex(tl_bytes(outcome->plan.b, TL_HASH_BYTES)));
+    tl_json_set(saved, "complete", tl_json_bool(outcome->complete));
+    tl_json_set(saved, "stopped", tl_json_bool(outcome->stopped));
+    tl_json_set(saved, "groups", groups);
+    tl_json_set(saved, "rows", rows);
+    return saved;
+}
+
+struct tl_upload_outcome *tl_upload_outcome_load(const struct tl_json *saved, FILE *file)
+{
+    struct tl_upload_outcome *o = tl_upload_outcome_new(NULL);
+    const struct tl_json *groups = tl_json_get(saved, "groups");
+    const struct tl_json *rows = tl_json_get(saved, "rows");
+
+    tl_json_each(tl_json_get(saved, "view"), set_kept, o->view);
+    tl_json_each(tl_json_get(saved, "result"), set_kept, o->result);
+    o->file = file;
+    o->stopped = tl_json_get_bool(saved, "stopped");
+    if (!tl_json_get_bool(saved, "complete"))
+        return o;
+    tl_result_hash_end(&o->hashing, &o->plan);
+    o->complete = true;
+    o->stopped |= !tl_unhex(o->plan.b, TL_HASH_BYTES, tl_json_get_str(saved, "plan"));
+    for (; o->groups < tl_json_count(groups) && o->groups < TL_OUTCOME_GROUPS; o->groups++) {
+        const struct tl_json *group = tl_json_at(groups, o->groups);
+
+        (void)snprintf(o->group[o->groups].word, sizeof o->group[0].word, "%s",
+                       tl_json_get_str(group, "group"));
+        o->group[o->groups].rows = (uint64_t)tl_json_get_int(group, "rows");
+    }
+    o->row = tl_mem_grow(o->row, &o->cap, tl_json_count(rows) + 1u, sizeof *o->row);
+    for (int64_t row; file != NULL && tl_json_number(tl_json_at(rows, o->rows), &row); o->rows++) {
+        o->row[o->rows] = (struct tl_outcome_row){o->size, (uint32_t)((uint64_t)row >> 9),
+                                                  (uint8_t)((uint64_t)row >> 1), (row & 1) != 0};
+        o->size += o->row[o->rows].len;
+        o->problems += o->row[o->rows].problem;
+    }
+    return o;
+}

@@ -46,6 +46,10 @@ void tl_upload_outcome_free(struct tl_upload_outcome *outcome);
 TL_MUST_USE enum tl_status tl_upload_outcome_show(const struct tl_upload_outcome *outcome,
                                                   const struct tl_upload_view_request *request,
                                                   struct tl_json *view, struct tl_why *why);
+/* For another server: all of it but `file`.  The caller frees the tree. */
+struct tl_json *tl_upload_outcome_save(const struct tl_upload_outcome *outcome);
+/* It takes `file`, which is NULL without rows. */
+struct tl_upload_outcome *tl_upload_outcome_load(const struct tl_json *saved, FILE *file);
 /* A copy that shares nothing, so that another thread can have it. */
 struct tl_json *tl_upload_copy(const struct tl_json *tree);
 

@@ -1,6 +1,6 @@
 /* Keeps uploads for their owners.  One thread plans them and another records them, so a long plan
  * delays no confirmation, and no two uploads are recorded at once. */
-#include "job.h"
+#include "upload.h"
 
 #include "base/mem.h"
 #include "base/spool.h"
@@ -11,33 +11,17 @@
 #include "workspace/inside.h"
 
 #include "tl/check.h"
+#include "tl/clock.h"
 
 #include <pthread.h>
 #include <signal.h>
 #include <string.h>
 #include <time.h>
 
-#define DAY_S 86400u
-
-enum state { READING, FAILED, READY, RECORDING, RECORDED };
-
-struct upload {
-    char id[TL_UPLOAD_ID_TEXT];
-    char *owner;
-    struct tl_upload_work work;
-    struct tl_json *options;
-    int64_t began_s;
-    time_t ends; /* on the monotonic clock */
-    enum state state;
-    bool taken; /* by a thread, which alone may free it */
-    bool canceled;
-    char confirmed[2u * TL_HASH_BYTES + 1u];
-    struct tl_upload_outcome *outcome;
-    char label[80];
-    uint64_t done;
-    uint64_t total;
-    struct upload *next;
-};
+#define DAY_S          86400u
+#define TURN_WAIT_MS   30000u
+#define LOOK_MS        200u /* at what another server does */
+#define RECORDING_TURN ((struct tl_turn_name){"recording", NULL})
 
 struct worker {
     struct tl_uploads *uploads;
@@ -50,6 +34,7 @@ struct tl_uploads {
     pthread_mutex_t lock;
     pthread_cond_t changed;
     struct upload *first; /* the oldest */
+    struct tl_shared_uploads shared;
     uint32_t keep_s;
     bool ending;
     uint64_t recordings; /* how many have ended */
@@ -116,24 +101,6 @@ static enum tl_status file_keep(struct tl_kept_file *kept, const struct tl_uploa
     return TL_OK;
 }
 
-static void files_delete(struct tl_upload_work *work)
-{
-    if (work->file.file != NULL)
-        (void)fclose(work->file.file);
-    if (work->customers.file != NULL)
-        (void)fclose(work->customers.file);
-    work->file.file = work->customers.file = NULL;
-}
-
-static void upload_free(struct upload *u)
-{
-    files_delete(&u->work);
-    tl_upload_outcome_free(u->outcome);
-    tl_json_free(u->options);
-    tl_mem_free(u->owner);
-    tl_mem_free(u);
-}
-
 /* Frees what has ended, and gives the time at which the next one will. */
 static time_t sweep(struct tl_uploads *uploads)
 {
@@ -141,17 +108,46 @@ static time_t sweep(struct tl_uploads *uploads)
     time_t next = now + (time_t)uploads->keep_s;
 
     for (struct upload **at = &uploads->first, *u; (u = *at) != NULL;) {
-        const bool busy = u->taken || u->state == RECORDING;
+        const bool busy = u->taken || (u->state == RECORDING && !u->elsewhere);
 
         if (!busy && (u->canceled || u->ends <= now)) {
             *at = u->next;
-            upload_free(u);
+            tl_upload_free(u);
             continue;
         }
         next = !busy && u->ends < next ? u->ends : next;
         at = &u->next;
     }
     return next;
+}
+
+/* ---- other servers ---- */
+
+/* The turn stays empty without other servers.  It takes the lock also after a failure. */
+static enum tl_status turn_and_lock(struct tl_uploads *uploads, struct tl_turn *turn,
+                                    struct tl_why *why)
+{
+    struct tl_item_store *store = uploads->shared.store;
+    enum tl_status status = TL_OK;
+
+    *turn = (struct tl_turn){.turns = NULL};
+    if (tl_item_store_is_shared(store))
+        status = tl_item_store_turn(store, turn, TL_UPLOADS_TURN, TURN_WAIT_MS, why);
+    lock(uploads);
+    return status == TL_ERR_CONFLICT
+               ? tl_why_set(why, TL_ERR_FULL, "another server is busy with uploads; try again")
+               : status;
+}
+
+/* Without the turn after a failure, the recording fails too, or stands on its own checks. */
+static struct tl_turn recording_wait(const struct tl_uploads *uploads)
+{
+    struct tl_turn turn = {.turns = NULL};
+
+    if (tl_item_store_is_shared(uploads->shared.store))
+        (void)(tl_item_store_turn(uploads->shared.store, &turn, RECORDING_TURN, UINT32_MAX,
+                                  &(struct tl_why){0}) == TL_OK);
+    return turn;
 }
 
 /* ---- the threads ---- */
@@ -177,14 +173,18 @@ static void work_on(struct worker *w, struct upload *u)
                                       .progress = progress,
                                       .host = w};
     struct tl_upload_outcome *outcome;
+    struct tl_turn turn = {.turns = NULL};
     bool recorded = false;
 
     w->upload = u;
     u->taken = true;
     unlock(w->uploads);
+    if (job.confirmed != NULL)
+        turn = recording_wait(w->uploads);
     outcome = tl_upload_job_do(&job, &recorded);
+    tl_turn_end(&turn);
     tl_json_free(options);
-    lock(w->uploads);
+    (void)turn_and_lock(w->uploads, &turn, &(struct tl_why){0});
     w->uploads->recordings += u->state == RECORDING;
     tl_upload_outcome_free(u->outcome);
     u->outcome = outcome;
@@ -193,8 +193,14 @@ static void work_on(struct worker *w, struct upload *u)
     u->state = outcome->complete ? READY : FAILED;
     if (recorded) {
         u->state = RECORDED;
-        files_delete(&u->work);
+        tl_upload_files_delete(&u->work);
     }
+    u->unsaved = true;
+    if (turn.turns != NULL && u->version != 0 &&
+        !u->canceled) /* else its next reader tries again */
+        (void)(tl_shared_write(&w->uploads->shared, u, &(struct tl_why){0}) == TL_OK);
+    tl_turn_end(&u->turn);
+    tl_turn_end(&turn);
     (void)pthread_cond_broadcast(&w->uploads->changed);
 }
 
@@ -208,7 +214,7 @@ static void *worker_run(void *host)
         const struct timespec until = {.tv_sec = sweep(uploads)};
         struct upload *u = uploads->first;
 
-        while (u != NULL && u->state != w->takes)
+        while (u != NULL && (u->state != w->takes || u->elsewhere))
             u = u->next;
         if (uploads->ending && (u == NULL || w->takes == READING))
             break;
@@ -246,6 +252,11 @@ struct tl_uploads *tl_uploads_new(uint32_t keep_s)
     return uploads;
 }
 
+void tl_uploads_share(struct tl_uploads *uploads, const struct tl_workspace_config *config)
+{
+    uploads->shared = (struct tl_shared_uploads){tl_item_store_new(config), uploads->keep_s};
+}
+
 void tl_uploads_free(struct tl_uploads *uploads)
 {
     if (uploads == NULL)
@@ -256,8 +267,9 @@ void tl_uploads_free(struct tl_uploads *uploads)
     unlock(uploads);
     for (size_t i = 0; i < 2; i++)
         (void)pthread_join(uploads->worker[i].thread, NULL);
-    for (struct upload *u; (u = uploads->first) != NULL; upload_free(u))
+    for (struct upload *u; (u = uploads->first) != NULL; tl_upload_free(u))
         uploads->first = u->next;
+    tl_item_store_free(uploads->shared.store);
     (void)pthread_cond_destroy(&uploads->changed);
     (void)pthread_mutex_destroy(&uploads->lock);
     tl_mem_free(uploads);
@@ -273,6 +285,53 @@ static struct upload *find(const struct tl_uploads *uploads, struct tl_upload_na
            (u->canceled || strcmp(u->id, name.id) != 0 || strcmp(u->owner, name.owner) != 0))
         u = u->next;
     return u;
+}
+
+static void append(struct tl_uploads *uploads, struct upload *take)
+{
+    struct upload **last = &uploads->first;
+
+    while (*last != NULL)
+        last = &(*last)->next;
+    take->ends = after_ms(0).tv_sec + (time_t)(take->began_s + uploads->keep_s - tl_now_s()) + 1;
+    *last = take;
+}
+
+/* One upload, under the lock and, with other servers, the turn. */
+struct access {
+    struct tl_uploads *uploads;
+    struct tl_turn turn;
+    struct upload *u; /* NULL: there is none */
+};
+
+/* Call access_end also after a failure. */
+static enum tl_status access_begin(struct access *a, struct tl_uploads *uploads,
+                                   struct tl_upload_name name, struct tl_why *why)
+{
+    enum tl_status status = turn_and_lock(uploads, &a->turn, why);
+    struct upload *known = find(uploads, name);
+    const bool worked_here = known != NULL && !known->elsewhere && tl_upload_is_busy(known);
+
+    a->uploads = uploads;
+    a->u = known;
+    if (a->turn.turns != NULL)
+        status = tl_shared_read(&uploads->shared, name, &a->u, why);
+    if (tl_upload_is_busy(a->u) && !a->u->elsewhere && !a->u->taken && !worked_here)
+        (void)pthread_cond_broadcast(&uploads->changed); /* it was taken over */
+    if (a->u != known)
+        append(uploads, a->u);
+    if (status != TL_OK || (a->u != NULL && a->u->canceled))
+        a->u = NULL;
+    return status;
+}
+
+static enum tl_status access_end(struct access *a, enum tl_status status)
+{
+    (void)sweep(a->uploads);
+    (void)pthread_cond_broadcast(&a->uploads->changed);
+    unlock(a->uploads);
+    tl_turn_end(&a->turn);
+    return status;
 }
 
 static enum tl_status gone(struct tl_why *why)
@@ -329,21 +388,19 @@ static enum tl_status room_make(struct tl_uploads *uploads, const char *owner, s
 
 static enum tl_status enter(struct tl_uploads *uploads, struct upload *take, struct tl_why *why)
 {
-    struct upload **last = &uploads->first;
-    enum tl_status status = TL_OK;
+    struct access a;
+    enum tl_status status = access_begin(
+        &a, uploads, (struct tl_upload_name){take->id, take->owner, take->work.config}, why);
 
-    lock(uploads);
-    if (find(uploads, (struct tl_upload_name){take->id, take->owner}) == NULL &&
-        (status = room_make(uploads, take->owner, why)) == TL_OK) {
-        while (*last != NULL)
-            last = &(*last)->next;
-        *last = take;
-        (void)pthread_cond_broadcast(&uploads->changed);
-    } else {
-        upload_free(take);
-    }
-    unlock(uploads);
-    return status;
+    if (status == TL_OK && a.u == NULL)
+        status = room_make(uploads, take->owner, why);
+    if (status == TL_OK && a.u == NULL && a.turn.turns != NULL)
+        status = tl_shared_write(&uploads->shared, take, why);
+    if (status == TL_OK && a.u == NULL)
+        append(uploads, take);
+    else
+        tl_upload_free(take);
+    return access_end(&a, status);
 }
 
 enum tl_status tl_upload_add(struct tl_uploads *uploads, const struct tl_upload_request *request,
@@ -364,7 +421,6 @@ enum tl_status tl_upload_add(struct tl_uploads *uploads, const struct tl_upload_
     u->work = (struct tl_upload_work){
         .kind = request->kind, .config = request->config, .run = request->run};
     u->began_s = tl_now_s();
-    u->ends = after_ms(0).tv_sec + (time_t)uploads->keep_s + 1;
     id_make(u->id, request, u->options);
     (void)memcpy(id, u->id, sizeof u->id);
     status = file_keep(&u->work.file, &request->file, request->config->temp_dir, why);
@@ -372,7 +428,7 @@ enum tl_status tl_upload_add(struct tl_uploads *uploads, const struct tl_upload_
         status = file_keep(&u->work.customers, &request->customers, request->config->temp_dir, why);
     if (status == TL_OK)
         return enter(uploads, u, why);
-    upload_free(u);
+    tl_upload_free(u);
     return status;
 }
 
@@ -436,100 +492,91 @@ static enum tl_status cancel(struct upload *u, struct tl_why *why)
     return TL_OK;
 }
 
-/* Ends a decision, which was made under the lock. */
-static enum tl_status decided(struct tl_uploads *uploads, enum tl_status status)
-{
-    (void)sweep(uploads);
-    (void)pthread_cond_broadcast(&uploads->changed);
-    unlock(uploads);
-    return status;
-}
+struct decision {
+    const struct tl_json *options;
+    const char *plan;
+    enum { ANSWER, CONFIRM, CANCEL } is;
+};
 
-static struct upload *lock_and_find(struct tl_uploads *uploads, struct tl_upload_name name)
+/* A decision that the other servers cannot learn of is taken back. */
+static enum tl_status decide(struct tl_uploads *uploads, struct tl_upload_name name,
+                             struct decision d, struct tl_why *why)
 {
-    lock(uploads);
-    return find(uploads, name);
+    struct access a;
+    enum tl_status status = access_begin(&a, uploads, name, why);
+    struct upload *u = a.u;
+    enum state before;
+
+    if (u == NULL)
+        return access_end(&a, status == TL_OK ? gone(why) : status);
+    before = u->state;
+    status = d.is == ANSWER    ? answer(u, d.options, why)
+             : d.is == CONFIRM ? confirm(u, d.plan, why)
+                               : cancel(u, why);
+    if (status != TL_OK || u->version == 0 || (u->state == before && !u->canceled))
+        return access_end(&a, status);
+    status = tl_shared_write(&uploads->shared, u, why);
+    if (status != TL_OK) {
+        u->state = before;
+        u->canceled = !tl_upload_is_busy(u); /* the next reader makes it anew from the copy */
+    }
+    return access_end(&a, status);
 }
 
 enum tl_status tl_upload_answer(struct tl_uploads *uploads, struct tl_upload_name name,
                                 const struct tl_json *options, struct tl_why *why)
 {
-    struct upload *u = lock_and_find(uploads, name);
-
-    return decided(uploads, u != NULL ? answer(u, options, why) : gone(why));
+    return decide(uploads, name, (struct decision){.is = ANSWER, .options = options}, why);
 }
 
 enum tl_status tl_upload_confirm(struct tl_uploads *uploads, struct tl_upload_name name,
                                  const char *plan, struct tl_why *why)
 {
-    struct upload *u = lock_and_find(uploads, name);
-
-    return decided(uploads, u != NULL ? confirm(u, plan, why) : gone(why));
+    return decide(uploads, name, (struct decision){.is = CONFIRM, .plan = plan}, why);
 }
 
 enum tl_status tl_upload_cancel(struct tl_uploads *uploads, struct tl_upload_name name,
                                 struct tl_why *why)
 {
-    struct upload *u = lock_and_find(uploads, name);
-
-    return decided(uploads, u != NULL ? cancel(u, why) : gone(why));
+    return decide(uploads, name, (struct decision){.is = CANCEL}, why);
 }
 
 /* ---- showing ---- */
 
-static struct tl_json *describe(const struct upload *u)
+/* It ends the access.  The worker that it waits for needs the turn. */
+static void await_change(struct access *a, uint64_t most_ms)
 {
-    static const char *const kinds[] = {"list", "bank", "undo"};
-    static const char *const states[] = {"reading", "failed", "ready", "recording", "recorded"};
-    struct tl_json *view = tl_json_object();
+    const struct timespec until =
+        after_ms(a->u->elsewhere && most_ms > LOOK_MS ? LOOK_MS : most_ms);
 
-    tl_json_set_str(view, "id", u->id);
-    tl_json_set_str(view, "kind", kinds[u->work.kind]);
-    tl_json_set_str(view, "file", u->work.file.name);
-    tl_json_set_str(view, "customers_file", u->work.customers.name);
-    tl_json_set_int(view, "run", u->work.run);
-    tl_json_set_int(view, "began_s", u->began_s);
-    tl_json_set(view, "options", tl_upload_copy(u->options));
-    tl_json_set_str(view, "state", states[u->state]);
-    if (u->label[0] != '\0') {
-        struct tl_json *step = tl_json_object();
-
-        tl_json_set_str(step, "label", u->label);
-        tl_json_set_int(step, "done", (int64_t)u->done);
-        tl_json_set_int(step, "total", (int64_t)u->total);
-        tl_json_set(view, "progress", step);
-    }
-    return view;
-}
-
-static bool is_busy(const struct upload *u)
-{
-    return u != NULL && (u->state == READING || u->state == RECORDING);
+    tl_turn_end(&a->turn);
+    (void)pthread_cond_timedwait(&a->uploads->changed, &a->uploads->lock, &until);
+    unlock(a->uploads);
 }
 
 enum tl_status tl_upload_view(struct tl_uploads *uploads, struct tl_upload_name name,
                               const struct tl_upload_view_request *request, struct tl_json **out,
                               struct tl_why *why)
 {
-    const struct timespec until = after_ms(request->wait_ms);
-    const struct upload *u = lock_and_find(uploads, name);
-    enum tl_status status = TL_OK;
-    struct tl_json *view = NULL;
+    const uint64_t until_ms = tl_clock_mono_ms() + request->wait_ms;
+    struct access a;
+    enum tl_status status = access_begin(&a, uploads, name, why);
+    struct tl_json *view;
 
-    for (bool waits = true; waits && is_busy(u); u = find(uploads, name))
-        waits = pthread_cond_timedwait(&uploads->changed, &uploads->lock, &until) == 0;
-    if (u == NULL)
-        status = gone(why);
-    else
-        view = describe(u);
-    if (u != NULL && !is_busy(u))
-        status = tl_upload_outcome_show(u->outcome, request, view, why);
-    unlock(uploads);
+    for (uint64_t now_ms; tl_upload_is_busy(a.u) && (now_ms = tl_clock_mono_ms()) < until_ms;) {
+        await_change(&a, until_ms - now_ms);
+        status = access_begin(&a, uploads, name, why);
+    }
+    if (a.u == NULL)
+        return access_end(&a, status == TL_OK ? gone(why) : status);
+    view = tl_upload_describe(a.u);
+    if (!tl_upload_is_busy(a.u))
+        status = tl_upload_outcome_show(a.u->outcome, request, view, why);
     if (status == TL_OK)
         *out = view;
     else
         tl_json_free(view);
-    return status;
+    return access_end(&a, status);
 }
 
 struct tl_json *tl_uploads_pending(struct tl_uploads *uploads, const char *owner)
@@ -538,9 +585,10 @@ struct tl_json *tl_uploads_pending(struct tl_uploads *uploads, const char *owner
 
     lock(uploads);
     for (const struct upload *u = uploads->first; u != NULL; u = u->next)
-        if (!u->canceled && u->state != RECORDED && strcmp(u->owner, owner) == 0)
-            tl_json_add(list, describe(u));
+        if (u->version == 0 && !u->canceled && u->state != RECORDED && strcmp(u->owner, owner) == 0)
+            tl_json_add(list, tl_upload_describe(u));
     unlock(uploads);
+    tl_shared_pending(&uploads->shared, owner, list);
     return list;
 }
 
@@ -553,14 +601,14 @@ static bool is_recording(struct tl_uploads *uploads, uint64_t *ended)
 
     lock(uploads);
     for (const struct upload *u = uploads->first; u != NULL; u = u->next)
-        any = any || u->state == RECORDING;
+        any = any || (u->state == RECORDING && !u->elsewhere);
     *ended = uploads->recordings;
     unlock(uploads);
     return any;
 }
 
-enum tl_status tl_uploads_hold(struct tl_uploads *uploads, struct tl_workspace *ws, bool release,
-                               bool *held, struct tl_why *why)
+static enum tl_status hold_look(struct tl_uploads *uploads, struct tl_workspace *ws, bool release,
+                                bool *held, struct tl_why *why)
 {
     struct tl_records *records;
     const enum tl_status status = tl_workspace_records(ws, &records, why);
@@ -581,4 +629,22 @@ enum tl_status tl_uploads_hold(struct tl_uploads *uploads, struct tl_workspace *
         tl_loading_clear(records);
     *held = false;
     return tl_records_commit(records->db, why);
+}
+
+enum tl_status tl_uploads_hold(struct tl_uploads *uploads, struct tl_workspace *ws, bool release,
+                               bool *held, struct tl_why *why)
+{
+    struct tl_item_store *store = uploads->shared.store;
+    struct tl_turn turn = {.turns = NULL};
+    enum tl_status status = tl_item_store_is_shared(store)
+                                ? tl_item_store_turn(store, &turn, RECORDING_TURN, LOOK_MS, why)
+                                : TL_OK;
+
+    *held = false;
+    if (status == TL_ERR_CONFLICT) /* a server is recording one */
+        return TL_OK;
+    if (status == TL_OK)
+        status = hold_look(uploads, ws, release, held, why);
+    tl_turn_end(&turn);
+    return status;
 }

@@ -3,9 +3,9 @@
 
 #include "mail/domain_check.h"
 
-#include "drop_folder/drop_folder.h"
 #include "records/messages.h"
-#include "workspace/inside.h"
+#include "workspace/machines.h"
+#include "workspace/turns.h"
 
 #include "tl/connections.h"
 #include "tl/dry_run.h"
@@ -46,6 +46,31 @@ static enum tl_status take_letters_turn(const struct tl_send_settings *settings,
          locked.st_ino == about.st_ino))
         return TL_OK;
     return take_turn(folder, fd, why);
+}
+
+/* A pass takes what another has under way for the remains of a crash, also on another machine. */
+static enum tl_status take_machines_turn(struct tl_workspace *ws, struct tl_turns *turns,
+                                         struct tl_why *why)
+{
+    struct tl_turn turn;
+    const enum tl_status status =
+        tl_workspace_has_server(ws)
+            ? tl_turn_take(&turn, turns, ws, (struct tl_turn_name){"send", NULL},
+                           ws->config.timeout_ms, why)
+            : TL_OK;
+
+    return status == TL_ERR_CONFLICT ? tl_why_set(why, TL_ERR_FULL, "another pass is sending")
+                                     : status;
+}
+
+static bool machines_hold(struct tl_office *office, struct tl_why *why)
+{
+    struct tl_records *records;
+
+    /* The pass itself reports a failure. */
+    (void)(tl_workspace_records(office->ws, &records, NULL) == TL_OK);
+    return tl_machines_settings_hold(office->ws, &office->settings.fields, why) ||
+           tl_machines_settings_are_stale(office->ws, why);
 }
 
 static bool is_stopped(struct tl_office *office)
@@ -103,6 +128,7 @@ static enum tl_status pass(struct tl_office *office, struct tl_send_request *req
     struct tl_send_settings *settings = &office->settings;
     struct tl_why unread = {0};
     enum tl_status status = TL_OK;
+    struct tl_turns *turns = tl_turns_new();
     int turn = -1;
     int letters_turn = -1;
 
@@ -119,16 +145,18 @@ static enum tl_status pass(struct tl_office *office, struct tl_send_request *req
         status = take_turn(settings->fields.folder, &turn, why);
     if (status == TL_OK && !request->dry_run)
         status = take_letters_turn(settings, turn, &letters_turn, why);
+    if (status == TL_OK && !request->dry_run)
+        status = take_machines_turn(office->ws, turns, why);
     if (status == TL_OK && !request->dry_run) {
         read_first(office, request, &unread);
         status = tl_office_batches_recover(office, why);
     }
-    if (status == TL_OK && request->hold == NULL &&
-        tl_inbox_of_settings_holds(&settings->fields, &unread))
+    if (status == TL_OK && request->hold == NULL && machines_hold(office, &unread))
         request->hold = unread.text;
     if (status == TL_OK)
         status = send_all(office, request, sink, why);
     request->hold = NULL; /* it may point into `unread` */
+    tl_turns_free(turns);
     if (letters_turn >= 0)
         (void)close(letters_turn);
     if (turn >= 0)

@@ -7,6 +7,7 @@
 
 #include "base/mem.h"
 #include "setup/drop_folder.h"
+#include "workspace/machines.h"
 
 #include "tl/entry.h"
 
@@ -398,6 +399,7 @@ bool tl_job_files(const struct tl_round *round)
 {
     struct taking t = {.round = round, .top = round->plan->in, .done = "done/"};
     bool settled = false;
+    bool elsewhere;
     enum tl_status status;
 
     tl_date_text(t.done + strlen(t.done), round->today);
@@ -411,9 +413,11 @@ bool tl_job_files(const struct tl_round *round)
     if (status == TL_OK)
         status = failed_report(&t);
     tl_mem_free(t.files.file);
+    /* The problem of another machine's folder stays on the list. */
+    elsewhere = tl_job_files_are_new(round) && !tl_inbox_holds(t.top, &(struct tl_why){0});
     if (status != TL_OK)
         tl_round_fail(round, TL_JOB_FILES, NULL, PAUSED ": %s", t.why.text);
-    else if (!tl_stop_asked())
+    else if (!tl_stop_asked() && (t.job.state != TL_ROUTINE_OK || !elsewhere))
         tl_round_keep(round, TL_JOB_FILES, &t.job);
     return status == TL_OK && t.job.state == TL_ROUTINE_OK;
 }
@@ -422,5 +426,5 @@ bool tl_job_files_are_new(const struct tl_round *round)
 {
     struct tl_why ignored = {0}; /* tl_job_files reports it */
 
-    return tl_inbox_holds(round->plan->in, &ignored);
+    return tl_machines_files_hold(round->ws, round->plan->in, &ignored);
 }

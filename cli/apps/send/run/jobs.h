@@ -34,7 +34,8 @@ void tl_job_books(const struct tl_round *round);
 
 /* tl_job_files takes the dropped files.  False: one still waits, or has failed. */
 bool tl_job_files(const struct tl_round *round);
-/* tl_job_files_are_new: a file has come since tl_job_files returned true. */
+/* tl_job_files_are_new: a file has come since tl_job_files returned true, or one holds another
+ * machine.  It tells the others of this one's. */
 bool tl_job_files_are_new(const struct tl_round *round);
 
 /* False: it failed, so what depends on it must wait. */

@@ -32,6 +32,8 @@ void tl_round_pulse(const struct tl_round *round, int64_t within_s)
 {
     const int64_t now_s = tl_now_s();
 
+    if (round->helps) /* it must not hide that the other routine's jobs are not done */
+        return;
     tl_routine_job_write(
         round->records, TL_ROUTINE_PULSE,
         &(struct tl_routine_job){.at_s = now_s,

@@ -21,6 +21,7 @@ struct tl_round {
     const char *pages;  /* the address of the staff's pages, without a slash at its end */
     int lock_fd;
     bool once;
+    bool helps;    /* the routine on the node's machine has the jobs that need its files */
     int32_t today; /* when the round began, in the member's time zone */
     int32_t hour;
 };

@@ -13,15 +13,18 @@
 #include "base/tree.h"
 #include "call/owner.h"
 #include "call/sibling.h"
+#include "drop_folder/drop_folder.h"
 #include "members/routine_status.h"
 #include "messages/allowance.h"
 #include "records/books_reading.h"
+#include "records/items.h"
 #include "records/loading.h"
 #include "records/messages.h"
 #include "result/emit.h"
 #include "settings/alerts.h"
-#include "workspace/inside.h"
+#include "workspace/machines.h"
 #include "workspace/outgoing_guard.h"
+#include "workspace/turns.h"
 
 #include "tl/clock.h"
 #include "tl/staff.h"
@@ -38,6 +41,7 @@
 #define ONCE_WITHIN_S  (25 * 3600) /* a timer may start it only once a day */
 #define NEW_FILES_RUNS 3
 #define BELL_EVERY_MS  200u
+#define FILES_HOLD     "a dropped file waits or has failed, or people are not matched yet"
 
 struct loaded {
     struct tl_send_settings settings;
@@ -46,6 +50,7 @@ struct loaded {
 
 struct routine {
     uint32_t room_s; /* until email that waits for the server's limit may go, or 0 */
+    bool shared;     /* the records are on a server */
     pid_t follower;  /* joining.h */
     struct tl_learner learner;
     struct tl_call *call;
@@ -228,6 +233,16 @@ static bool may_lack_payments(const struct tl_round *round)
            tl_books_reading_holds(round->records, text);
 }
 
+static void helper_jobs_do(const struct tl_round *round)
+{
+    bool closed = false;
+
+    tl_job_alarm(round);
+    tl_job_send(round, catch_up(round, &closed) ? NULL : FILES_HOLD);
+    tl_job_alarm(round);
+    tl_job_fault_alarm(round);
+}
+
 static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
 {
     bool closed = false;
@@ -246,7 +261,7 @@ static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
         }
         tl_job_experiments(round, closed && !may_lack_payments(round));
     } else {
-        tl_job_send(round, "a dropped file waits or has failed, or people are not matched yet");
+        tl_job_send(round, FILES_HOLD);
         tl_job_alarm(round);
     }
     tl_job_fault_alarm(round);
@@ -317,17 +332,35 @@ static void staff_find(struct routine *r)
     plan->staff_count = tl_alerts_default(r->ws, r->first_admin);
 }
 
+/* The other routine reports on the settings, and writes the summary. */
+static enum tl_status help(struct routine *r, struct tl_why *broken)
+{
+    const enum tl_status loaded = load(r, broken);
+
+    tl_round_begin(&r->round);
+    staff_find(r);
+    if (loaded != TL_OK) {
+        tl_warning("the routine waits for sound settings: %s", broken->text);
+    } else if (tl_machines_settings_are_stale(r->ws, broken)) {
+        tl_warning("the routine waits: %s", broken->text);
+        return TL_ERR_PARTIAL;
+    } else {
+        helper_jobs_do(&r->round);
+    }
+    return loaded;
+}
+
 /* A broken edit may have meant to stop something, so only the summary goes on, by the last sound
  * settings. */
-static enum tl_status round_do(struct routine *r, struct tl_why *why)
+static enum tl_status lead(struct routine *r, struct tl_why *broken)
 {
     struct tl_round *round = &r->round;
-    struct tl_why broken = {0};
     enum tl_status loaded;
-    enum tl_status status;
 
     (void)bell_has_rung(r);
-    loaded = tl_job_changes(&(struct tl_changes_host){round, r->ws, reload, r}, &broken);
+    loaded = tl_job_changes(&(struct tl_changes_host){round, r->ws, reload, r}, broken);
+    tl_machines_home_note(r->ws, r->config);
+    tl_items_expire(round->records);
     tl_follower_keep(&r->follower, round, r->ws);
     tl_round_begin(round);
     staff_find(r);
@@ -336,12 +369,46 @@ static enum tl_status round_do(struct routine *r, struct tl_why *why)
         jobs_do(round, &r->learner);
     } else {
         tl_round_fail(round, TL_JOB_SETTINGS, NULL, "the routine waits for sound settings: %s",
-                      broken.text);
+                      broken->text);
     }
     if (r->loaded != NULL) {
         tl_job_stops(round);
         tl_job_summary(round);
     }
+    return loaded;
+}
+
+/* While it waits, the other machine must know of the files that this one has yet to take. */
+static enum tl_status turn_take(struct routine *r, struct tl_turns *turns, struct tl_why *why)
+{
+    const uint64_t until_ms = tl_clock_mono_ms() + r->ws->config.timeout_ms;
+    struct tl_turn turn;
+    enum tl_status status;
+
+    if (r->loaded != NULL || load(r, &(struct tl_why){0}) == TL_OK)
+        (void)tl_job_files_are_new(&r->round);
+    do
+        status = tl_turn_take(&turn, turns, r->ws, (struct tl_turn_name){"routine", NULL},
+                              BELL_EVERY_MS, why);
+    while (status == TL_ERR_CONFLICT && !tl_stop_asked() && tl_clock_mono_ms() < until_ms);
+    return status == TL_ERR_CONFLICT
+               ? tl_why_set(why, TL_ERR_FULL, "the routine on another machine is doing its round")
+               : status;
+}
+
+static enum tl_status round_do(struct routine *r, struct tl_why *why)
+{
+    struct tl_round *round = &r->round;
+    struct tl_turns *turns = tl_turns_new();
+    struct tl_why broken = {0};
+    enum tl_status status = r->shared ? turn_take(r, turns, why) : TL_OK;
+    enum tl_status loaded = TL_OK;
+
+    if (status == TL_OK)
+        loaded = round->helps ? help(r, &broken) : lead(r, &broken);
+    tl_turns_free(turns);
+    if (status != TL_OK)
+        return status;
     r->room_s = tl_allowance_pause_s(round->records);
     tl_round_pulse(round, round->once ? ONCE_WITHIN_S : pause_s(r));
     status = tl_db_status(round->records->db, why);
@@ -393,6 +460,8 @@ static enum tl_status with_records(struct routine *r,
     if (status == TL_OK)
         status = tl_changes_need(r->round.records, why);
     r->ws = r->round.ws = ws;
+    r->shared = status == TL_OK && tl_db_is_far(r->round.records->db);
+    r->round.helps = r->shared && tl_machines_home_is_elsewhere(ws);
     if (status == TL_OK)
         status = act(r, why);
     r->ws = r->round.ws = NULL;
@@ -401,12 +470,20 @@ static enum tl_status with_records(struct routine *r,
     return status;
 }
 
+/* Other machines learn of such a file only in this one's next round. */
+static bool has_shared_hold(const struct routine *r)
+{
+    return r->shared && r->loaded != NULL &&
+           tl_inbox_holds(r->loaded->plan.in, &(struct tl_why){0});
+}
+
 static void rest(struct routine *r)
 {
     const uint64_t until_ms = tl_clock_mono_ms() + (uint64_t)pause_s(r) * 1000u;
+    const bool held = has_shared_hold(r);
 
     while (!tl_stop_asked() && tl_clock_mono_ms() < until_ms && !bell_has_rung(r) &&
-           !tl_follower_has_ended(&r->follower))
+           !tl_follower_has_ended(&r->follower) && (held || !has_shared_hold(r)))
         tl_stop_wait(BELL_EVERY_MS);
 }
 

@@ -9,6 +9,7 @@
 #include "base/mem.h"
 #include "base/today.h"
 #include "base/write_all.h"
+#include "records/items.h"
 #include "settings/backups.h"
 #include "settings/forms.h"
 #include "setup/portal.h"
@@ -125,11 +126,27 @@ static bool handout_path(char out[TL_PATH_MAX], const struct tl_workspace *ws)
            tl_path_join(out, TL_PATH_MAX, ws->place.folder, TL_BACKUP_HANDOUT);
 }
 
+/* For the servers on other machines; -1 takes it back.  Other writers do not wait for it. */
+static enum tl_status handout_share(struct tl_records *records, int from, struct tl_why *why)
+{
+    enum tl_status status = tl_db_is_far(records->db) ? tl_items_need(records, why) : TL_OK;
+
+    if (status != TL_OK || !tl_db_is_far(records->db))
+        return status;
+    tl_db_script(records->db, "BEGIN");
+    if (from >= 0)
+        tl_item_put_file(records, TL_BACKUP_HANDOUT_ITEM, from, HANDOUT_S);
+    else
+        tl_item_drop(records, TL_BACKUP_HANDOUT_ITEM);
+    return tl_records_commit(records->db, why);
+}
+
 static void handout_drop(const struct tl_changes_host *host)
 {
     char path[TL_PATH_MAX];
 
     tl_routine_job_write(host->round->records, TL_ROUTINE_HANDOUT, &(struct tl_routine_job){0});
+    (void)handout_share(host->round->records, -1, NULL); /* a failure stays in the records */
     if (handout_path(path, host->ws))
         (void)unlink(path);
 }
@@ -175,6 +192,8 @@ static enum tl_status hand_out(const struct tl_task *t, const char *backup, stru
         tl_run_append(job.text, "%s", slash != NULL ? slash + 1 : backup);
     else
         status = tl_why_errno(why, TL_ERR_IO, "the backup is made, but cannot be downloaded");
+    if (job.text[0] != '\0')
+        status = handout_share(t->host->round->records, from, why);
     tl_routine_job_write(t->host->round->records, TL_ROUTINE_HANDOUT, &job);
     if (from >= 0)
         (void)close(from);

@@ -73,7 +73,7 @@ void tl_api_once(struct tl_api_request *r, void (*perform)(struct tl_api_request
 {
     const char *header = r->ask->header(r->ask, "Idempotency-Key");
     char key[KEY_BYTES_MAX + 1u];
-    struct tl_key_mark mark = {.token = r->token.name, .key = key};
+    struct tl_turn turn;
     struct tl_request_note note = {.what = TL_NOTE_CLAIM, .token = r->token.name, .key = key};
     struct tl_why why = {0};
     enum tl_status status;
@@ -87,13 +87,15 @@ void tl_api_once(struct tl_api_request *r, void (*perform)(struct tl_api_request
                       KEY_BYTES_MAX);
         return;
     }
-    if (!tl_desk_mark(r->api->desk, &mark)) {
+    status = tl_desk_turn(r->api->desk, &note, &turn, &why);
+    if (status == TL_ERR_CONFLICT) {
         tl_api_refuse(r, TL_PROBLEM_UNDER_WAY,
                       "a request with this Idempotency-Key has no answer yet; send it again soon");
         return;
     }
     hash_content(&note.content, r);
-    status = tl_desk_note(r->api->desk, &note, &why);
+    if (status == TL_OK)
+        status = tl_desk_note(r->api->desk, &note, &why);
     if (status != TL_OK && (r->route->flags & TL_ROUTE_GUEST) != 0) /* the cause may name a file */
         tl_api_refuse(r, TL_PROBLEM_UNAVAILABLE, "the server cannot note the request now");
     else if (status != TL_OK)
@@ -106,5 +108,5 @@ void tl_api_once(struct tl_api_request *r, void (*perform)(struct tl_api_request
     else
         run_and_keep(r, &note, perform);
     tl_mem_free(note.reply);
-    tl_desk_unmark(r->api->desk, &mark);
+    tl_turn_end(&turn);
 }

@@ -31,13 +31,13 @@ struct tl_desk {
     pthread_mutex_t reader_lock;
     struct tl_workspace *reader;
     struct tl_workspace *writer; /* of the thread that has set `writing` */
+    struct tl_turns *turns;
 
     pthread_mutex_t lock; /* for the rest */
     pthread_cond_t written;
     bool writing;
     struct waiter *first;
     struct waiter **last;
-    struct tl_key_mark *marks;
     uint64_t request_us;
     struct rate *rate;
     size_t rates;
@@ -50,6 +50,7 @@ struct tl_desk *tl_desk_new(const struct tl_workspace_config *config, uint32_t r
 
     desk->reader = tl_workspace_new(config);
     desk->writer = tl_workspace_new(config);
+    desk->turns = tl_turns_new();
     desk->last = &desk->first;
     desk->request_us = 1000000u / requests_per_second;
     TL_CHECK(pthread_mutex_init(&desk->reader_lock, NULL) == 0 &&
@@ -62,6 +63,7 @@ void tl_desk_free(struct tl_desk *desk)
 {
     if (desk == NULL)
         return;
+    tl_turns_free(desk->turns);
     tl_workspace_free(desk->reader);
     tl_workspace_free(desk->writer);
     (void)pthread_cond_destroy(&desk->written);
@@ -165,30 +167,16 @@ enum tl_status tl_desk_note(struct tl_desk *desk, struct tl_request_note *note, 
     return me.status;
 }
 
-bool tl_desk_mark(struct tl_desk *desk, struct tl_key_mark *mark)
+enum tl_status tl_desk_turn(struct tl_desk *desk, const struct tl_request_note *claim,
+                            struct tl_turn *out, struct tl_why *why)
 {
-    const struct tl_key_mark *other;
+    char kind[sizeof "request " + sizeof((struct tl_token *)NULL)->name];
+    enum tl_status status;
 
-    (void)pthread_mutex_lock(&desk->lock);
-    other = desk->marks;
-    while (other != NULL &&
-           (strcmp(other->key, mark->key) != 0 || strcmp(other->token, mark->token) != 0))
-        other = other->next;
-    if (other == NULL) {
-        mark->next = desk->marks;
-        desk->marks = mark;
-    }
-    (void)pthread_mutex_unlock(&desk->lock);
-    return other == NULL;
-}
-
-void tl_desk_unmark(struct tl_desk *desk, const struct tl_key_mark *mark)
-{
-    struct tl_key_mark **at = &desk->marks;
-
-    (void)pthread_mutex_lock(&desk->lock);
-    while (*at != mark)
-        at = &(*at)->next;
-    *at = mark->next;
-    (void)pthread_mutex_unlock(&desk->lock);
+    (void)snprintf(kind, sizeof kind, "request %s", claim->token);
+    (void)pthread_mutex_lock(&desk->reader_lock);
+    status = tl_turn_take(out, desk->turns, desk->reader, (struct tl_turn_name){kind, claim->key},
+                          0, why);
+    (void)pthread_mutex_unlock(&desk->reader_lock);
+    return status;
 }

@@ -4,6 +4,7 @@
 #define TL_SERVE_DESK_H
 
 #include "tokens/journal.h"
+#include "workspace/turns.h"
 
 #include "tl/tokens.h"
 
@@ -24,14 +25,9 @@ bool tl_desk_admits(struct tl_desk *desk, const struct tl_token *token);
 TL_MUST_USE enum tl_status tl_desk_note(struct tl_desk *desk, struct tl_request_note *note,
                                         struct tl_why *why);
 
-/* One request at a time has a token's idempotency key.  The caller owns the mark and its texts. */
-struct tl_key_mark {
-    const char *token;
-    const char *key;
-    struct tl_key_mark *next;
-};
-/* False: another request has it. */
-bool tl_desk_mark(struct tl_desk *desk, struct tl_key_mark *mark);
-void tl_desk_unmark(struct tl_desk *desk, const struct tl_key_mark *mark);
+/* One request at a time has a token's idempotency key, at whichever server.  TL_ERR_CONFLICT:
+ * another has it. */
+TL_MUST_USE enum tl_status tl_desk_turn(struct tl_desk *desk, const struct tl_request_note *claim,
+                                        struct tl_turn *out, struct tl_why *why);
 
 #endif

@@ -3,6 +3,7 @@
 
 #include "base/mem.h"
 #include "threads/monitor.h"
+#include "workspace/item_store.h"
 
 #include "tl/clock.h"
 
@@ -15,20 +16,25 @@ struct outcome {
     struct tl_hash key; /* of a form or a session */
     char *text;         /* NULL: the form is at work */
     uint64_t ends_ms;
+    struct tl_turn turn; /* of a form at work */
 };
 
 struct tl_outcomes {
     struct tl_monitor monitor;
+    struct tl_item_store *store;
+    uint32_t wait_ms;
     struct outcome *at;
     size_t count;
     size_t cap;
 };
 
-struct tl_outcomes *tl_outcomes_new(void)
+struct tl_outcomes *tl_outcomes_new(const struct tl_workspace_config *config)
 {
     struct tl_outcomes *outcomes = tl_mem_new(1, sizeof *outcomes);
 
     tl_monitor_init(&outcomes->monitor);
+    outcomes->store = tl_item_store_new(config);
+    outcomes->wait_ms = 2u * config->timeout_ms;
     return outcomes;
 }
 
@@ -42,6 +48,7 @@ void tl_outcomes_free(struct tl_outcomes *outcomes)
 {
     while (outcomes->count > 0)
         drop(outcomes, &outcomes->at[outcomes->count - 1u]);
+    tl_item_store_free(outcomes->store);
     tl_monitor_fini(&outcomes->monitor);
     tl_mem_free(outcomes->at);
     tl_mem_free(outcomes);
@@ -71,7 +78,93 @@ static void put(struct tl_outcomes *outcomes, struct outcome take)
     outcomes->at[outcomes->count++] = take;
 }
 
+/* ---- other servers ---- */
+
+#define KEY_TEXT (2u * TL_HASH_BYTES + 1u)
+
+static struct tl_item_name name_of(char hex[KEY_TEXT], const struct tl_hash *key)
+{
+    tl_hex(hex, tl_bytes(key->b, TL_HASH_BYTES));
+    return (struct tl_item_name){"outcome", hex};
+}
+
+/* False: there are none, or it failed. */
+static bool share(const struct tl_outcomes *outcomes, const struct tl_hash *key, const char *text,
+                  uint32_t life_ms)
+{
+    struct tl_records *records;
+    struct tl_json *tree;
+    char hex[KEY_TEXT];
+
+    if (!tl_item_store_is_shared(outcomes->store) ||
+        tl_item_store_begin(outcomes->store, &records, NULL) != TL_OK)
+        return false;
+    tree = tl_json_object();
+    tl_json_set_str(tree, "text", text);
+    tl_item_put(records, name_of(hex, key), tree, life_ms / 1000u);
+    tl_json_free(tree);
+    return tl_item_store_end(outcomes->store, NULL) == TL_OK;
+}
+
+/* The caller's text, or NULL. */
+static char *fetch(const struct tl_outcomes *outcomes, const struct tl_hash *key, bool once)
+{
+    struct tl_records *records;
+    struct tl_json *tree;
+    char hex[KEY_TEXT];
+    char *text = NULL;
+
+    if (!tl_item_store_is_shared(outcomes->store) ||
+        tl_item_store_begin(outcomes->store, &records, NULL) != TL_OK)
+        return NULL;
+    tree = tl_item_get(records, name_of(hex, key));
+    if (tree != NULL && once)
+        tl_item_drop(records, name_of(hex, key));
+    if (tl_item_store_end(outcomes->store, NULL) == TL_OK && tree != NULL)
+        text = tl_mem_copy(tl_json_get_str(tree, "text"), strlen(tl_json_get_str(tree, "text")));
+    tl_json_free(tree);
+    return text;
+}
+
 /* ---- forms ---- */
+
+static void finish(struct tl_outcomes *outcomes, const struct tl_hash *form, const char *location)
+{
+    struct tl_turn turn;
+
+    tl_monitor_enter(&outcomes->monitor);
+    turn = find(outcomes, form)->turn;
+    if (location != NULL)
+        put(outcomes, (struct outcome){.key = *form,
+                                       .text = tl_mem_copy(location, strlen(location)),
+                                       .ends_ms = tl_clock_mono_ms() + FORM_LIFE_MS});
+    else
+        drop(outcomes, find(outcomes, form));
+    tl_monitor_wake(&outcomes->monitor);
+    tl_monitor_leave(&outcomes->monitor);
+    tl_turn_end(&turn);
+}
+
+/* Waits while another server has the form at work, and gives its redirect, or NULL. */
+static char *ask_others(struct tl_outcomes *outcomes, const struct tl_hash *form)
+{
+    struct tl_turn turn;
+    char hex[KEY_TEXT];
+    char *location;
+
+    if (!tl_item_store_is_shared(outcomes->store) ||
+        tl_item_store_turn(outcomes->store, &turn,
+                           (struct tl_turn_name){"form", name_of(hex, form).which},
+                           outcomes->wait_ms, &(struct tl_why){0}) != TL_OK)
+        return NULL;
+    tl_monitor_enter(&outcomes->monitor);
+    find(outcomes, form)->turn = turn;
+    tl_monitor_leave(&outcomes->monitor);
+    location = fetch(outcomes, form, false);
+    if (location != NULL)
+        finish(outcomes, form, location);
+    return location;
+}
 
 bool tl_outcomes_begin(struct tl_outcomes *outcomes, const struct tl_hash *form, char **location)
 {
@@ -84,19 +177,16 @@ bool tl_outcomes_begin(struct tl_outcomes *outcomes, const struct tl_hash *form,
     if (*location == NULL)
         put(outcomes, (struct outcome){.key = *form, .ends_ms = UINT64_MAX});
     tl_monitor_leave(&outcomes->monitor);
+    if (*location == NULL)
+        *location = ask_others(outcomes, form);
     return *location == NULL;
 }
 
 void tl_outcomes_end(struct tl_outcomes *outcomes, const struct tl_hash *form, const char *location)
 {
-    tl_monitor_enter(&outcomes->monitor);
     if (location != NULL)
-        put(outcomes, (struct outcome){*form, tl_mem_copy(location, strlen(location)),
-                                       tl_clock_mono_ms() + FORM_LIFE_MS});
-    else
-        drop(outcomes, find(outcomes, form));
-    tl_monitor_wake(&outcomes->monitor);
-    tl_monitor_leave(&outcomes->monitor);
+        (void)share(outcomes, form, location, FORM_LIFE_MS);
+    finish(outcomes, form, location);
 }
 
 /* ---- sentences ---- */
@@ -112,11 +202,16 @@ static struct tl_hash key_of(const char *session)
 void tl_outcomes_leave(struct tl_outcomes *outcomes, const char *session,
                        const struct tl_json *says)
 {
-    if (session[0] == '\0')
+    const struct tl_hash key = key_of(session);
+    char *text = tl_json_dump(says);
+
+    if (session[0] == '\0' || share(outcomes, &key, text, SENTENCE_LIFE_MS)) {
+        tl_mem_free(text);
         return;
+    }
     tl_monitor_enter(&outcomes->monitor);
-    put(outcomes, (struct outcome){key_of(session), tl_json_dump(says),
-                                   tl_clock_mono_ms() + SENTENCE_LIFE_MS});
+    put(outcomes, (struct outcome){
+                      .key = key, .text = text, .ends_ms = tl_clock_mono_ms() + SENTENCE_LIFE_MS});
     tl_monitor_leave(&outcomes->monitor);
 }
 
@@ -125,14 +220,21 @@ struct tl_json *tl_outcomes_take(struct tl_outcomes *outcomes, const char *sessi
     const struct tl_hash key = key_of(session);
     struct tl_json *says = NULL;
     struct outcome *left;
+    char *text = NULL;
     char cause[120];
 
     tl_monitor_enter(&outcomes->monitor);
     left = find(outcomes, &key);
     if (left != NULL) {
-        says = tl_json_parse(tl_bytes_str(left->text), cause, sizeof cause);
+        text = left->text;
+        left->text = NULL;
         drop(outcomes, left);
     }
     tl_monitor_leave(&outcomes->monitor);
+    if (text == NULL && session[0] != '\0')
+        text = fetch(outcomes, &key, true);
+    if (text != NULL)
+        says = tl_json_parse(tl_bytes_str(text), cause, sizeof cause);
+    tl_mem_free(text);
     return says;
 }

@@ -1,14 +1,16 @@
 /* outcomes.h -- remembers for a while what recent forms did.  Thread safe.
  *
- * It is in memory only.  After a restart, the ledger's references still stop a repeat. */
+ * With records in PostgreSQL, all servers share it; otherwise, and while that fails, it is in
+ * memory only.  Where it is lost, the ledger's references still stop a repeat. */
 #ifndef TL_SERVE_OUTCOMES_H
 #define TL_SERVE_OUTCOMES_H
 
 #include "tl/hash.h"
 #include "tl/json.h"
+#include "tl/workspace.h"
 
 struct tl_outcomes;
-struct tl_outcomes *tl_outcomes_new(void);
+struct tl_outcomes *tl_outcomes_new(const struct tl_workspace_config *config);
 void tl_outcomes_free(struct tl_outcomes *outcomes);
 
 /* tl_outcomes_begin waits while the same form is at work.  False: it ended in a redirect, to the

@@ -41,7 +41,7 @@ enum tl_status tl_web_open(struct tl_web **out, const struct tl_web_config *conf
     enum tl_status status;
 
     web->config = *config;
-    web->outcomes = tl_outcomes_new();
+    web->outcomes = tl_outcomes_new(config->server);
     web->jobs = tl_jobs_new(serve_with);
     web->chores =
         tl_chores_new(config->server, config->pages->chores, config->settings->large_from);
@@ -67,7 +67,7 @@ enum tl_status tl_web_open_beside(struct tl_web **out, const struct tl_web *firs
                            .templates = first->templates,
                            .lobby = first->lobby,
                            .sessions = first->sessions,
-                           .outcomes = tl_outcomes_new(),
+                           .outcomes = tl_outcomes_new(first->config.server),
                            .chores = first->chores,
                            .jobs = tl_jobs_new(serve_with),
                            .attempts = first->attempts,

@@ -178,6 +178,7 @@ static enum tl_status open_site(struct tl_web *web, struct tl_why *why)
     (void)why;
     web->figures = tl_figures_new(web->config.server);
     web->uploads = tl_uploads_new(0);
+    tl_uploads_share(web->uploads, web->config.server);
     web->health = tl_probe_new(web->config.server, tl_web_look_at_health);
     return TL_OK;
 }

@@ -17,6 +17,13 @@
 /* The id of records that are known only to have existed. */
 #define TL_RECORDS_MARK_UNKNOWN "0000000000000000"
 
+/* With that id, the node's answer while a file in its folder has yet to join the server's records.
+ */
+#define TL_RECORDS_MARK_MOVING 2u
+/* The beginning of the name of an opt-out that waits in that folder.  In place of a mark it asks
+ * the node for those, and comes back if there is one. */
+#define TL_RECORDS_STOP_FILE "stop-"
+
 struct tl_records_mark {
     char id[17];    /* 16 hex digits; empty: no records are known */
     uint64_t count; /* of their transactions */
@@ -46,6 +53,9 @@ enum tl_witness_write {
 TL_MUST_USE enum tl_status tl_records_witness_write(const struct tl_records_witness *witness,
                                                     const struct tl_records_mark *mark,
                                                     enum tl_witness_write how, struct tl_why *why);
+/* For the node: whether the folder has a file of records, and whether it has a waiting opt-out. */
+bool tl_records_file_waits(const char *folder);
+bool tl_records_stop_waits(const char *folder);
 /* For the node: creates the outer file if it is missing, and gives both the same mark. */
 TL_MUST_USE enum tl_status tl_records_witness_make(const char *folder, struct tl_why *why);
 

@@ -72,7 +72,7 @@ static void decided(struct tl_page *page, enum tl_status status, const struct tl
 void tl_money_answer(struct tl_page *page)
 {
     const struct tl_money_owner owner = tl_money_owner(page);
-    const struct tl_upload_name name = {tl_page_exact(page, "upload"), owner.text};
+    const struct tl_upload_name name = {tl_page_exact(page, "upload"), owner.text, page->seat};
     struct tl_json *options = tl_money_options_typed(page);
     struct tl_why why = {0};
 
@@ -86,7 +86,7 @@ void tl_money_answer(struct tl_page *page)
 void tl_money_confirm(struct tl_page *page)
 {
     const struct tl_money_owner owner = tl_money_owner(page);
-    const struct tl_upload_name name = {tl_page_exact(page, "upload"), owner.text};
+    const struct tl_upload_name name = {tl_page_exact(page, "upload"), owner.text, page->seat};
     struct tl_why why = {0};
 
     decided(page, tl_upload_confirm(page->uploads, name, tl_page_exact(page, "plan"), &why), &why);
@@ -95,7 +95,7 @@ void tl_money_confirm(struct tl_page *page)
 void tl_money_cancel(struct tl_page *page)
 {
     const struct tl_money_owner owner = tl_money_owner(page);
-    const struct tl_upload_name name = {tl_page_exact(page, "upload"), owner.text};
+    const struct tl_upload_name name = {tl_page_exact(page, "upload"), owner.text, page->seat};
     struct tl_why why = {0};
     const enum tl_status status = tl_upload_cancel(page->uploads, name, &why);
 

@@ -167,7 +167,7 @@ static void view_show(struct tl_page *page, const struct tl_json *view)
 void tl_money_upload_page(struct tl_page *page)
 {
     const struct tl_money_owner owner = tl_money_owner(page);
-    const struct tl_upload_name name = {tl_page_exact(page, "upload"), owner.text};
+    const struct tl_upload_name name = {tl_page_exact(page, "upload"), owner.text, page->seat};
     const struct tl_upload_view_request request = {.group = tl_page_value(page, "show"),
                                                    .offset = tl_money_offset(page),
                                                    .limit = TL_PAGE_ROWS,

@@ -1,0 +1,186 @@
+/* Stores items in encrypted pieces. */
+#include "items.h"
+
+#include "messages.h"
+
+#include "base/mem.h"
+#include "base/today.h"
+
+#include "tl/file.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#define PIECE_BYTES (256u << 10)
+
+/* The last piece is short, if need be empty. */
+static const char *const steps[] = {
+    "CREATE TABLE item (name TEXT NOT NULL, piece INTEGER NOT NULL, ends_s INTEGER NOT NULL,"
+    " sealed BLOB NOT NULL, PRIMARY KEY (name, piece));"
+    "CREATE INDEX item_ends ON item (ends_s);"};
+static const struct tl_records_part part = {"items", steps, sizeof steps / sizeof steps[0]};
+
+struct cursor {
+    struct tl_records *records;
+    struct tl_alias name;
+    int64_t piece;
+    int64_t ends_s;
+    FILE *to;
+    bool found;
+    bool whole;
+};
+
+enum tl_status tl_items_need(struct tl_records *records, struct tl_why *why)
+{
+    return tl_records_need(records, &part, why);
+}
+
+static struct cursor cursor_of(struct tl_records *records, struct tl_item_name name)
+{
+    return (struct cursor){.records = records, .name = tl_alias_of(records, name.kind, name.which)};
+}
+
+#define LABEL_TEXT 80u
+/* It ties a piece to its place, and to its version of the item. */
+static struct tl_bytes label_of(char out[LABEL_TEXT], const struct cursor *c)
+{
+    (void)snprintf(out, LABEL_TEXT, "%s %lld %lld", c->name.text, (long long)c->piece,
+                   (long long)c->ends_s);
+    return tl_bytes_str(out);
+}
+
+/* ---- writing ---- */
+
+void tl_item_drop(struct tl_records *records, struct tl_item_name name)
+{
+    const struct cursor c = cursor_of(records, name);
+
+    tl_db_put(records->db, "DELETE FROM item WHERE name = ?",
+              (const struct tl_cell[]){tl_cell_text(c.name.text)}, 1);
+}
+
+void tl_items_expire(struct tl_records *records)
+{
+    if (tl_db_has(records->db, TL_ITEMS_TABLE))
+        tl_db_put(records->db, "DELETE FROM item WHERE ends_s <= ?",
+                  (const struct tl_cell[]){tl_cell_int(tl_now_s())}, 1);
+}
+
+void tl_items_erase(struct tl_records *records)
+{
+    if (tl_db_has(records->db, TL_ITEMS_TABLE))
+        tl_db_put(records->db, "DELETE FROM item", NULL, 0);
+}
+
+static struct cursor begin(struct tl_records *records, struct tl_item_name name, int64_t life_s)
+{
+    struct cursor c = cursor_of(records, name);
+
+    c.ends_s = tl_now_s() + life_s;
+    tl_items_expire(records);
+    tl_item_drop(records, name);
+    return c;
+}
+
+static void piece_put(struct cursor *c, struct tl_bytes plain)
+{
+    const size_t cap = plain.len + TL_VAULT_OVERHEAD;
+    struct tl_buf sealed = tl_buf(tl_mem_new(cap, 1), cap);
+    char label[LABEL_TEXT];
+
+    tl_vault_encrypt(&sealed, &c->records->key, label_of(label, c), plain);
+    (void)tl_db_run(c->records->db, "INSERT INTO item VALUES (?, ?, ?, ?)",
+                    (const struct tl_cell[]){tl_cell_text(c->name.text), tl_cell_int(c->piece),
+                                             tl_cell_int(c->ends_s),
+                                             tl_cell_blob(tl_buf_bytes(&sealed))},
+                    4);
+    c->piece++;
+    c->whole = plain.len < PIECE_BYTES;
+    tl_mem_free(sealed.ptr);
+}
+
+void tl_item_put(struct tl_records *records, struct tl_item_name name, const struct tl_json *tree,
+                 int64_t life_s)
+{
+    struct cursor c = begin(records, name, life_s);
+    char *text = tl_json_dump(tree);
+    const size_t len = strlen(text);
+
+    for (size_t at = 0; !c.whole; at += PIECE_BYTES)
+        piece_put(&c, tl_bytes(text + at, len - at < PIECE_BYTES ? len - at : PIECE_BYTES));
+    tl_wipe(text, len);
+    tl_mem_free(text);
+}
+
+void tl_item_put_file(struct tl_records *records, struct tl_item_name name, int fd, int64_t life_s)
+{
+    struct cursor c = begin(records, name, life_s);
+    uint8_t *piece = tl_mem_new(PIECE_BYTES, 1);
+
+    while (!c.whole && tl_db_status(records->db, NULL) == TL_OK) {
+        const ssize_t got = pread(fd, piece, PIECE_BYTES, (off_t)c.piece * PIECE_BYTES);
+
+        if (got < 0)
+            tl_db_fail(records->db, TL_ERR_IO, "cannot read a file for the other servers");
+        else
+            piece_put(&c, tl_bytes(piece, (size_t)got));
+    }
+    tl_mem_free(piece);
+}
+
+/* ---- reading ---- */
+
+/* ends_s, sealed */
+static bool piece_take(void *host, const struct tl_db_row *row)
+{
+    struct cursor *c = host;
+    const struct tl_bytes sealed = row->cell[1].bytes;
+    struct tl_buf plain = tl_buf(tl_mem_new(sealed.len + 1u, 1), sealed.len);
+    char label[LABEL_TEXT];
+
+    c->ends_s = c->piece == 0 ? row->cell[0].number : c->ends_s;
+    if (tl_vault_decrypt(&plain, &c->records->key, label_of(label, c), sealed) != TL_OK)
+        tl_db_fail(c->records->db, TL_ERR_STORE, "another server's data has changed; try again");
+    else if (fwrite(plain.ptr, 1, plain.len, c->to) != plain.len)
+        tl_db_fail(c->records->db, TL_ERR_IO, "cannot write another server's data");
+    c->found = true;
+    c->whole = plain.len < PIECE_BYTES;
+    tl_mem_free(plain.ptr);
+    return false;
+}
+
+bool tl_item_get_file(struct tl_records *records, struct tl_item_name name, FILE *to)
+{
+    struct cursor c = cursor_of(records, name);
+    const int64_t now_s = tl_now_s();
+
+    c.to = to;
+    do {
+        c.found = false;
+        tl_db_few(records->db,
+                  "SELECT ends_s, sealed FROM item WHERE name = ? AND piece = ? AND ends_s > ?",
+                  (const struct tl_cell[]){tl_cell_text(c.name.text), tl_cell_int(c.piece),
+                                           tl_cell_int(now_s)},
+                  3, &(struct tl_db_visitor){piece_take, &c});
+        c.piece++;
+    } while (c.found && !c.whole);
+    return c.found && tl_db_status(records->db, NULL) == TL_OK && fflush(to) == 0;
+}
+
+struct tl_json *tl_item_get(struct tl_records *records, struct tl_item_name name)
+{
+    char *text = NULL;
+    size_t len = 0;
+    FILE *memory = open_memstream(&text, &len);
+    struct tl_json *tree = NULL;
+    char cause[80];
+
+    if (memory == NULL)
+        tl_mem_out();
+    if (tl_item_get_file(records, name, memory))
+        tree = tl_json_parse(tl_bytes(text, len), cause, sizeof cause);
+    (void)fclose(memory);
+    free(text);
+    return tree;
+}

@@ -1,0 +1,104 @@
+/* Stores the holds of each folder of dropped files, and the mark of the main routine. */
+#include "machines.h"
+
+#include "base/today.h"
+
+#include <string.h>
+
+#define HOME_SILENT_S (3 * 86400)
+
+static const char *const steps[] = {
+    "CREATE TABLE folder_hold (folder TEXT PRIMARY KEY, at_s INTEGER NOT NULL, words TEXT NOT "
+    "NULL);"
+    "CREATE TABLE home_routine (id INTEGER PRIMARY KEY, at_s INTEGER NOT NULL,"
+    " settings BLOB NOT NULL, saved_s INTEGER NOT NULL);"};
+static const struct tl_records_part part = {"machines", steps, sizeof steps / sizeof steps[0]};
+
+static void need(struct tl_records *records)
+{
+    struct tl_why why = {0};
+    const enum tl_status status = tl_records_need(records, &part, &why);
+
+    if (status != TL_OK)
+        tl_db_fail(records->db, status, "%s", why.text);
+}
+
+static bool exist(struct tl_records *records)
+{
+    return tl_db_has(records->db, "folder_hold");
+}
+
+void tl_folder_hold_set(struct tl_records *records, const char *folder, const char *words)
+{
+    need(records);
+    tl_db_put(records->db,
+              "INSERT INTO folder_hold VALUES (?, ?, ?) ON CONFLICT (folder) DO UPDATE SET"
+              " at_s = excluded.at_s, words = excluded.words",
+              (const struct tl_cell[]){tl_cell_text(folder), tl_cell_int(tl_now_s()),
+                                       tl_cell_text(words)},
+              3);
+}
+
+void tl_folder_hold_end(struct tl_records *records, const char *folder)
+{
+    if (exist(records))
+        tl_db_put(records->db, "DELETE FROM folder_hold WHERE folder = ?",
+                  (const struct tl_cell[]){tl_cell_text(folder)}, 1);
+}
+
+static bool take_words(void *out, const struct tl_db_row *row)
+{
+    tl_cell_copy(out, TL_WHY_MAX, &row->cell[0]);
+    return false;
+}
+
+bool tl_folder_hold_other(struct tl_records *records, const char *folder, char out[TL_WHY_MAX])
+{
+    out[0] = '\0';
+    if (exist(records))
+        tl_db_few(records->db, "SELECT words FROM folder_hold WHERE folder <> ? ORDER BY folder",
+                  (const struct tl_cell[]){tl_cell_text(folder)}, 1,
+                  &(struct tl_db_visitor){take_words, out});
+    return out[0] != '\0';
+}
+
+void tl_folder_holds_end_silent(struct tl_records *records)
+{
+    const struct tl_cell since = tl_cell_int(tl_now_s() - (int64_t)TL_FOLDER_HOLD_SILENT_MIN * 60);
+
+    if (exist(records))
+        tl_db_put(records->db, "DELETE FROM folder_hold WHERE at_s < ?", &since, 1);
+}
+
+void tl_home_routine_set(struct tl_records *records, const struct tl_home_routine *home)
+{
+    need(records);
+    tl_db_put(records->db,
+              "INSERT INTO home_routine VALUES (0, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET at_s ="
+              " excluded.at_s, settings = excluded.settings, saved_s = excluded.saved_s",
+              (const struct tl_cell[]){tl_cell_int(tl_now_s()),
+                                       tl_cell_blob(tl_bytes(home->settings.b, TL_HASH_BYTES)),
+                                       tl_cell_int(home->saved_s)},
+              3);
+}
+
+static bool take_home(void *host, const struct tl_db_row *row)
+{
+    struct tl_home_routine *home = host;
+
+    if (row->cell[0].bytes.len == TL_HASH_BYTES)
+        (void)memcpy(home->settings.b, row->cell[0].bytes.ptr, TL_HASH_BYTES);
+    home->saved_s = row->cell[1].number;
+    return false;
+}
+
+bool tl_home_routine_get(struct tl_records *records, struct tl_home_routine *out)
+{
+    const struct tl_cell since = tl_cell_int(tl_now_s() - HOME_SILENT_S);
+
+    *out = (struct tl_home_routine){.saved_s = -1};
+    if (exist(records))
+        tl_db_few(records->db, "SELECT settings, saved_s FROM home_routine WHERE at_s > ?", &since,
+                  1, &(struct tl_db_visitor){take_home, out});
+    return out->saved_s >= 0;
+}

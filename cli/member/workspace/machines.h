@@ -1,0 +1,27 @@
+/* machines.h -- holds that begin with one machine's files and bind all machines (ADR 135).
+ *
+ * They use the workspace's records if those are open and on a server, outside a transaction.  With
+ * other records, only this machine counts.  One thread for each workspace. */
+#ifndef TL_WORKSPACE_MACHINES_H
+#define TL_WORKSPACE_MACHINES_H
+
+#include "inside.h"
+
+#include "fields/fields.h"
+
+/* tl_machines_files_hold is tl_inbox_holds for every machine's folder.  It tells the others what it
+ * finds in this one's, which is `top`, or NULL without one. */
+bool tl_machines_files_hold(struct tl_workspace *ws, const char *top, struct tl_why *why);
+/* The same for the folder that these settings name; a mistake in that name holds too. */
+bool tl_machines_settings_hold(struct tl_workspace *ws, struct tl_fields *fields,
+                               struct tl_why *why);
+
+/* The routine on the node's machine calls it in each round, with the path of its settings. */
+void tl_machines_home_note(struct tl_workspace *ws, const char *settings);
+/* True on another machine, while that routine is in use. */
+bool tl_machines_home_is_elsewhere(struct tl_workspace *ws);
+/* True on another machine whose send.yaml differs from that routine's and is older, so that it may
+ * lack what staff have changed.  `why` then says so. */
+bool tl_machines_settings_are_stale(struct tl_workspace *ws, struct tl_why *why);
+
+#endif

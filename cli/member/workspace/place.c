@@ -1,0 +1,201 @@
+/* Finds the member's records: beside the node, by asking it, or from its last answer. */
+#include "place.h"
+
+#include "recovery.h"
+
+#include "records/takeover.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define PLACE_BYTES 4096u
+
+static void text_copy(char out[TL_PATH_MAX], struct tl_bytes text)
+{
+    (void)snprintf(out, TL_PATH_MAX, "%.*s", (int)text.len,
+                   text.len > 0 ? (const char *)text.ptr : "");
+}
+
+static void place_take(struct tl_workspace_place *place, const struct tl_records_place *from)
+{
+    place->exists = true;
+    text_copy(place->server, from->server);
+    if (from->key.len != sizeof place->key)
+        return;
+    (void)memcpy(place->key, from->key.ptr, sizeof place->key);
+    place->has_key = true;
+}
+
+/* `run`, unless NULL, is the one that the node named. */
+static bool look_in(struct tl_workspace *ws, const char *folder, const uint64_t *run)
+{
+    struct tl_records_place found;
+    struct tl_file_bytes file;
+    const bool ours = tl_records_place_read(&found, &file, folder, NULL) == TL_OK &&
+                      tl_hash_eq(&found.ledger, &ws->genesis.chain_id) &&
+                      tl_bytes_eq(found.member, tl_bytes_str(ws->key.member)) &&
+                      (run == NULL || *run == found.run);
+
+    if (ours) {
+        place_take(&ws->place, &found);
+        (void)snprintf(ws->place.folder, sizeof ws->place.folder, "%s", folder);
+    }
+    tl_file_bytes_free(&file);
+    return ours;
+}
+
+static bool look_beside(struct tl_workspace *ws, const char *file, const char *way)
+{
+    const char *slash = strrchr(file, '/');
+    char folder[TL_PATH_MAX];
+
+    return snprintf(folder, sizeof folder, "%.*s%s" TL_RECORDS_FOLDER,
+                    slash != NULL ? (int)(slash - file) + 1 : 0, file, way) < (int)sizeof folder &&
+           look_in(ws, folder, NULL);
+}
+
+/* ---- the node's last answer, so that another machine takes opt-outs while the node is down ----
+ */
+
+static bool memory_path(const struct tl_workspace *ws, char folder[TL_PATH_MAX],
+                        char file[TL_PATH_MAX])
+{
+    char key[17];
+
+    tl_hex(key, tl_bytes(ws->key.pub.b, 8));
+    return ws->config.data_dir != NULL &&
+           snprintf(folder, TL_PATH_MAX, "%s/server-%s", ws->config.data_dir, key) <
+               (int)TL_PATH_MAX &&
+           tl_path_join(file, TL_PATH_MAX, folder, "place");
+}
+
+/* NULL forgets it.  A failure costs only what the memory is for. */
+static void remember(const struct tl_workspace *ws, const struct tl_records_place *told)
+{
+    uint8_t memory[PLACE_BYTES];
+    struct tl_buf buf = tl_buf(memory, sizeof memory);
+    struct tl_file_bytes before = {0};
+    char folder[TL_PATH_MAX];
+    char file[TL_PATH_MAX];
+
+    if (!memory_path(ws, folder, file))
+        return;
+    if (told == NULL) {
+        (void)remove(file);
+        return;
+    }
+    tl_record_write(&tl_records_place_record, told, &buf);
+    if ((tl_file_read(file, sizeof memory, &before, NULL) != TL_OK ||
+         !tl_bytes_eq(tl_bytes(before.text, before.len), tl_buf_bytes(&buf))) &&
+        tl_dir_make(folder, TL_FILE_SECRET, NULL) == TL_OK)
+        (void)(tl_file_write(file, tl_buf_bytes(&buf), TL_FILE_SECRET, NULL) == TL_OK);
+    tl_file_bytes_free(&before);
+    tl_wipe(memory, sizeof memory);
+}
+
+static bool recall(struct tl_workspace *ws)
+{
+    char folder[TL_PATH_MAX];
+    char file[TL_PATH_MAX];
+
+    if (ws->place.folder[0] != '\0' || !memory_path(ws, folder, file) || !look_in(ws, folder, NULL))
+        return false;
+    ws->place.folder[0] = '\0';
+    return true;
+}
+
+/* ---- finding ---- */
+
+/* A node of 0.2.0, or another member's, does not say. */
+static enum tl_status ask_node(struct tl_workspace *ws, struct tl_why *why)
+{
+    struct tl_records_place told;
+    const struct tl_exchange exchange = {TL_METHOD_RECORDS, NULL, NULL, &tl_records_place_record,
+                                         &told};
+    char folder[TL_PATH_MAX];
+    enum tl_status status = tl_workspace_connect(ws, why);
+
+    if (status == TL_OK)
+        status = tl_client_call(ws->client, &exchange, why);
+    if (status != TL_OK)
+        return status;
+    place_take(&ws->place, &told);
+    text_copy(folder, told.folder);
+    if (!look_in(ws, folder, &told.run))
+        remember(ws, told.server.len > 0 && told.key.len > 0 ? &told : NULL);
+    return TL_OK;
+}
+
+void tl_place_find(struct tl_workspace *ws)
+{
+    static const char ipc[] = "ipc://";
+    const char *node = ws->config.node;
+    struct tl_why ignored = {0};
+    enum tl_status status;
+
+    if (node != NULL && strncmp(node, ipc, strlen(ipc)) == 0 &&
+        look_beside(ws, node + strlen(ipc), ""))
+        return;
+    if (ws->client != NULL && tl_client_is_cut_off(ws->client) && recall(ws))
+        return;
+    status = ask_node(ws, &ignored);
+    if (status == TL_OK || look_beside(ws, ws->config.key, "../") ||
+        look_beside(ws, ws->config.genesis, ""))
+        return;
+    if (status == TL_ERR_DENIED || status == TL_ERR_REVOKED)
+        remember(ws, NULL);
+    else
+        (void)recall(ws);
+}
+
+enum tl_status tl_workspace_place(struct tl_workspace *ws, struct tl_why *why)
+{
+    const enum tl_status status = tl_workspace_identity(ws, why);
+
+    if (status == TL_OK && !ws->place.exists && ws->records.db == NULL)
+        tl_place_find(ws);
+    return status;
+}
+
+static enum tl_status apart_path(struct tl_workspace *ws, char out[TL_PATH_MAX], struct tl_why *why)
+{
+    const struct tl_records_owner owner = tl_workspace_records_owner(ws);
+
+    if (ws->config.data_dir == NULL)
+        return tl_why_field(why, TL_ERR_USAGE, "data_dir",
+                            "no data folder is set for the member's records");
+    if (!tl_takeover_apart_path(out, ws->config.data_dir, &owner))
+        return tl_why_set(why, TL_ERR_LIMIT, "the path of their folder is too long");
+    return tl_dir_make(ws->config.data_dir, TL_FILE_SECRET, why);
+}
+
+enum tl_status tl_place_choose(struct tl_workspace *ws, char out[TL_PATH_MAX], bool *apart,
+                               struct tl_why *why)
+{
+    const struct tl_workspace_place *place = &ws->place;
+    const char *named = ws->config.records;
+
+    if (named == NULL && place->server[0] != '\0' && place->has_key)
+        named = place->server;
+    *apart = named == NULL && place->folder[0] == '\0';
+    if (*apart)
+        return apart_path(ws, out, why);
+    if (named != NULL ? snprintf(out, TL_PATH_MAX, "%s", named) >= (int)TL_PATH_MAX
+                      : !tl_path_join(out, TL_PATH_MAX, place->folder, TL_RECORDS_FILE))
+        return tl_why_set(why, TL_ERR_LIMIT, "their location is too long");
+    return TL_OK;
+}
+
+enum tl_status tl_place_location(struct tl_workspace *ws, char out[TL_PATH_MAX], struct tl_why *why)
+{
+    enum tl_status status = tl_workspace_place(ws, why);
+    bool apart = false;
+
+    if (status == TL_OK)
+        status = tl_place_choose(ws, out, &apart, why);
+    if (status != TL_OK || apart || ws->config.records != NULL || tl_db_is_server(out) ||
+        tl_file_exists(out))
+        return status;
+    tl_place_find(ws); /* they may have moved */
+    return tl_place_choose(ws, out, &apart, why);
+}

@@ -1,0 +1,204 @@
+"""Two machines share a member through PostgreSQL: the move, restarts, holds, turns, forms, uploads, a node that is down, a restore."""
+import concurrent.futures
+import os
+import shutil
+import subprocess
+import threading
+
+import machines
+from consortium import COMMAND_SECONDS, expect, wait_until
+from machines import Portal, drop, invoices, reminders, unsubscribe
+from paging import sign_in
+from receivables import same
+from routine import has
+from serving import Client, Server
+from test_pages_money import ended
+
+
+def stops(m):
+    return int(m.database.psql("SELECT count(*) FROM tallystick_records.stopped")[0][0])
+
+
+def refused(node, *words, cause):
+    done = node.run(*words, check=False)
+    expect(done.returncode != 0, f"tally {' '.join(words)} is not refused")
+    has(done.stderr, cause)
+
+
+def the_move(m, second, portal):
+    conf = (m.dir / "tallyd.conf").read_text()
+    refused(m.node, "records", "move", m.url.replace("tally@", "tally:word@"), cause="password")
+    refused(m.node, "records", "move", m.url.replace("/ledger", "/none"), cause="does not exist")
+    refused(second, "records", "move", m.url, cause="node's machine")
+    same((m.dir / "tallyd.conf").read_text(), conf, "the node's settings after refusals")
+    same(unsubscribe(m, portal, 1), 200, "an opt-out before the move")
+    for _ in range(2):
+        m.node.run("records", "move", m.url)
+    expect(not (m.dir / "records/records.db").exists(), "the file stays")
+    same((unsubscribe(m, portal, 2), stops(m)), (200, 2), "an opt-out at the portal that ran during the move")
+
+
+def restarts(m, second, portal):
+    m.database.stop()
+    m.database.start()
+    same((unsubscribe(m, portal, 3), stops(m)), (200, 3), "an opt-out after a restart of the database")
+    portal.stop()
+    m.database.stop()
+    m.node.run("send", "opt-out", "ap4@example.com")
+    m.database.start()
+    refused(second, "send", cause="an opt-out waits")
+    m.node.run("send", "status")
+    same(stops(m), 4, "opt-outs after one that waited for the database")
+
+
+def node_down(m, second):
+    with Portal(second) as portal:
+        m.node.kill()
+        same(unsubscribe(m, portal, 5), 200, "an opt-out at the second portal without the node")
+        portal.kill()
+    for number, node in ((6, second), (7, m.node)):
+        node.run("send", "opt-out", f"ap{number}@example.com")
+        node.run("send", "stop")
+    m.start()
+    same(stops(m), 7, "opt-outs that came without the node")
+    refused(second, "send", cause="stopped")
+    second.run("send", "start")
+
+
+def holds(m, second):
+    m.go(14, 11)
+    drop(second.inbox, "bank/cut.csv", 'Date,Description,Amount\n2070-06-13,"cut of')
+    second.run("run", "--once", check=False)
+    has(m.round()["files"]["text"], "cut.csv")
+    refused(m.node, "send", cause="has failed")
+    shutil.move(second.inbox / "failed/bank/cut.csv", m.inbox / "bank")
+    m.round()
+    second.run("run", "--once", check=False)
+    refused(second, "send", cause="has failed")
+    (m.inbox / "failed/bank/cut.csv").unlink()
+    m.node.run("send", "stop")
+    m.settings.write_text(m.settings.read_text() + "# changed\n")
+    os.utime(second.settings, (1, 1))
+    m.round()
+    m.node.run("send", "start")
+    refused(second, "send", cause="are newer")
+    refused(second, "run", "--once", cause="are newer")
+    same(len(reminders(m, 8)), 1, "reminders while something held them")
+    shutil.copy(m.settings, second.settings)
+
+
+def turns(m, second):
+    """The second machine's round is in the middle of an email."""
+    arrived, go_on = threading.Event(), threading.Event()
+
+    def wait(stage, _):
+        if stage == "data":
+            arrived.set()
+            go_on.wait(COMMAND_SECONDS)
+
+    m.server.fault = wait
+    with subprocess.Popen(second.command("run", "--once"), env=second.consortium.environment, stdout=subprocess.DEVNULL):
+        try:
+            expect(arrived.wait(COMMAND_SECONDS), "the second machine sends nothing")
+            refused(m.node, "send", "--timeout", "1", cause="another pass")
+            refused(m.node, "run", "--once", "--timeout", "1", cause="another machine")
+        finally:
+            go_on.set()
+    same([len(reminders(m, n)) for n in range(1, 9)], [1] * 7 + [2], "reminders after the opt-outs")
+
+
+def repeats(m, servers):
+    token = servers[0].client().token
+
+    def pay(server, n):
+        return Client(server, token).send("POST", "/v1/payments", {"case": "INV-1", "amount_minor": 100}, key=f"p{n}").status
+
+    with concurrent.futures.ThreadPoolExecutor(2) as pool:
+        answers = {status for n in range(6) for status in pool.map(pay, servers, (n, n))}
+        expect(answers <= {201, 409}, f"repeats at two servers get {answers}")
+    same(m.node.ask("case", "show", "INV-1")["principal_paid_minor"], 600, "what the repeats paid")
+
+
+class Balancer:
+    """Each request goes to the other server."""
+
+    def __init__(self, servers):
+        self.servers, self.node, self.count = servers, servers[0].node, 0
+
+    @property
+    def port(self):
+        self.count += 1
+        return self.servers[self.count % 2].port
+
+    @property
+    def url(self):
+        return self.servers[(self.count + 1) % 2].url
+
+
+def pages(m, servers):
+    clerk = sign_in(Balancer(servers))
+    file = ("bank.csv", b"Date,Description,Amount\n2070-06-13,Zebulon Works 2 INV-2,900.00\n")
+    ended(clerk.get("/money").submit("Check the bank file", statement=file)).submit("Cancel").has("canceled")
+    form = clerk.get("/money").form("Check the bank file", statement=file)
+    path = ended(form.send()).path
+    clerk.get("/money")
+    same(form.send().path, path, "the upload of a form that is sent again")
+    for _ in servers:
+        clerk.get("/money").has("bank.csv")
+        clerk.get(path).has("INV-2")
+        clerk.get("/money")
+    page = clerk.get(path)
+    for server in servers:
+        server.kill()
+        server.start()
+    ended(page.submit("Record this file")).lacks("Nothing")
+    clerk.get(path).lacks("Nothing")
+    page = ended(clerk.get("/money").submit("Check the list", list=("list.csv", invoices(dict.fromkeys(range(1, 9), -4)).encode())))
+    page = ended(page.submit("Continue", answer=str(machines.day_of(14))))
+    clerk.get("/money")
+    ended(page.submit("Record this list")).has("Your list is recorded")
+    same(m.node.ask("case", "show", "INV-2")["principal_paid_minor"], 90000, "what the upload paid")
+    same(m.database.psql("SELECT 1 FROM tallystick_records.item WHERE position('Zebulon' IN encode(sealed, 'escape')) > 0"), [], "readable items")
+
+
+def a_restore(m, second):
+    """The ledger loses a list and its reminders, and the database keeps them."""
+    key, backup = str(m.home / "b.key"), str(m.home / "backup")
+    m.node.run("reconcile", str(drop(m.home, "early.csv", invoices({9: 9}))), "--yes", source="early")
+    m.tool("backup", "keygen", key)
+    m.tool("backup", "make", m.node.dir, backup, "--for", key + ".pub")
+    m.go(15, 11)
+    late = ("reconcile", str(drop(m.home, "late.csv", invoices({10: 9}))), "--yes", "--source", "late")
+    m.node.run(*late)
+    m.round()
+    m.stop()
+    shutil.rmtree(m.dir)
+    m.tool("restore", backup, m.node.dir, "--secret", key, "--alone")
+    m.node.start()
+    wait_until(lambda: second.run("members", check=False).returncode == 0, 60, "the restored node")
+    refused(second, "send", cause="yet to move")
+    m.round()
+    m.node.run(*late)
+    m.node.run("send", "start")
+    for day in (16, 28):
+        m.go(day, 11)
+        m.round()
+    same([len(reminders(m, n)) for n in (9, 10)], [2, 2], "reminders before and after the restore")
+
+
+def machines_postgres(build, _):
+    with machines.member(build) as m:
+        second = machines.Second(m)
+        m.node.run("reconcile", str(drop(m.home, "list.csv", invoices(dict.fromkeys(range(1, 9), -5)))), "--yes")
+        m.go(1, 11)
+        m.round()
+        with Portal(m.node) as portal:
+            the_move(m, second, portal)
+            restarts(m, second, portal)
+        node_down(m, second)
+        holds(m, second)
+        turns(m, second)
+        with Server(m.node) as one, Server(second) as other:
+            repeats(m, (one, other))
+            pages(m, (one, other))
+        a_restore(m, second)
