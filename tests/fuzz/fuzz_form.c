@@ -90,7 +90,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     if (web.templates == NULL) {
         TL_CHECK(tl_page_templates_open(&web.templates, tl_staff_gate.looks, &(struct tl_why){0}) ==
                  TL_OK);
-        web.outcomes = tl_outcomes_new();
+        web.outcomes = tl_outcomes_new(NULL);
     }
     if (end == NULL)
         return 0;

@@ -33,8 +33,10 @@ struct tl_outcomes *tl_outcomes_new(const struct tl_workspace_config *config)
     struct tl_outcomes *outcomes = tl_mem_new(1, sizeof *outcomes);
 
     tl_monitor_init(&outcomes->monitor);
-    outcomes->store = tl_item_store_new(config);
-    outcomes->wait_ms = 2u * config->timeout_ms;
+    if (config != NULL) {
+        outcomes->store = tl_item_store_new(config);
+        outcomes->wait_ms = 2u * config->timeout_ms;
+    }
     return outcomes;
 }
 

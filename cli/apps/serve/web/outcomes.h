@@ -10,6 +10,7 @@
 #include "tl/workspace.h"
 
 struct tl_outcomes;
+/* Without `config`, it shares nothing. */
 struct tl_outcomes *tl_outcomes_new(const struct tl_workspace_config *config);
 void tl_outcomes_free(struct tl_outcomes *outcomes);
 
