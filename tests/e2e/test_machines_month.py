@@ -179,7 +179,8 @@ class Month:
     def check(self):
         m = self.m
         wanted = {n: self.stopped.get(n, len(REMINDERS)) for n in self.due}
-        same({n: len(reminders(m, n)) for n in self.due}, wanted, "reminders at the mail server")
+        same({n: [one.parsed["Subject"] for one in reminders(m, n)] for n in self.due if len(reminders(m, n)) != wanted[n]}, {},
+             "customers with too many or too few reminders")
         same({int(case["number"][4:]): case["owed_minor"] for case in m.node.ask("query")}, {n: 90000 - self.paid[n] for n in self.due}, "balances")
         m.node.run("book", book=m.database.connection())
         entries = m.database.psql("SET search_path TO tallystick; SELECT n.number, l.type FROM leaf l JOIN name n USING (case_id)"
