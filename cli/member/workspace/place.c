@@ -126,7 +126,7 @@ static enum tl_status ask_node(struct tl_workspace *ws, struct tl_why *why)
     return TL_OK;
 }
 
-void tl_place_find(struct tl_workspace *ws)
+void tl_workspace_locate(struct tl_workspace *ws)
 {
     static const char ipc[] = "ipc://";
     const char *node = ws->config.node;
@@ -153,7 +153,7 @@ enum tl_status tl_workspace_place(struct tl_workspace *ws, struct tl_why *why)
     const enum tl_status status = tl_workspace_identity(ws, why);
 
     if (status == TL_OK && !ws->place.exists && ws->records.db == NULL)
-        tl_place_find(ws);
+        tl_workspace_locate(ws);
     return status;
 }
 
@@ -169,8 +169,8 @@ static enum tl_status apart_path(struct tl_workspace *ws, char out[TL_PATH_MAX],
     return tl_dir_make(ws->config.data_dir, TL_FILE_SECRET, why);
 }
 
-enum tl_status tl_place_choose(struct tl_workspace *ws, char out[TL_PATH_MAX], bool *apart,
-                               struct tl_why *why)
+enum tl_status tl_workspace_choose(struct tl_workspace *ws, char out[TL_PATH_MAX], bool *apart,
+                                   struct tl_why *why)
 {
     const struct tl_workspace_place *place = &ws->place;
     const char *named = ws->config.records;
@@ -186,16 +186,17 @@ enum tl_status tl_place_choose(struct tl_workspace *ws, char out[TL_PATH_MAX], b
     return TL_OK;
 }
 
-enum tl_status tl_place_location(struct tl_workspace *ws, char out[TL_PATH_MAX], struct tl_why *why)
+enum tl_status tl_workspace_location(struct tl_workspace *ws, char out[TL_PATH_MAX],
+                                     struct tl_why *why)
 {
     enum tl_status status = tl_workspace_place(ws, why);
     bool apart = false;
 
     if (status == TL_OK)
-        status = tl_place_choose(ws, out, &apart, why);
+        status = tl_workspace_choose(ws, out, &apart, why);
     if (status != TL_OK || apart || ws->config.records != NULL || tl_db_is_server(out) ||
         tl_file_exists(out))
         return status;
-    tl_place_find(ws); /* they may have moved */
-    return tl_place_choose(ws, out, &apart, why);
+    tl_workspace_locate(ws); /* they may have moved */
+    return tl_workspace_choose(ws, out, &apart, why);
 }

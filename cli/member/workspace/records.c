@@ -178,7 +178,7 @@ static enum tl_status open_records(struct tl_workspace *ws, struct tl_why *why)
     char location[TL_PATH_MAX] = "";
     struct tl_why cause = {0};
     bool apart;
-    enum tl_status status = tl_place_choose(ws, location, &apart, &cause);
+    enum tl_status status = tl_workspace_choose(ws, location, &apart, &cause);
     const bool own =
         !apart && (ws->config.records == NULL || strcmp(ws->config.records, ws->place.server) == 0);
 
@@ -221,7 +221,7 @@ static enum tl_status reopen_own(struct tl_workspace *ws, const char *location, 
     struct tl_why cause = {0};
     enum tl_status status;
 
-    tl_place_find(ws); /* the node makes a lost folder again */
+    tl_workspace_locate(ws); /* the node makes a lost folder again */
     if (ws->config.records == NULL && ws->place.server[0] != '\0' &&
         strcmp(location, ws->place.server) != 0)
         return follow(ws, location, why);
@@ -258,7 +258,7 @@ enum tl_status tl_workspace_records(struct tl_workspace *ws, struct tl_records *
                    : reopen_own(ws, witnessed->location, why);
     }
     if (ws->place.folder[0] != '\0' && !tl_file_exists(ws->place.folder))
-        tl_place_find(ws);
+        tl_workspace_locate(ws);
     status = tl_workspace_place(ws, why);
     ws->asked_node = ws->client != NULL;
     return status == TL_OK ? open_records(ws, why) : status;

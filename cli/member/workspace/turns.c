@@ -56,7 +56,7 @@ bool tl_workspace_has_server(struct tl_workspace *ws)
 {
     char location[TL_PATH_MAX];
 
-    return tl_place_location(ws, location, &(struct tl_why){0}) == TL_OK &&
+    return tl_workspace_location(ws, location, &(struct tl_why){0}) == TL_OK &&
            tl_db_is_server(location);
 }
 
@@ -125,7 +125,7 @@ enum tl_status tl_turn_take(struct tl_turn *out, struct tl_turns *turns, struct 
 {
     const uint64_t until_ms = tl_clock_mono_ms() + wait_ms;
     char location[TL_PATH_MAX];
-    enum tl_status status = tl_place_location(ws, location, why);
+    enum tl_status status = tl_workspace_location(ws, location, why);
     bool got = false;
 
     *out = (struct tl_turn){.number = number_of(ws, name)};
