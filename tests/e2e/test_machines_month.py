@@ -71,7 +71,7 @@ class Month:
     def files(self):
         """New invoices, and a payment in full of one that has had its first reminder."""
         if self.day in LISTS:
-            new = {100 + len(self.due) + n: self.day - n % 5 for n in range(10)}
+            new = {100 + len(self.due) + n: self.day - 1 - n % 5 for n in range(10)}
             self.due |= new
             drop(self.any_machine().inbox, f"lists/day{self.day}/list.csv", invoices(new))
         for number in self.between_reminders()[:self.day % 2]:
