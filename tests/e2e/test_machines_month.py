@@ -16,7 +16,7 @@ from receivables import same
 from serving import Client, Server
 
 DAYS = 31
-LISTS = (0, 3, 7, 10, 14)  # the days on which a list of new invoices comes
+LISTS = (0, 3, 7, 9, 12)  # the days on which a list of new invoices comes
 REMINDERS = (5, 15)  # days past due, by us-commercial
 VICTIMS = ("first", "second", "database")
 
