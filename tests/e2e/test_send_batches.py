@@ -3,11 +3,13 @@ import collections
 import glob
 import threading
 
+import paging
+import serving
 from accounting import accountable, number_in
-from consortium import COMMAND_SECONDS, expect
+from consortium import COMMAND_SECONDS, expect, sized
 from receivables import same
 from routine import has
-from sending import invoice, sender
+from sending import invoice, logo_png, sender
 
 CONNECTIONS = 3
 WIDE_AFTER = 16  # emails, after which a pass uses three connections
@@ -116,6 +118,33 @@ def a_sample(m):
     has(m.said, "--dry-run")
 
 
+def a_long_list(m):
+    """The command and the page show a sample first."""
+    m.set(live=False)
+    m.tally("run", "--once")
+    m.load([invoice(n, n // 2) for n in range(2, 10502)], seconds=600)
+    process = m.start_tally("send", "--dry-run")
+    has(process.stderr.readline(), "the whole list follows")
+    has("".join(process.stdout.readline() for _ in range(51)), "Zebulon Works")
+    process.kill()
+    process.communicate()
+    with serving.Server(m.node) as server:
+        page = paging.sign_in(server, "manager").get("/setup/messages")
+        same(len(page.rows("Some of the messages")), 50, "rows of the sample")
+        page.follow("the message about " + page.rows("Some of the messages")[0][0].split("Invoice ")[1].split()[0]).has("Acme Supply")
+
+
+def a_statement_with_a_logo(m):
+    (m.home / "logo.png").write_bytes(logo_png())
+    m.tally("brand", "set", "--logo", "logo.png", "--color", "1a6b54")
+    m.load([invoice(1, 1)])
+    parts = {part.get_content_type(): part for part in m.send()[0].parsed.walk()}
+    statement = parts["application/pdf"].get_content()
+    expect(b"/Subtype/Image" in statement and b"Helvetica" in statement, "the statement lacks the logo, or embeds fonts")
+    expect(parts["image/png"].get_content().startswith(b"\x89PNG") and "multipart/related" in parts, f"parts: {list(parts)}")
+    has(parts["text/html"].get_content(), "cid:" + parts["image/png"]["Content-ID"].strip("<>"))
+
+
 def names_without_a_font(m):
     folders = "".join(f"<dir>{folder}</dir>" for folder in glob.glob("/usr/share/fonts/truetype/liberation*"))
     (m.home / "fonts.conf").write_text(f"<fontconfig>{folders}<cachedir>{m.home}/fonts</cachedir></fontconfig>")
@@ -143,6 +172,6 @@ def send_batches(build, _rng):
                      two_senders):
             part(m)
         m.audit()
-    for part in (a_sample, names_without_a_font):
+    for part in (a_sample, names_without_a_font, a_statement_with_a_logo, *sized((), (a_long_list,))):
         with sender(build) as m:
             part(m)

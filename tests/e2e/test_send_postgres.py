@@ -18,6 +18,7 @@ from test_send_crash import (
 
 def what_staff_see(m):
     replying, leaving, texting, _, other = m.add(*EVERY_CHANNEL, "email")
+    has(m.tally("send", "--dry-run", "--sample"), f"INV-{other}")
     m.settle()
     answer(m, replying, leaving, texting)
     m.send()
