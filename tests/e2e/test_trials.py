@@ -32,7 +32,12 @@ def schedule(acme, field):
 
 def timing(acme):
     has(acme.m.tally("experiment", "plan", "timing", "5, 99", "--json", code=2), "last reminder")
-    started = start(acme, "timing", "12,20")
+    api = acme.server.client()
+    same(api.get("/v1/experiment-plan", varies="timing", value="12,20")["customers"], len(acme.customers), "the plan's customers")
+    with acme.routine():
+        started = api.post("/v1/experiments", varies="timing", value="12,20")
+    api.post("/v1/experiment-adoptions", None, experiment=1)
+    same(api.get("/v1/experiments")["experiments"][0]["state"], "running", "the state after an early adoption")
     same(started["what"], "Days of reminders: 12, 20 instead of 5, 15", "the trial")
     trial = set(acme.customers) - set(acme.round_at(0, 10))
     same(len(trial), started["trial_customers"], "the customers without an early reminder")

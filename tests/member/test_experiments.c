@@ -275,10 +275,10 @@ static void a_plan_gets_onto_a_shared_ledger(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        MEMBER_TEST(the_trial_arm_waits_for_its_hour),
+        MEMBER_TEST(the_verdict_counts_what_stayed_paid_in_time),
         MEMBER_TEST(the_trial_arm_gets_its_channel),
         MEMBER_TEST(the_trial_arm_gets_its_wording),
-        MEMBER_TEST(the_verdict_counts_what_stayed_paid_in_time),
+        MEMBER_TEST(the_trial_arm_waits_for_its_hour),
         MEMBER_TEST(a_customer_counts_once_with_its_jobs_and_currencies),
         MEMBER_TEST(an_interrupted_start_keeps_its_draw),
         MEMBER_TEST(a_plan_gets_onto_a_shared_ledger)};

@@ -5,11 +5,12 @@
 
 #include <string.h>
 
-/* The cheap and harmless ones come first. */
+/* The cheap and harmless ones come first.  None is a subject, which a collector cannot vary. */
 static const struct tl_experiment_request ideas[] = {
     {TL_VARIES_HOUR, .value = "17"},
     {TL_VARIES_CHANNEL, .value = "text"},
-    {TL_VARIES_WORDING, .value = "Please take a minute to review your account"},
+    {TL_VARIES_WORDING, .value = "",
+     .sentence = "If you have a question about this, please tell us. We are glad to help."},
     {TL_VARIES_TIMING, .value = "1, 8, 15"},
     {TL_VARIES_HOUR, .value = "12"},
     {TL_VARIES_CHANNEL, .value = "email"},
@@ -49,7 +50,8 @@ static enum tl_status idea_try(struct tl_workspace *ws, const struct tl_experime
         *out = tl_json_object();
         tl_json_set_str(*out, "what", tl_experiment_what(what, row));
         tl_json_set_str(*out, "varies", tl_experiment_varies(row));
-        tl_json_set_str(*out, "value", idea->value);
+        tl_json_set_str(*out, idea->sentence != NULL ? "sentence" : "value",
+                        idea->sentence != NULL ? idea->sentence : idea->value);
     }
     tl_mem_free(row);
     if (status == TL_OK || status == TL_ERR_USAGE || status == TL_ERR_REFUSED ||

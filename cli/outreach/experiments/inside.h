@@ -114,7 +114,8 @@ void tl_arms_measure(struct tl_records *records, struct tl_casebook *book,
 
 /* ---- ideas.c ---- */
 
-/* *out is the caller's {what, varies, value}, or NULL if there is nothing to try now. */
+/* *out is the caller's {what, varies} with `value` or `sentence`, or NULL if there is nothing to
+ * try now. */
 TL_MUST_USE enum tl_status tl_idea_next(struct tl_workspace *ws, struct tl_json **out,
                                         struct tl_why *why);
 

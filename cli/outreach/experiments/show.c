@@ -114,9 +114,9 @@ enum tl_status tl_experiment_emit(const struct tl_experiment_row *row, struct tl
 
 /* ---- the list ---- */
 
-static const struct tl_column idea_columns[] = {TL_COLUMN("what", "trial", TEXT),
-                                                TL_COLUMN("varies", "varies", WORD),
-                                                TL_COLUMN("value", "value", TEXT), TL_COLUMN_END};
+static const struct tl_column idea_columns[] = {
+    TL_COLUMN("what", "trial", TEXT), TL_COLUMN("varies", "varies", WORD),
+    TL_COLUMN("value", "value", TEXT), TL_COLUMN("sentence", "sentence", TEXT), TL_COLUMN_END};
 static const struct tl_column prose_columns[] = {TL_COLUMN("text", "text", PROSE), TL_COLUMN_END};
 const struct tl_shape tl_experiments_shape = {
     "experiments",

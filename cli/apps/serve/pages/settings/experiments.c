@@ -72,7 +72,8 @@ static void list_set(struct tl_page *page, const struct tl_json *all)
         tl_json_set_str(page->data, "idea", tl_json_get_str(idea, "what"));
         tl_json_set(page->data, "idea_link",
                     TL_LINK(TL_EXPERIMENTS_PATH "/new", "varies", tl_json_get_str(idea, "varies"),
-                            "value", tl_json_get_str(idea, "value")));
+                            "value", tl_json_get_chars(idea, "value"), "sentence",
+                            tl_json_get_chars(idea, "sentence")));
     }
 }
 
