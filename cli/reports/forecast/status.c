@@ -110,7 +110,7 @@ static const char *reason_of(const struct tl_learn_backtest *backtest, enum tl_l
     case TL_LEARN_BETTER:
         break;
     }
-    return "it clearly beat the baseline on later weeks";
+    return "it clearly did better on later weeks";
 }
 
 static struct tl_json *method_of(const struct tl_learn_backtest *backtest,

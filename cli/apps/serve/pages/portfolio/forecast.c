@@ -142,6 +142,10 @@ static enum tl_status set_cash(const struct view *v, struct tl_why *why)
         status = stored_weeks(v->page, day, day, sink, why);
     set_weeks(v, tl_sink_tree_value(sink));
     tl_json_set(cash, "open", money(v, v->total, "open_minor"));
+    tl_json_set(cash, "rest",
+                tl_say_money(tl_json_get_int(v->total, "open_minor") -
+                                 tl_json_get_int(v->total, "expected_minor"),
+                             v->currency));
     tl_json_set(cash, "debts",
                 tl_say_count(tl_json_get_int(v->total, "debts"), "open case", "open cases"));
     tl_json_set(cash, "narrow", tl_json_bool(!tl_json_get_bool(v->total, "range_is_tested")));
