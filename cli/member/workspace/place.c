@@ -1,7 +1,7 @@
 /* Finds the member's records: beside the node, by asking it, or from its last answer. */
 #include "place.h"
 
-#include "recovery.h"
+#include "unrecorded.h"
 
 #include "records/takeover.h"
 
@@ -159,7 +159,7 @@ enum tl_status tl_workspace_place(struct tl_workspace *ws, struct tl_why *why)
 
 static enum tl_status apart_path(struct tl_workspace *ws, char out[TL_PATH_MAX], struct tl_why *why)
 {
-    const struct tl_records_owner owner = tl_workspace_records_owner(ws);
+    const struct tl_records_owner owner = {ws->genesis.chain_id, ws->key.member, TL_BYTES_NONE};
 
     if (ws->config.data_dir == NULL)
         return tl_why_field(why, TL_ERR_USAGE, "data_dir",
@@ -199,4 +199,14 @@ enum tl_status tl_workspace_location(struct tl_workspace *ws, char out[TL_PATH_M
         return status;
     tl_workspace_locate(ws); /* they may have moved */
     return tl_workspace_choose(ws, out, &apart, why);
+}
+
+bool tl_workspace_routine_path(const struct tl_workspace *ws, char out[TL_PATH_MAX])
+{
+    const char *genesis = ws->config.genesis;
+    const char *slash = genesis != NULL ? strrchr(genesis, '/') : NULL;
+
+    (void)snprintf(out, TL_PATH_MAX, "%.*ssend.yaml",
+                   slash != NULL ? (int)(slash - genesis) + 1 : 0, slash != NULL ? genesis : "");
+    return genesis != NULL && tl_file_exists(out);
 }

@@ -11,16 +11,6 @@
 #include <string.h>
 #include <unistd.h>
 
-bool tl_workspace_routine_path(const struct tl_workspace *ws, char out[TL_PATH_MAX])
-{
-    const char *genesis = ws->config.genesis;
-    const char *slash = genesis != NULL ? strrchr(genesis, '/') : NULL;
-
-    (void)snprintf(out, TL_PATH_MAX, "%.*ssend.yaml",
-                   slash != NULL ? (int)(slash - genesis) + 1 : 0, slash != NULL ? genesis : "");
-    return genesis != NULL && tl_file_exists(out);
-}
-
 static bool dropped_file_holds(struct tl_workspace *ws, const char *path, struct tl_why *why)
 {
     struct tl_fields fields;
