@@ -66,6 +66,12 @@ def blurred(text):
     return re.sub(r"[ \t]+", " ", text).strip()
 
 
+def fits(block, printed):
+    """A line of three dots in the document stands for any lines."""
+    parts = (blurred(block) + "\n").split("\n...\n")
+    return re.fullmatch(r"\n(?:.*\n)*?".join(map(re.escape, parts)), blurred(printed) + "\n") is not None
+
+
 def said(printed, commands):
     return "".join(f"$ {c}\n{p if p.endswith(chr(10)) or not p else p + chr(10)}" for c, p in zip(commands, printed))
 
@@ -113,12 +119,12 @@ def auditor(build, _rng):
         for block, words in zip(blocks, commands):
             now = said(printed[at:at + len(words)], words).replace(stick + "/", "")
             at += len(words)
-            if os.environ.get("TALLY_BLESS"):
+            if os.environ.get("TALLY_BLESS") and not fits(block, now):
                 document = document.replace("```console\n" + block + "```", "```console\n" + now + "```", 1)
                 continue
             diff = list(difflib.unified_diff(blurred(block).split("\n"), blurred(now).split("\n"), "the document",
                                              "what was printed", lineterm="", n=1))
-            expect(not diff, "docs/concepts/auditing.md says something else:\n" + "\n".join(diff))
+            expect(fits(block, now), "docs/concepts/auditing.md says something else:\n" + "\n".join(diff))
         if os.environ.get("TALLY_BLESS"):
             with open(DOCUMENT, "w", encoding="utf-8") as f:
                 f.write(document)
