@@ -501,6 +501,18 @@ void tl_records_mark_text(char out[TL_RECORDS_MARK_TEXT], const struct tl_record
     out[0] = '\0';
 }
 
+bool tl_records_file_waits(const char *folder)
+{
+    (void)folder;
+    return false;
+}
+
+bool tl_records_stop_waits(const char *folder)
+{
+    (void)folder;
+    return false;
+}
+
 enum tl_status tl_records_witness_read(const struct tl_records_witness *witness,
                                        struct tl_records_mark *out, struct tl_why *why)
 {
