@@ -71,6 +71,16 @@ def survives_a_restart(ledger, admin, fresh):
         same(figures(admin, "/customers")[0], figures(fresh, "/customers")[0], f"figures after {spoiled}")
 
 
+def a_file_is_not_old(ledger, admin, fresh):
+    """A download cannot say that its figures are those of before the restart."""
+    figures(admin, "/customers")
+    admin.server.stop()
+    in_book(ledger, "UPDATE stored_figure SET took_ms = 5000, began_s = began_s - 600")
+    ledger.node.run("pay", "INV-336", "7.00")
+    admin.server.start()
+    same(admin.get("/customers.csv").raw, fresh.get("/customers.csv").raw, "the list of customers after a restart")
+
+
 def shows_progress(admin, fresh):
     entry = next(link for link in admin.get("/money/inbox").links if link.startswith("/money/entries/"))
     hasty, stranger = beside(admin, admin.server), sign_in(admin.server)
@@ -88,7 +98,9 @@ def shows_progress(admin, fresh):
     address = awaited(hasty.get("/customers?find=bakery", 202).headers)
     same(figures(admin, address)[0], figures(admin, "/customers?find=bakery")[0], "a job's page")
     expect(beside(admin, fresh.server).get(address).has("Bakery").status == 200, "another server does a GET itself")
-    answer = admin.get("/scrub").submit("Download CSV")
+    address = awaited(hasty.get("/scrub").submit("Download CSV", 202).headers)
+    hasty.send("HEAD", address, status=None)
+    answer = admin.get(address)
     expect(answer.headers["Content-Disposition"], f"the job's file did not come: {answer.text}")
 
 
@@ -113,5 +125,6 @@ def large_ledger(build, rng):
             fresh = beside(admin, small)
             kept_are_as_counted(ledger, rng, admin, fresh)
             survives_a_restart(ledger, admin, fresh)
+            a_file_is_not_old(ledger, admin, fresh)
             shows_progress(admin, fresh)
             follows_a_payment(ledger, admin)

@@ -23,6 +23,7 @@
 #define FAILURE_LIFE_MS 15000u /* for a page that does not wait, and so comes after the count */
 #define MINUTE_MS       UINT64_C(60000)
 #define IN_USE_MS       (15u * MINUTE_MS)
+#define DOWNLOAD_AGE_S  300 /* as old as a running server lets figures get */
 #define LIFE_MS         (4u * 24u * 60u * MINUTE_MS)
 
 struct kept {
@@ -299,13 +300,27 @@ static const struct tl_json *say_counting(struct tl_page *page, const struct kep
     return NULL;
 }
 
+static bool is_download(const struct tl_page *page)
+{
+    return strstr(page->visit->route->path, ".csv") != NULL;
+}
+
+/* Stored figures can be hours old, which a file cannot say, and a form's job must not act on. */
+static bool can_serve(const struct tl_page *page, const struct tl_figure_count *count)
+{
+    const bool hides_age =
+        is_download(page) || (page->visit->job != NULL && tl_visit_is_post(page));
+
+    return can_be_shown(count) &&
+           !(hides_age && count->found && tl_now_s() - count->began_s > DOWNLOAD_AGE_S);
+}
+
 /* A form or a download is of no use without its figures, and a job has a page for waiting. */
 static uint64_t wait_until_ms(struct tl_page *page, const struct kept *kept)
 {
     struct tl_visit *visit = page->visit;
-    const bool needs_them = !can_be_shown(&kept->count) &&
-                            (tl_visit_is_post(page) || strstr(visit->route->path, ".csv") != NULL ||
-                             visit->job != NULL);
+    const bool needs_them = !can_serve(page, &kept->count) &&
+                            (tl_visit_is_post(page) || is_download(page) || visit->job != NULL);
 
     if (!kept->order.stores || needs_them)
         return visit->job != NULL ? TL_MONITOR_FOREVER : tl_clock_mono_ms() + LONG_WAIT_MS;
@@ -329,13 +344,13 @@ static const struct tl_json *figures_in(struct tl_figures *all, struct kept *kep
     }
     if (kept->order.stores && kept->count.day != tl_today() && kept->progress.began_ms == 0)
         look_in_book(all, kept, page->ws);
-    if (!is_quick(kept) && can_be_shown(&kept->count)) {
+    if (!is_quick(kept) && can_serve(page, &kept->count)) {
         tl_monitor_wake(&all->monitor);
         return lend(page, &kept->count, false);
     }
     if (await_count(all, kept, wait_until_ms(page, kept)))
         return lend(page, &kept->count, kept->count.began_s >= page->visit->began_s);
-    if (can_be_shown(&kept->count) || has_just_failed(kept))
+    if (can_serve(page, &kept->count) || has_just_failed(kept))
         return lend(page, &kept->count, false);
     return say_counting(page, kept);
 }

@@ -260,11 +260,12 @@ static enum state await_job(struct tl_jobs *jobs, struct tl_page *page, const ch
 
 /* ---- pages ---- */
 
+/* HEAD would use up an answer without getting it. */
 static const char *id_asked(const struct tl_page *page)
 {
     const char *id = tl_json_chars(tl_json_at(tl_json_get(page->visit->target.query, ID_KEY), 0));
 
-    return id != NULL && !tl_visit_is_post(page) && page->visit->job == NULL &&
+    return id != NULL && strcmp(page->ask->method, "GET") == 0 && page->visit->job == NULL &&
                    strlen(id) == ID_TEXT - 1u && (id[0] == 'G' || id[0] == 'P') &&
                    id[1u + strspn(id + 1, "0123456789abcdef")] == '\0'
                ? id
