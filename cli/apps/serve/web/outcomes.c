@@ -147,25 +147,29 @@ static void finish(struct tl_outcomes *outcomes, const struct tl_hash *form, con
     tl_turn_end(&turn);
 }
 
-/* Waits while another server has the form at work, and gives its redirect, or NULL. */
-static char *ask_others(struct tl_outcomes *outcomes, const struct tl_hash *form)
+/* Waits while another server has the form at work, and answers as tl_outcomes_begin. */
+static bool ask_others(struct tl_outcomes *outcomes, const struct tl_hash *form, char **location)
 {
     struct tl_turn turn;
     char hex[KEY_TEXT];
-    char *location;
+    enum tl_status status;
 
-    if (!tl_item_store_is_shared(outcomes->store) ||
-        tl_item_store_turn(outcomes->store, &turn,
-                           (struct tl_turn_name){"form", name_of(hex, form).which},
-                           outcomes->wait_ms, &(struct tl_why){0}) != TL_OK)
-        return NULL;
+    if (!tl_item_store_is_shared(outcomes->store))
+        return true;
+    status = tl_item_store_turn(outcomes->store, &turn,
+                                (struct tl_turn_name){"form", name_of(hex, form).which},
+                                outcomes->wait_ms, &(struct tl_why){0});
+    if (status == TL_ERR_CONFLICT)
+        finish(outcomes, form, NULL);
+    if (status != TL_OK)
+        return status != TL_ERR_CONFLICT;
     tl_monitor_enter(&outcomes->monitor);
     find(outcomes, form)->turn = turn;
     tl_monitor_leave(&outcomes->monitor);
-    location = fetch(outcomes, form, false);
-    if (location != NULL)
-        finish(outcomes, form, location);
-    return location;
+    *location = fetch(outcomes, form, false);
+    if (*location != NULL)
+        finish(outcomes, form, *location);
+    return *location == NULL;
 }
 
 bool tl_outcomes_begin(struct tl_outcomes *outcomes, const struct tl_hash *form, char **location)
@@ -179,9 +183,7 @@ bool tl_outcomes_begin(struct tl_outcomes *outcomes, const struct tl_hash *form,
     if (*location == NULL)
         put(outcomes, (struct outcome){.key = *form, .ends_ms = UINT64_MAX});
     tl_monitor_leave(&outcomes->monitor);
-    if (*location == NULL)
-        *location = ask_others(outcomes, form);
-    return *location == NULL;
+    return *location == NULL && ask_others(outcomes, form, location);
 }
 
 void tl_outcomes_end(struct tl_outcomes *outcomes, const struct tl_hash *form, const char *location)

@@ -15,7 +15,8 @@ struct tl_outcomes *tl_outcomes_new(const struct tl_workspace_config *config);
 void tl_outcomes_free(struct tl_outcomes *outcomes);
 
 /* tl_outcomes_begin waits while the same form is at work.  False: it ended in a redirect, to the
- * caller's *location.  True: do it, and then call tl_outcomes_end, with NULL if it did not. */
+ * caller's *location; if that is NULL, another server still has it at work after a long wait.
+ * True: do it, and then call tl_outcomes_end, with NULL if it did not. */
 bool tl_outcomes_begin(struct tl_outcomes *outcomes, const struct tl_hash *form, char **location);
 void tl_outcomes_end(struct tl_outcomes *outcomes, const struct tl_hash *form,
                      const char *location);

@@ -164,6 +164,10 @@ static void handle_once(struct tl_page *page)
     if (tl_outcomes_begin(outcomes, &visit->form_hash, &location)) {
         visit->web->config.pages->gate->run(page);
         tl_outcomes_end(outcomes, &visit->form_hash, visit->location);
+    } else if (location == NULL) {
+        (void)tl_page_refuse(page, 409,
+                             "you sent this form before, and it is still being saved.  Check the "
+                             "result in a few minutes");
     } else {
         tl_visit_redirect(page, location);
     }
