@@ -2,13 +2,14 @@
 import concurrent.futures
 import os
 import shutil
+import signal
 import subprocess
 import threading
 
 import machines
 from consortium import COMMAND_SECONDS, expect, wait_until
 from machines import Portal, drop, invoices, reminders, unsubscribe
-from paging import sign_in
+from paging import Visitor, sign_in
 from receivables import same
 from routine import has
 from serving import Client, Server
@@ -161,6 +162,27 @@ def pages(m, servers):
     same(m.database.psql("SELECT 1 FROM tallystick_records.item WHERE position('Zebulon' IN encode(sealed, 'escape')) > 0"), [], "readable items")
 
 
+def a_slow_form(m, one, second):
+    """While one server has a form at work, another does not do it too, however long that takes."""
+    other = Server(second)
+    other.environment = other.environment | {"TALLY_TIMEOUT": "3"}
+    clerk, elsewhere = sign_in(one), Visitor(other)
+    elsewhere.cookie = clerk.cookie
+    page = clerk.get(clerk.get("/search?q=INV-3").path + "/payment")
+    form = page.form(next(page.main.all("button")).text, amount_minor="5.00")
+    with other, concurrent.futures.ThreadPoolExecutor(1) as pool:
+        elsewhere.get("/money")
+        m.node.process.send_signal(signal.SIGSTOP)
+        try:
+            first = pool.submit(form.send)
+            wait_until(lambda: m.database.psql("SELECT 1 FROM pg_locks WHERE locktype = 'advisory'"), 60, "the form's turn")
+            form.send(409, visitor=elsewhere).has("still being saved")
+        finally:
+            m.node.process.send_signal(signal.SIGCONT)
+        same(form.send(visitor=elsewhere).path, first.result().path, "where the repeated form leads")
+    same(m.node.ask("case", "show", "INV-3")["principal_paid_minor"], 500, "what the form paid")
+
+
 def a_restore(m, second):
     """The ledger loses a list and its reminders, and the database keeps them."""
     key, backup = str(m.home / "b.key"), str(m.home / "backup")
@@ -198,7 +220,9 @@ def machines_postgres(build, _):
         node_down(m, second)
         holds(m, second)
         turns(m, second)
-        with Server(m.node) as one, Server(second) as other:
-            repeats(m, (one, other))
-            pages(m, (one, other))
+        with Server(m.node) as one:
+            a_slow_form(m, one, second)
+            with Server(second) as other:
+                repeats(m, (one, other))
+                pages(m, (one, other))
         a_restore(m, second)
