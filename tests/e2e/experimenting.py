@@ -35,10 +35,10 @@ class Creditor:
         self.m.morning(self.day + day, hour)
         self.m.load([*self.open.values(), invoice(1, 9999, **{"Due Date": "2079-01-01"})], "--allow-closing")
 
-    def bill(self, cycle):
-        """Whatever was left is paid, and each new invoice is late enough for its first reminder."""
+    def bill(self, cycle, late=8):
+        """Whatever was left is paid, and by default each new invoice is late enough for its first reminder."""
         self.day = cycle * CYCLE
-        dates = {"Invoice Date": str(START + datetime.timedelta(self.day - 38)), "Due Date": str(START + datetime.timedelta(self.day - 8))}
+        dates = {"Invoice Date": str(START + datetime.timedelta(self.day - 38)), "Due Date": str(START + datetime.timedelta(self.day - late))}
         self.open = {n: invoice((cycle + 1) * 1000 + n, n, f"{100 + n}.00", **dates) for n in self.customers}
         self.list_on(0, 8)
 

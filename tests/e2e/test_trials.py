@@ -1,8 +1,11 @@
 """Experiments on timing, calls, wording and the channel reach only their arm, and adopting each changes the real setting."""
+import datetime
+
 from consortium import expect, sized
 from experimenting import creditor
 from receivables import same
 from routine import has
+from sending import invoice
 
 
 def start(acme, *words):
@@ -32,6 +35,10 @@ def schedule(acme, field):
 
 def timing(acme):
     has(acme.m.tally("experiment", "plan", "timing", "5, 99", "--json", code=2), "last reminder")
+    has(acme.m.tally("experiment", "plan", "timing", "1, 15", "--json", code=None), "yet to reach day 1 ")
+    older = {f"old {n}": invoice(9000 + n, n, **{"Due Date": str(acme.m.now.date() - datetime.timedelta(20))}) for n in acme.customers}
+    acme.open |= older
+    acme.list_on(0, 9)
     api = acme.server.client()
     same(api.get("/v1/experiment-plan", varies="timing", value="12,20")["customers"], len(acme.customers), "the plan's customers")
     with acme.routine():
@@ -39,10 +46,14 @@ def timing(acme):
     api.post("/v1/experiment-adoptions", None, experiment=1)
     same(api.get("/v1/experiments")["experiments"][0]["state"], "running", "the state after an early adoption")
     same(started["what"], "Days of reminders: 12, 20 instead of 5, 15", "the trial")
-    trial = set(acme.customers) - set(acme.round_at(0, 10))
+    same({acme.m.ask("case", "show", row["Invoice"])["policy_name"] for row in older.values()}, {"us-commercial"},
+         "the schedule of debts that had come to their reminders")
+    acme.open = {n: acme.open[n] for n in acme.customers}
+    acme.list_on(4)
+    trial = set(acme.customers) - set(acme.round_at(4, 10))
     same(len(trial), started["trial_customers"], "the customers without an early reminder")
-    acme.list_on(8)
-    same(set(acme.round_at(8, 10)) & trial, trial, "those with a later one")
+    acme.list_on(11)
+    same(set(acme.round_at(11, 10)) & trial, trial, "those with a later one")
     adopt(acme, trial)
     same(schedule(acme, "reminders"), "12, 20", "the schedule")
 
@@ -77,6 +88,6 @@ def trials(build, _):
     for kinds in sized([[timing]], [[wording, calls, timing], [channel]]):
         with creditor(build, 30) as acme:
             for cycle, kind in enumerate(kinds):
-                acme.bill(cycle)
+                acme.bill(cycle, 2 if kind is timing else 8)
                 acme.round_at(0, 8)
                 kind(acme)

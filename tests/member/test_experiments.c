@@ -9,6 +9,7 @@
 #include "settings/settings.h"
 #include "workspace/inside.h"
 
+#include "tl/experiment.h"
 #include "tl/experiments.h"
 
 #define CUSTOMERS 24
@@ -235,6 +236,57 @@ static void a_customer_counts_once_with_its_jobs_and_currencies(void **state)
     tl_workspace_act_for(member_workspace(), 0);
 }
 
+static void a_trial_of_timing_leaves_a_reminder_before_the_call(void **state)
+{
+    (void)state;
+    start();
+    load();
+    has(refusal("plan timing none"), "must get a reminder");
+    has(refusal("plan timing 25,30"), "before the call on day 25");
+    has(refusal("plan timing 3,10"), "yet to reach day 3 ");
+    same(text(tally("experiment plan timing 5,15,20"), "customers"), "24");
+    has(text(tally("experiment plan calls none"), "caution"), "delays the demand");
+}
+
+static void the_arms_show_their_calls_and_demands(void **state)
+{
+    (void)state;
+    start();
+    load();
+    begin("hour 17");
+    tally("submit DEMAND_LETTER --case INV-%d --date %s", customer_in(false, 1), today());
+    tally(
+        "submit CONTACT_ATTEMPT --case INV-%d --date %s --set channel=call --set outcome=no_answer",
+        customer_in(true, 1), today());
+    same(fields(follow(), "trial_called usual_called trial_demands usual_demands"), "1 0 0 1");
+}
+
+/* An open call also delays the demand, which can make a difference by itself. */
+static void calls_that_nobody_made_have_no_effect(void **state)
+{
+    struct tl_experiment_row *row = tl_mem_new(1, sizeof *row);
+    struct tl_records *records;
+
+    (void)state;
+    start();
+    records = &member_workspace()->records;
+    *row = (struct tl_experiment_row){.state = TL_EXPERIMENT_DECIDED,
+                                      .varies = TL_VARIES_CALLS,
+                                      .usual = "25",
+                                      .gain_bp = -2000,
+                                      .low_bp = -3000,
+                                      .high_bp = -1000,
+                                      .arm = {{.customers = 50}, {.customers = 50}}};
+    assert_int_equal(tl_experiment_tables_need(records, NULL), TL_OK);
+    assert_true(tl_experiment_add(records, row));
+    assert_false(tl_experiment_call_effect(records).measured);
+    row->arm[TL_ARM_USUAL].called = 30;
+    assert_true(tl_experiment_save(records, row, TL_EXPERIMENT_DECIDED));
+    assert_true(tl_experiment_call_effect(records).measured);
+    same_number(tl_experiment_call_effect(records).gain_bp, 2000);
+    tl_mem_free(row);
+}
+
 static void an_interrupted_start_keeps_its_draw(void **state)
 {
     const struct tl_json *one;
@@ -280,6 +332,9 @@ int main(void)
         MEMBER_TEST(the_trial_arm_gets_its_wording),
         MEMBER_TEST(the_trial_arm_waits_for_its_hour),
         MEMBER_TEST(a_customer_counts_once_with_its_jobs_and_currencies),
+        MEMBER_TEST(a_trial_of_timing_leaves_a_reminder_before_the_call),
+        MEMBER_TEST(the_arms_show_their_calls_and_demands),
+        MEMBER_TEST(calls_that_nobody_made_have_no_effect),
         MEMBER_TEST(an_interrupted_start_keeps_its_draw),
         MEMBER_TEST(a_plan_gets_onto_a_shared_ledger)};
 

@@ -8,6 +8,7 @@
 
 #include <stddef.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 static const char *const steps[] = {
@@ -48,6 +49,10 @@ static const struct field fields[] = {{"varies", AT(varies), 0},
                                       {"customers_1", AT(arm[1].customers), 0},
                                       {"reminded_0", AT(arm[0].reminded), 0},
                                       {"reminded_1", AT(arm[1].reminded), 0},
+                                      {"called_0", AT(arm[0].called), 0},
+                                      {"called_1", AT(arm[1].called), 0},
+                                      {"demands_0", AT(arm[0].demands), 0},
+                                      {"demands_1", AT(arm[1].demands), 0},
                                       {"complaints_0", AT(arm[0].complaints), 0},
                                       {"complaints_1", AT(arm[1].complaints), 0},
                                       {"opt_outs_0", AT(arm[0].opt_outs), 0},
@@ -196,6 +201,30 @@ void tl_experiment_drop(struct tl_records *records, int64_t id)
 
 /* ---- arms ---- */
 
+/* From a list such as "5, 15"; 0 at its end. */
+static long day_take(const char **days)
+{
+    char *rest;
+    const long day = strtol(*days, &rest, 10);
+
+    *days = rest + strspn(rest, ", ");
+    return day;
+}
+
+int32_t tl_experiment_due_after(const struct tl_experiment_row *row)
+{
+    const char *usual_days = row->usual;
+    const char *trial_days = row->trial;
+    long usual;
+    long trial;
+
+    do {
+        usual = day_take(&usual_days);
+        trial = day_take(&trial_days);
+    } while (usual == trial && usual != 0);
+    return tl_today() - (int32_t)(usual == 0 || (trial != 0 && trial < usual) ? trial : usual);
+}
+
 struct tl_customer_id tl_experiment_customer(struct tl_records *records, const struct tl_id *id)
 {
     const struct tl_customer_id own = tl_customer_id_of_case(records, id);
@@ -244,12 +273,15 @@ bool tl_experiment_tries(struct tl_records *records, const struct tl_experiment_
 static struct tl_call_effect effect_of(const struct tl_experiment_row *row)
 {
     const bool trial_calls = row->trial[0] != '\0';
+    const struct tl_arm_figures *with = &row->arm[trial_calls ? TL_ARM_TRIAL : TL_ARM_USUAL];
+    const struct tl_arm_figures *without = &row->arm[trial_calls ? TL_ARM_USUAL : TL_ARM_TRIAL];
     struct tl_call_effect effect = {.gain_bp = trial_calls ? row->gain_bp : -row->gain_bp,
                                     .low_bp = trial_calls ? row->low_bp : -row->high_bp,
                                     .high_bp = trial_calls ? row->high_bp : -row->low_bp,
                                     .decided_on = (int32_t)row->counted_on};
 
-    effect.measured = effect.low_bp > 0;
+    effect.measured =
+        effect.low_bp > 0 && with->called * without->customers > without->called * with->customers;
     return effect;
 }
 

@@ -27,6 +27,8 @@ enum tl_experiment_stage {
 struct tl_arm_figures {
     int64_t customers;
     int64_t reminded;
+    int64_t called; /* reached or not */
+    int64_t demands;
     int64_t complaints;
     int64_t opt_outs;
     int64_t paid_bp;
@@ -67,6 +69,11 @@ static inline int32_t tl_experiment_ends_on(const struct tl_experiment_row *row)
     return (int32_t)row->started_on + TL_EXPERIMENT_DAYS;
 }
 
+/* Of timing and calls: only a debt that is due after this day may enter the trial today.  An older
+ * one has come to a step in which the arms differ.  The other schedule would withdraw that step or
+ * count it as late, and so move the demand and all that follows. */
+int32_t tl_experiment_due_after(const struct tl_experiment_row *row);
+
 /* Outside a transaction, before writing. */
 TL_MUST_USE enum tl_status tl_experiment_tables_need(struct tl_records *records,
                                                      struct tl_why *why);
@@ -102,7 +109,8 @@ bool tl_experiment_tries(struct tl_records *records, const struct tl_experiment_
 
 /* From the newest experiment on calls that has a verdict: the share of the balance that was paid
  * with the schedule's call, less the share without it.  Customers whom nobody reached count.
- * `measured`: the whole interval is above zero. */
+ * `measured`: the whole interval is above zero, and the arm with the call had more of its customers
+ * called.  Otherwise something else made the difference. */
 struct tl_call_effect {
     bool measured;
     int64_t gain_bp;

@@ -69,6 +69,15 @@ static void plan_case(const struct planning *p, const struct tl_case *c, const c
     }
 }
 
+static bool may_be_in_trial(const struct tl_experiment_row *trial, const struct tl_case *c)
+{
+    char name[TL_POLICY_NAME_MAX + 1];
+
+    return (c->due_on != TL_DATE_NONE && c->due_on > tl_experiment_due_after(trial)) ||
+           (tl_schedule_policy(name, sizeof name, tl_bytes_str(trial->subject), trial->schedule) &&
+            tl_bytes_eq(c->policy_name, tl_bytes_str(name)));
+}
+
 /* The trial arm of an experiment has its own schedule in the place of the standard one. */
 static const char *schedule_in_arm(const struct planning *p, const struct tl_case *c,
                                    const char *schedule)
@@ -76,7 +85,8 @@ static const char *schedule_in_arm(const struct planning *p, const struct tl_cas
     const bool varies =
         p->trial != NULL && p->trial->schedule[0] != '\0' &&
         strcmp(schedule, TL_SCHEDULE_STANDARD) == 0 &&
-        tl_bytes_eq(tl_policy_family(c->policy_name), tl_bytes_str(p->trial->subject));
+        tl_bytes_eq(tl_policy_family(c->policy_name), tl_bytes_str(p->trial->subject)) &&
+        may_be_in_trial(p->trial, c);
 
     return varies && tl_experiment_tries(p->records, p->trial, &c->id) ? p->trial->schedule
                                                                        : schedule;

@@ -1,4 +1,5 @@
-/* Counts what each arm's customers paid, and how many complained or opted out. */
+/* Counts what each arm's customers paid, how they were contacted, and who complained or opted out.
+ */
 #include "inside.h"
 
 #include "messages/journal.h"
@@ -128,6 +129,8 @@ static struct counting customers_of(struct tl_records *records, int64_t experime
     return c;
 }
 
+#define CONTACTED "SELECT case_id FROM contact WHERE leaf >= ? AND day <= ? AND "
+
 void tl_arms_count_contacts(struct tl_records *records, struct tl_casebook *book,
                             struct tl_experiment_row *row)
 {
@@ -136,6 +139,13 @@ void tl_arms_count_contacts(struct tl_records *records, struct tl_casebook *book
                                     tl_cell_int(ends_on + TL_VERDICT_WAIT_DAYS)};
     struct counting reminded = {.count = {0}};
     struct counting complaints = {.count = {0}};
+    const struct tl_cell during[] = {tl_cell_int(row->leaf), tl_cell_int(ends_on)};
+    const struct counting called =
+        customers_of(records, row->id, book->db,
+                     CONTACTED "kind = 'attempt' AND channel IN ('call', 'voice')", during);
+    const struct counting demands = customers_of(
+        records, row->id, book->db,
+        CONTACTED "(kind = 'demand letter' OR (kind = 'notice' AND about = 'demand'))", during);
     struct counting opt_outs;
     char last[11];
 
@@ -156,6 +166,8 @@ void tl_arms_count_contacts(struct tl_records *records, struct tl_casebook *book
                             (const struct tl_cell[]){tl_cell_int(row->leaf), tl_cell_text(last)});
     for (size_t arm = 0; arm < TL_ARMS; arm++) {
         row->arm[arm].reminded = reminded.count[arm];
+        row->arm[arm].called = called.count[arm];
+        row->arm[arm].demands = demands.count[arm];
         row->arm[arm].complaints = complaints.count[arm];
         row->arm[arm].opt_outs = opt_outs.count[arm];
     }

@@ -38,15 +38,16 @@ static bool tried_find(struct tl_records *records, bool tried[IDEAS])
 }
 
 /* One that this member cannot try is passed over. */
-static enum tl_status idea_try(struct tl_workspace *ws, const struct tl_experiment_request *idea,
-                               struct tl_json **out, struct tl_why *why)
+static enum tl_status idea_try(struct tl_workspace *ws, struct tl_casebook *book,
+                               const struct tl_experiment_request *idea, struct tl_json **out,
+                               struct tl_why *why)
 {
     struct tl_experiment_row *row = tl_mem_new(1, sizeof *row);
     char what[TL_EXPERIMENT_WHAT_TEXT];
     struct tl_why cause = {0};
     const enum tl_status status = tl_trial_draft(ws, idea, row, &cause);
 
-    if (status == TL_OK) {
+    if (status == TL_OK && tl_population_may_do(book, row)) {
         *out = tl_json_object();
         tl_json_set_str(*out, "what", tl_experiment_what(what, row));
         tl_json_set_str(*out, "varies", tl_experiment_varies(row));
@@ -62,6 +63,7 @@ static enum tl_status idea_try(struct tl_workspace *ws, const struct tl_experime
 
 enum tl_status tl_idea_next(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
 {
+    static const struct tl_experiment_row anybody = {.varies = TL_VARIES_HOUR};
     bool tried[IDEAS] = {false};
     struct tl_casebook *book;
     enum tl_status status;
@@ -72,10 +74,10 @@ enum tl_status tl_idea_next(struct tl_workspace *ws, struct tl_json **out, struc
     status = tl_workspace_book(ws, &book, why);
     if (status != TL_OK)
         return status;
-    if (!tl_population_may_do(book))
+    if (!tl_population_may_do(book, &anybody))
         return tl_casebook_status(book, why);
     for (size_t i = 0; i < IDEAS && status == TL_OK && *out == NULL; i++)
         if (!tried[i])
-            status = idea_try(ws, &ideas[i], out, why);
-    return status;
+            status = idea_try(ws, book, &ideas[i], out, why);
+    return status == TL_OK ? tl_casebook_status(book, why) : status;
 }

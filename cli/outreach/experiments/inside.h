@@ -97,7 +97,7 @@ void tl_population_store(struct tl_records *records, const struct tl_population 
 void tl_population_assign(struct tl_records *records, struct tl_experiment_row *row,
                           const struct tl_hash *block);
 /* A quick guess whether there are customers for two arms. */
-bool tl_population_may_do(struct tl_casebook *book);
+bool tl_population_may_do(struct tl_casebook *book, const struct tl_experiment_row *row);
 
 /* ---- start.c ---- */
 

@@ -53,7 +53,8 @@ static void key_add(struct reading *r, struct tl_bytes bytes)
 static bool can_vary(const struct tl_experiment_row *row, const struct tl_case *c, bool own)
 {
     return !tl_experiment_is_of_schedule(row) ||
-           (own && c->placement == TL_PLACEMENT_NONE &&
+           (own && c->placement == TL_PLACEMENT_NONE && c->due_on != TL_DATE_NONE &&
+            c->due_on > tl_experiment_due_after(row) &&
             tl_bytes_eq(c->policy_name, tl_bytes_str(row->subject)));
 }
 
@@ -184,16 +185,18 @@ enum tl_status tl_population_read(struct tl_workspace *ws, const struct tl_exper
     return status == TL_OK ? tl_db_status(ws->records.db, why) : status;
 }
 
-bool tl_population_may_do(struct tl_casebook *book)
+bool tl_population_may_do(struct tl_casebook *book, const struct tl_experiment_row *row)
 {
     const int64_t least = (int64_t)TL_ARMS * TL_ARM_SIZE_MIN;
-    const struct tl_cell cells[] = {tl_cell_int(tl_today() + TL_EXPERIMENT_DAYS),
-                                    tl_cell_int(least)};
+    const struct tl_cell cells[] = {
+        tl_cell_int(last_due_day(row)),
+        tl_cell_int(tl_experiment_is_of_schedule(row) ? tl_experiment_due_after(row) : -1),
+        tl_cell_int(least)};
 
     return tl_db_number(book->db,
                         "SELECT count(*) FROM (SELECT DISTINCT coalesce(n.customer, c.case_id) AS"
-                        " who" OPEN_DEBTS " LIMIT ?) AS few",
-                        cells, 2, 0) == least;
+                        " who" OPEN_DEBTS " AND coalesce(c.due_day, 0) > ? LIMIT ?) AS few",
+                        cells, 3, 0) == least;
 }
 
 /* ---- in the records ---- */

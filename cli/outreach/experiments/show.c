@@ -31,6 +31,10 @@ static const struct tl_column columns[] = {
     TL_COLUMN("trial_paid_bp", "paid in the trial", RATE, .in = TL_IN_DATA),
     TL_COLUMN("usual_reminded", "reminded as usual", NUMBER, .in = TL_IN_DATA),
     TL_COLUMN("trial_reminded", "reminded in the trial", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("usual_called", "called as usual", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("trial_called", "called in the trial", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("usual_demands", "demands as usual", NUMBER, .in = TL_IN_DATA),
+    TL_COLUMN("trial_demands", "demands in the trial", NUMBER, .in = TL_IN_DATA),
     TL_COLUMN("usual_complaints", "complaints as usual", NUMBER, .in = TL_IN_DATA),
     TL_COLUMN("trial_complaints", "complaints in the trial", NUMBER, .in = TL_IN_DATA),
     TL_COLUMN("usual_opt_outs", "opt-outs as usual", NUMBER, .in = TL_IN_DATA),
@@ -92,6 +96,8 @@ static struct tl_json *tree_of(const struct tl_experiment_row *row)
     for (size_t arm = 0; arm < TL_ARMS; arm++) {
         figure_set(to, arm, "customers", row->arm[arm].customers);
         figure_set(to, arm, "reminded", row->arm[arm].reminded);
+        figure_set(to, arm, "called", row->arm[arm].called);
+        figure_set(to, arm, "demands", row->arm[arm].demands);
         figure_set(to, arm, "complaints", row->arm[arm].complaints);
         figure_set(to, arm, "opt_outs", row->arm[arm].opt_outs);
     }

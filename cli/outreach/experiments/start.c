@@ -53,14 +53,18 @@ static enum tl_status alone_check(struct tl_records *records, struct tl_why *why
 static enum tl_status size_check(const struct tl_experiment_row *row, struct tl_why *why)
 {
     const int64_t smaller = row->share < 50 ? row->share : 100 - row->share;
+    char which[64] = "that this would affect";
 
     if (row->size * smaller >= (int64_t)100 * TL_ARM_SIZE_MIN)
         return TL_OK;
+    if (tl_experiment_is_of_schedule(row))
+        TL_SET_TEXT(which, "that has yet to reach day %d of the schedule",
+                    (int)(tl_today() - tl_experiment_due_after(row)));
     return tl_why_set(
         why, TL_ERR_REFUSED,
-        "each arm needs %d customers with a debt that this would affect, and you "
+        "each arm needs %d customers with a debt %s, and you "
         "have %" PRId64 " in all%s",
-        TL_ARM_SIZE_MIN, row->size,
+        TL_ARM_SIZE_MIN, which, row->size,
         row->size >= (int64_t)TL_ARMS * TL_ARM_SIZE_MIN ? "; choose a share nearer to half" : "");
 }
 
@@ -97,6 +101,7 @@ static const struct tl_column plan_columns[] = {
     TL_COLUMN("ends_on", "ends", DATE),
     TL_COLUMN("verdict_on", "verdict on", DATE),
     TL_COLUMN("outlook", "outlook", TEXT),
+    TL_COLUMN("caution", "caution", TEXT),
     TL_COLUMN("text", "the trial's template", TEXT, .in = TL_IN_JSON),
     TL_COLUMN_END};
 const struct tl_shape tl_experiment_plan_shape = {
@@ -116,6 +121,10 @@ enum tl_status tl_experiment_plan(struct tl_workspace *ws,
     shown = tl_json_object();
     tl_json_set_str(shown, "what", tl_experiment_what(what, &plan->row));
     tl_outlook_set(shown, plan->row.size, plan->row.share);
+    if (plan->row.varies == TL_VARIES_CALLS)
+        tl_json_set_str(shown, "caution",
+                        "Make and record each call when it is due. A demand waits for its call, so "
+                        "a late call also delays the demand in that arm.");
     tl_experiment_days_set(shown, &plan->row);
     if (plan->row.text[0] != '\0')
         tl_json_set_str(shown, "text", plan->row.text);

@@ -264,6 +264,21 @@ static enum tl_status blame(enum tl_status status, struct tl_why *why)
     return status;
 }
 
+/* Chance must not make a call, a credit report or a demand the first word of a late debt. */
+static enum tl_status first_word_check(const struct tl_experiment_row *row,
+                                       const struct tl_json *values, struct tl_why *why)
+{
+    const long call = strtol(tl_json_get_str(values, "call"), NULL, 10);
+
+    if (row->trial[0] == '\0')
+        return tl_why_field(why, TL_ERR_USAGE, "value",
+                            "every customer must get a reminder; give at least one day");
+    if (call > 0 && strtol(row->trial, NULL, 10) >= call)
+        return tl_why_field(why, TL_ERR_USAGE, "value",
+                            "the first reminder must come before the call on day %ld", call);
+    return TL_OK;
+}
+
 /* It spells `trial` as the schedule does, so that it compares with `usual`. */
 static enum tl_status schedule_try(const struct drafting *d, struct tl_why *why)
 {
@@ -285,6 +300,8 @@ static enum tl_status schedule_try(const struct drafting *d, struct tl_why *why)
     if (values != NULL)
         TL_SET_TEXT(row->trial, "%s",
                     tl_json_get_str(values, row->varies == TL_VARIES_CALLS ? "call" : "reminders"));
+    if (values != NULL && row->varies == TL_VARIES_TIMING)
+        status = first_word_check(row, values, why);
     schedule_name(row);
     tl_json_free(values);
     tl_mem_free(policy);

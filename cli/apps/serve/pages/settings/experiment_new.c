@@ -109,6 +109,7 @@ static struct tl_json *plan_words(const struct tl_json *plan)
 
     tl_json_set_str(words, "what", tl_json_get_str(plan, "what"));
     tl_json_set_str(words, "outlook", tl_json_get_str(plan, "outlook"));
+    tl_json_set(words, "caution", tl_json_keep(tl_json_get(plan, "caution")));
     tl_json_set(words, "text", tl_json_keep(tl_json_get(plan, "text")));
     tl_json_set(words, "trial_customers", tl_say_number(tl_json_get_int(plan, "trial_customers")));
     tl_json_set(words, "ends_on", tl_say_date(tl_json_get(plan, "ends_on")));

@@ -15,7 +15,8 @@ static const struct tl_figures_kind outlook = {"experiment outlook", outlook_cou
 
 static struct tl_json *arm_words(const struct tl_json *row, const char *arm, const char *title)
 {
-    static const char *const counts[] = {"customers", "reminded", "complaints", "opt_outs"};
+    static const char *const counts[] = {"customers", "reminded",   "called",
+                                         "demands",   "complaints", "opt_outs"};
     struct tl_json *words = tl_json_object();
     char key[40];
 
