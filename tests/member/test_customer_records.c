@@ -63,7 +63,8 @@ static int64_t count_of(const char *what)
 static void forget_records(void)
 {
     tl_db_script(records_db(), "DROP TABLE customer_record; DROP TABLE customer_debt; DROP TABLE"
-                               " customer_filed; DELETE FROM step WHERE part = 'customer_records'");
+                               " customer_filed; DROP TABLE customer_lone;"
+                               " DELETE FROM step WHERE part = 'customer_records'");
 }
 
 static bool catch_up(size_t limit)
