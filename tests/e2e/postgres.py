@@ -49,10 +49,11 @@ def ordinary():
     return {"user": person.pw_uid, "group": person.pw_gid, "extra_groups": []}
 
 
-def member_suite(build, name):
-    """Runs a suite of tests/member that has one ledger, with its records and its reporting database in PostgreSQL."""
+def member_suite(build, name, only="*"):
+    """Runs tests of tests/member that have one ledger, with its records and its reporting database in PostgreSQL."""
     with Server() as server:
-        environment = {**os.environ, "PGPASSWORD": PASSWORD, "TALLY_RECORDS": server.connection(), "TALLY_BOOK": server.connection()}
+        environment = {**os.environ, "PGPASSWORD": PASSWORD, "TALLY_RECORDS": server.connection(), "TALLY_BOOK": server.connection(),
+                       "TALLY_TEST": only}
         done = subprocess.run([os.path.join(build, "tests/member", name)], env=environment, capture_output=True, text=True, check=False)
         expect(done.returncode == 0, f"{name} fails: {done.stdout}{done.stderr}")
         found = server.psql("SELECT 1 FROM information_schema.tables WHERE table_name IN ('leaf', 'label')")

@@ -19,5 +19,6 @@ def bank_postgres(build, _):
         listed(node, INVOICES, 60)
         for part in (first_day, decisions, returns, typed_by_hand, later_list, held):
             part(node)
-    member_suite(build, "test_debit_returns")
-    member_suite(build, "test_month_end")
+    member_suite(build, "test_debit_returns", "each_answer_*")
+    member_suite(build, "test_month_end", "closed_months_*")
+    member_suite(build, "test_forecast", "forecasts_are_kept_*")

@@ -44,3 +44,4 @@ def send_postgres(build, _):
         m.audit()
         same(len(server.psql("SELECT 1 FROM information_schema.tables WHERE table_name = 'message'")), 1, "journals in PostgreSQL")
     member_suite(build, "test_outdated_letters")
+    member_suite(build, "test_experiments", "the_verdict_counts_*")

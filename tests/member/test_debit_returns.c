@@ -341,7 +341,5 @@ int main(void)
                                        MEMBER_TEST(one_entry_returns_several_debits),
                                        MEMBER_TEST(a_debit_may_be_entered_before_it_posts)};
 
-    if (getenv("TALLY_RECORDS") != NULL) /* a server's database takes one ledger */
-        cmocka_set_test_filter("each_answer_*");
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

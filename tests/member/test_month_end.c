@@ -411,7 +411,5 @@ int main(void)
                                        MEMBER_TEST(a_file_has_one_currency_and_keeps_text_as_text),
                                        MEMBER_TEST(closed_months_stay_and_every_month_ties)};
 
-    if (getenv("TALLY_RECORDS") != NULL) /* a server's database takes one ledger */
-        cmocka_set_test_filter("closed_months_*");
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

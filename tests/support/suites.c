@@ -1,7 +1,14 @@
 /* The main of a folder's test program.  It runs the suite that the program's own name or its first
- * argument names.  The build writes suites.def. */
+ * argument names, or only its tests that match TALLY_TEST.  The build writes suites.def. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include <cmocka.h>
 
 #define TL_SUITE(name) int name##_main(int argc, char **argv);
 #include "suites.def"
@@ -28,6 +35,7 @@ static const struct suite *suite_named(const char *path)
 
 int main(int argc, char **argv)
 {
+    cmocka_set_test_filter(getenv("TALLY_TEST"));
     for (int at = 0; at < argc && at < 2; at++) {
         const struct suite *suite = suite_named(argv[at]);
 

@@ -221,7 +221,7 @@ bool tl_result_may_pass(const struct tl_run_result *result)
 static const char *meaning_of(int code)
 {
     if (code == tl_status_exit(TL_ERR_UNREACHABLE))
-        return "the node did not answer";
+        return "the node or the database did not answer";
     for (size_t i = 0; i < tl_exit_code_count; i++)
         if (tl_exit_codes[i].code == code && code != 0)
             return tl_exit_codes[i].meaning;
