@@ -63,7 +63,7 @@ static void check_cash(const struct trained *t)
     double error = 0;
 
     tl_learn_cash(t->model, t->history, 0, TODAY, &cash);
-    tl_learn_received(t->history, 0, TODAY, received);
+    tl_learn_received(t->history, 0, TODAY, cash.open_minor, received);
     for (size_t week = 0; week < TL_LEARN_WEEKS; week++) {
         assert_in_range(cash.weeks[week].expected_minor, cash.weeks[week].low_minor,
                         cash.weeks[week].high_minor);
@@ -380,6 +380,54 @@ static void worse_habits_need_more_than_one_slip(void **state)
     assert_false(record_after(3, -20).worse);
 }
 
+/* The outlook of a new invoice, after 20 with that lateness, newest first, at intervals of 15 days.
+ * Those that would be paid after today are open. */
+static struct tl_learn_outlook outlook_after(const int32_t late[20], bool disputed,
+                                             struct tl_learn_record *record)
+{
+    const struct tl_learn_fact dispute = {0, 20, TL_LEARN_DISPUTE, TODAY - 1, TODAY - 1};
+    struct tl_learn_debt debts[21] = {[20] = OPEN(TODAY - 5, TODAY + 25)};
+    struct trained t = train_on(NULL, 0, NULL, 0);
+    struct tl_learn_history *history;
+    struct tl_learn_outlook outlook;
+
+    for (int32_t i = 0; i < 20; i++) {
+        const int32_t due = TODAY - 25 - 15 * i;
+
+        debts[i] = (struct tl_learn_debt){
+            .issued = due - 30, .due = due, .closed = due + late[i], .paid = true};
+    }
+    history = tl_learn_history_new(debts, 21, &dispute, disputed);
+    tl_learn_predict(t.model, history, 20, TODAY, &outlook);
+    tl_learn_record(history, 20, TODAY, record);
+    tl_learn_history_free(history);
+    release(&t);
+    return outlook;
+}
+
+static void the_median_gives_way_to_what_the_customer_does_now(void **state)
+{
+    static const int32_t stopped[20] = {999, 999, 999, 999, 999, 999};
+    static const int32_t one_left[20] = {0, 0, 0, 0, 999};
+    static const int32_t slowed[20] = {20, 20, 20};
+    static const int32_t erratic[20] = {9,  20, 0, 40, 5,  35, 20, 45, 1,  30,
+                                        12, 25, 3, 44, 18, 8,  38, 22, 15, 28};
+    struct tl_learn_record record;
+    struct tl_learn_outlook outlook = outlook_after(stopped, false, &record);
+
+    (void)state;
+    assert_true(outlook.unlikely && outlook.risk > 0.8 && record.worse);
+    assert_string_equal(outlook.reasons[0], "has paid no invoice in full for 115 days");
+    outlook = outlook_after(one_left, true, &record);
+    assert_true(outlook.expected == TODAY + 25 && !record.worse);
+    assert_string_equal(outlook.reasons[2], "has a dispute, which this estimate leaves out");
+    outlook = outlook_after(slowed, false, &record);
+    assert_true(outlook.expected == TODAY + 45 && outlook.risk > 0.5);
+    assert_string_equal(outlook.reasons[0], "has lately been 20 days late");
+    outlook = outlook_after(erratic, false, &record);
+    assert_true(outlook.earliest <= TODAY + 25 + 3 && outlook.latest >= TODAY + 25 + 40);
+}
+
 static bool stop_at_once(void *context)
 {
     (void)context;
@@ -448,6 +496,7 @@ int main(void)
         cmocka_unit_test(the_customers_record_steadies_the_risk),
         cmocka_unit_test(a_new_member_gets_the_due_day),
         cmocka_unit_test(worse_habits_need_more_than_one_slip),
+        cmocka_unit_test(the_median_gives_way_to_what_the_customer_does_now),
         cmocka_unit_test(extreme_values_are_survived),
         cmocka_unit_test(the_day_of_the_month_follows_the_calendar),
     };

@@ -189,6 +189,11 @@ static void a_bad_file_loads_nothing(void **state)
     write_file("past.csv", format(PAST_HEAD "%s", good));
     has(text(tally_exits(2, "learn --history past.csv"), "error.text"), "several currencies");
     tally("learn --history past.csv --currency EUR");
+    write_file("past.csv", "Customer No,Invoice Date,Due Date,Date Paid,Total,Currency\n"
+                           "C1,2070-01-01,2070-02-01,2070-02-03,5.00,USD\n");
+    has(text(tally_exits(ANY_EXIT, "learn --history past.csv --currency EUR"), "error.text"),
+        "line 2 is not in EUR");
+    same_number(number(tally("learn --history past.csv --currency USD"), "loaded.added"), 1);
 }
 
 static void an_erasure_reaches_past_invoices(void **state)
@@ -251,6 +256,40 @@ static void forecasts_are_kept_beside_what_happened(void **state)
     wait_days(7);
     tally("learn --if-due");
     lacks(list(tally("learn models"), "trained_on"), FIRST_DAY);
+}
+
+/* A is listed as paid before the forecast, and the bank confirms it later.  B is paid just before
+ * it.  A list shows INV-77's payment and then its return, before the bank does.  Only D counts. */
+static void a_forecast_gets_only_the_money_that_it_covered(void **state)
+{
+    const char *made_on = days_after(FIRST_DAY, 6);
+
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    open_list("A C1 0 100; B C2 0 200; INV-77 C3 0 400; D C4 0 800; E1 C5 0 9; F C6 0 1600");
+    wait_days(2);
+    open_list("B C2 0 200; INV-77 C3 0 400; D C4 0 800; E1 C5 0 9; F C6 0 1600");
+    wait_days(4);
+    open_list("B C2 0 200; INV-77 C3 0 400; D C4 0 800; E1 C5 0 9");
+    tally("pay B 200 --not-in-list");
+    same(list(where(at(tally("learn"), "forecasts"), "currency", "840"), "debts open_minor"),
+         "2 120000");
+    wait_days(1);
+    tally("pay A 100 --date %s --in-list", days_after(FIRST_DAY, 2));
+    open_list("D C4 0 800; E1 C5 0 9");
+    wait_days(2);
+    open_list("INV-77 C3 0 400; D C4 0 800; E1 C5 0 9");
+    tally("pay D 800 --not-in-list");
+    wait_days(1);
+    tally("bank %s --currency USD",
+          write_file("bank.csv", format("Date,Description,Amount\n"
+                                        "%s,ACH Shop C3 INV-77,400.00\n"
+                                        "%s,RETURNED ITEM NSF Shop C3 INV-77,-400.00\n",
+                                        ago(3), ago(1))));
+    same_number(count(tally("bank inbox")), 0);
+    wait_days(3);
+    tally("learn");
+    same_number(number(tally("report forecast --until %s", made_on), "0.received_minor"), 80000);
 }
 
 static void what_a_vendor_excludes_never_trains(void **state)
@@ -370,6 +409,7 @@ int main(void)
         MEMBER_TEST(a_bad_file_loads_nothing),
         MEMBER_TEST(an_erasure_reaches_past_invoices),
         MEMBER_TEST(forecasts_are_kept_beside_what_happened),
+        MEMBER_TEST(a_forecast_gets_only_the_money_that_it_covered),
         MEMBER_TEST(what_a_vendor_excludes_never_trains),
         MEMBER_TEST(an_agency_observes_a_debt_until_its_recall),
         MEMBER_TEST(personal_data_changes_no_score),

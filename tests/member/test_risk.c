@@ -149,6 +149,7 @@ static void a_late_or_slowing_customer_is_not_reliable(void **state)
 {
     const struct tl_prediction soon = {.risk_permille = 1000, .unpaid_permille = 20};
     const struct tl_prediction safe = {.risk_permille = 20};
+    const struct tl_pay_habit behind = {.paid = 9, .risk_permille = 1000, .worse_on = TL_DATE_NONE};
     const struct tl_pay_habit steady = {.paid = 9, .worse_on = TL_DATE_NONE};
     const struct tl_pay_habit slower = {.paid = 9, .worse_on = 1};
 
@@ -158,6 +159,7 @@ static void a_late_or_slowing_customer_is_not_reliable(void **state)
     assert_int_equal(tl_risk_band_next(TL_RISK_NONE, &soon, &steady, 7), TL_RISK_HIGH);
     assert_int_equal(tl_risk_band_next(TL_RISK_NONE, &safe, &steady, 0), TL_RISK_LOW);
     assert_int_equal(tl_risk_band_next(TL_RISK_LOW, &safe, &slower, 0), TL_RISK_MEDIUM);
+    assert_int_equal(tl_risk_band_next(TL_RISK_LOW, &safe, &behind, 0), TL_RISK_MEDIUM);
 }
 
 static const char *fault_of(const char *schedule)

@@ -46,6 +46,7 @@ struct tl_learn_debt {
     bool paid;               /* false if a void, credit, recall or write-off closed it */
     /* It gets predictions and counts in its customer's record, but changes no model. */
     bool no_training;
+    bool no_cash; /* no forecast covers it: it is closed already, if only since the morning */
 };
 
 enum tl_learn_fact_kind {
@@ -203,8 +204,10 @@ struct tl_learn_cash {
 void tl_learn_cash(const struct tl_learn_model *model, const struct tl_learn_history *history,
                    uint32_t currency, int32_t day, struct tl_learn_cash *out);
 
-/* What those same debts then paid in each week, as far as the history knows. */
+/* What those same debts then paid in each week, as far as the history knows.  `open_minor` is
+ * the forecast's.  Where it is less than the morning's, the forecast came after money that was
+ * recorded on its day, and that money is left out. */
 void tl_learn_received(const struct tl_learn_history *history, uint32_t currency, int32_t day,
-                       int64_t weeks_minor[TL_LEARN_WEEKS]);
+                       int64_t open_minor, int64_t weeks_minor[TL_LEARN_WEEKS]);
 
 #endif

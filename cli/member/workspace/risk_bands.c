@@ -15,8 +15,9 @@
 #define LOW_KEEP  250u
 #define HIGH_GET  500u
 #define HIGH_KEEP 400u
-#define LATE_DAYS 7 /* past them, paying late is no longer a chance */
-#define PAID_MIN  3 /* with fewer, the chance is everybody's and not the customer's own */
+#define CERTAIN   1000u /* as for a debt that is late already */
+#define LATE_DAYS 7     /* past them, paying late is no longer a chance */
+#define PAID_MIN  3     /* with fewer, the chance is everybody's and not the customer's own */
 
 enum tl_risk tl_risk_band_next(enum tl_risk now, const struct tl_prediction *prediction,
                                const struct tl_pay_habit *habit, int32_t days_late)
@@ -28,7 +29,8 @@ enum tl_risk tl_risk_band_next(enum tl_risk now, const struct tl_prediction *pre
         return TL_RISK_MEDIUM;
     if (chance >= (now == TL_RISK_HIGH ? HIGH_KEEP : HIGH_GET) || (late && now == TL_RISK_HIGH))
         return TL_RISK_HIGH;
-    if (late || habit->worse_on != TL_DATE_NONE) /* a median is slow to show that */
+    /* A median is slow to show worse habits, and knows nothing of the other open debts. */
+    if (late || habit->worse_on != TL_DATE_NONE || habit->risk_permille == CERTAIN)
         return TL_RISK_MEDIUM;
     return chance <= (now == TL_RISK_LOW ? LOW_KEEP : LOW_GET) ? TL_RISK_LOW : TL_RISK_MEDIUM;
 }

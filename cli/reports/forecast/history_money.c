@@ -102,9 +102,11 @@ static void date_listed(struct reading *r)
 
 /* ---- what was reversed ---- */
 
-static void cancel(struct reading *r, size_t at, bool exact)
+/* Returns the last day on which any of what it canceled was recorded. */
+static int32_t cancel(struct reading *r, size_t at, bool exact)
 {
     struct change *back = &r->change[at];
+    int32_t recorded = 0;
 
     for (size_t i = at; i-- > 0 && back->amount_minor > 0;) {
         struct change *first = &r->change[i];
@@ -116,6 +118,43 @@ static void cancel(struct reading *r, size_t at, bool exact)
             continue;
         first->amount_minor += part;
         back->amount_minor -= part;
+        recorded = later(recorded, first->recorded);
+    }
+    return recorded;
+}
+
+/* A payment takes the place of the list's decrease that it explains, and was known since that list.
+ */
+static void explain_decrease(struct reading *r, size_t at)
+{
+    struct change *back = &r->change[at];
+    struct change *payment = at + 1u < r->count ? back + 1 : NULL;
+    const int64_t amount = back->amount_minor;
+    const int32_t recorded = cancel(r, at, true);
+
+    if (payment == NULL || back->amount_minor != 0 || payment->kind != PAYMENT ||
+        payment->recorded != back->recorded || payment->amount_minor > -amount)
+        return;
+    *back = *payment;
+    back->amount_minor = -amount;
+    back->recorded = recorded;
+    payment->amount_minor += amount;
+}
+
+/* A return that explains a list's increase brings a decrease of that day, which is no money. */
+static void explain_increase(struct reading *r, size_t at)
+{
+    struct change *back = &r->change[at];
+
+    for (size_t i = at; i-- > 0 && back->amount_minor < 0;) {
+        struct change *first = &r->change[i];
+        const int64_t part =
+            first->amount_minor < -back->amount_minor ? first->amount_minor : -back->amount_minor;
+
+        if (first->kind != LISTED || first->day != back->day || part <= 0)
+            continue;
+        first->amount_minor -= part;
+        back->amount_minor += part;
     }
 }
 
@@ -123,6 +162,12 @@ static void cancel(struct reading *r, size_t at, bool exact)
  * that a later list took back. */
 static void cancel_reversed(struct reading *r)
 {
+    for (size_t i = 0; i < r->count; i++) {
+        if (r->change[i].kind == LISTED && r->change[i].amount_minor > 0)
+            explain_decrease(r, i);
+        else if (r->change[i].kind == LISTED)
+            explain_increase(r, i);
+    }
     for (size_t i = 0; i < r->count; i++) {
         if (r->change[i].kind == OTHER)
             continue;
@@ -160,12 +205,14 @@ static const struct change *clear(struct reading *r, size_t end)
     const struct change *last = NULL;
     int64_t sum[2] = {0, 0}; /* of other decreases, and of money */
     int32_t last_other = 0;
+    int32_t recorded = 0;
 
     for (size_t i = 0; i < end; i++) {
         const struct change *change = &r->change[i];
 
         if (change->amount_minor >= 0)
             continue;
+        recorded = later(recorded, change->recorded);
         sum[change->kind != OTHER] -= change->amount_minor;
         if (change->kind == OTHER)
             last_other = later(last_other, change->day);
@@ -174,7 +221,7 @@ static const struct change *clear(struct reading *r, size_t end)
     }
     debt->paid = last != NULL && (last->day >= last_other || sum[0] <= sum[1] / (REST_ONE_IN - 1));
     debt->closed = debt->paid ? last->day : last_other;
-    debt->closed_recorded = r->change[end - 1u].recorded;
+    debt->closed_recorded = recorded;
     r->history->origin[r->debt].estimated = debt->paid && last->kind == LISTED;
     return debt->paid ? last : NULL;
 }

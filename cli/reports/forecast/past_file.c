@@ -56,29 +56,72 @@ static enum tl_status currency_find(struct tl_casebook *book, const char *given,
 
 /* ---- the file ---- */
 
+/* The reader names the file by the path of our copy, which means nothing to the user. */
+struct renaming {
+    const struct tl_listener *listener;
+    char path[32];
+    char text[512];
+};
+
+static const char *renamed(struct renaming *r, const char *text)
+{
+    const char *from = strstr(text, r->path);
+    const char *to;
+
+    if (from == NULL)
+        return text;
+    to = from + strlen(r->path);
+    if (from > text && from[-1] == '\'' && *to == '\'') {
+        from--;
+        to++;
+    }
+    (void)snprintf(r->text, sizeof r->text, "%.*sthe file%s", (int)(from - text), text, to);
+    return r->text;
+}
+
+static void pass_on(void *host, const struct tl_message *message)
+{
+    struct renaming *r = host;
+    struct tl_message plain = *message;
+
+    plain.text = renamed(r, message->text);
+    if (r->listener != NULL && r->listener->message != NULL)
+        r->listener->message(r->listener->host, &plain);
+}
+
 static enum tl_status file_read(struct tl_workspace *ws, struct tl_bytes content, uint32_t decimals,
                                 struct tl_invoice_file *out, struct tl_why *why)
 {
     FILE *kept = tl_spool_file(ws->config.temp_dir);
     struct tl_why fault = {0};
-    char path[32];
-    const char *named;
+    struct renaming renaming = {.listener = tl_workspace_listener(ws)};
+    const struct tl_listener listener = {.message = pass_on, .host = &renaming};
     enum tl_status status;
 
     if (kept == NULL)
         return tl_why_errno(why, TL_ERR_IO, "cannot keep the file while it is read");
-    (void)snprintf(path, sizeof path, "/dev/fd/%d", fileno(kept));
+    (void)snprintf(renaming.path, sizeof renaming.path, "/dev/fd/%d", fileno(kept));
     if ((content.len > 0 && fwrite(content.ptr, 1, content.len, kept) != content.len) ||
         fflush(kept) != 0)
         status = tl_why_errno(&fault, TL_ERR_IO, "cannot keep the file while it is read");
     else
-        status = tl_invoice_file_read(path, decimals, tl_workspace_listener(ws), out, &fault);
+        status = tl_invoice_file_read(renaming.path, decimals, &listener, out, &fault);
     (void)fclose(kept);
-    named = strstr(fault.text, path);
-    if (named != NULL)
-        return tl_why_field(why, status, "history", "%.*sthe file%s", (int)(named - fault.text),
-                            fault.text, named + strlen(path));
-    return status == TL_OK ? TL_OK : tl_why_field(why, status, "history", "%s", fault.text);
+    return status == TL_OK
+               ? TL_OK
+               : tl_why_field(why, status, "history", "%s", renamed(&renaming, fault.text));
+}
+
+static enum tl_status currency_check(const struct tl_invoice_file *file,
+                                     const struct tl_currency *currency, struct tl_why *why)
+{
+    for (size_t i = 0; i < file->rows; i++)
+        if (file->row[i].currency != 0 && file->row[i].currency != currency->number)
+            return tl_why_field(
+                why, TL_ERR_ENCODING, "currency",
+                "line %zu is not in %s: load one file for each currency, and give its currency",
+                file->row[i].line, currency->code);
+    return TL_OK;
 }
 
 /* The file shows nothing after its latest day. */
@@ -161,7 +204,9 @@ enum tl_status tl_past_file_load(struct tl_workspace *ws, const struct tl_past_f
         status = file_read(ws, file->content, currency->decimals, &invoices, why);
     if (status != TL_OK || currency == NULL)
         return status;
-    status = last_day_find(&invoices, &last, why);
+    status = currency_check(&invoices, currency, why);
+    if (status == TL_OK)
+        status = last_day_find(&invoices, &last, why);
     if (status == TL_OK) {
         rows_make(&rows, &invoices, (uint16_t)currency->number, last);
         status = tl_past_store(ws, file->source, rows.at, rows.count, change, why);

@@ -153,7 +153,8 @@ static void count_received(struct refresh *r)
         const uint32_t weeks = (uint32_t)(today - one->made_on) / 7u;
 
         one->ended_weeks = weeks < TL_FORECAST_WEEKS ? weeks : TL_FORECAST_WEEKS;
-        tl_learn_received(ledger, one->currency, one->made_on, one->received_minor);
+        tl_learn_received(ledger, one->currency, one->made_on, one->open_minor,
+                          one->received_minor);
     }
     tl_learn_history_free(ledger);
 }
@@ -201,6 +202,8 @@ static enum tl_status compute(struct refresh *r, bool train, bool stores, struct
     if (status != TL_OK)
         return status;
     count_inputs(r);
+    for (size_t i = 0; i < r->history.count; i++)
+        r->history.debt[i].no_cash = r->history.debt[i].closed != TL_LEARN_NEVER;
     r->copy = tl_member_history_copy(&r->history);
     choose_model(r, train);
     forecast_cash(r);

@@ -12,6 +12,8 @@
 /* In that record, the aging table and each overdue debt count as this many payments. */
 #define AGING_WEIGHT   0.6
 #define OVERDUE_WEIGHT 0.3
+/* With fewer payments, a customer has no range of its own. */
+#define RANGE_PAYMENTS_MIN 5
 
 /* A customer without payments has no median, and is taken to be like everyone. */
 static enum tl_learn_method method_for(enum tl_learn_method method,
@@ -34,6 +36,16 @@ static double hazard_on(const struct tl_learn_fit *fit, enum tl_learn_method met
     return 1 / (1 + exp(-odds));
 }
 
+/* Of a customer who has stopped paying, no debt is likelier to be paid than one as old as the first
+ * that it missed.  Few histories have enough such customers to teach that. */
+static double hazard_limit(const struct tl_learn_fit *fit, const struct tl_situation *s,
+                           int32_t day)
+{
+    if (!tl_situation_stopped(s))
+        return 1;
+    return fit->table[TL_BY_AGING][tl_days_bin(day - s->habits.stopped)];
+}
+
 void tl_curve_make(const struct tl_learn_fit *fit, enum tl_learn_method method,
                    const struct tl_situation *situation, struct tl_curve *out)
 {
@@ -44,7 +56,8 @@ void tl_curve_make(const struct tl_learn_fit *fit, enum tl_learn_method method,
     out->unpaid[0] = 1;
     for (; i < situation->length && out->unpaid[i] > NEGLIGIBLE; i++)
         out->unpaid[i + 1] =
-            out->unpaid[i] * (1 - hazard_on(fit, method, situation, out->first + i));
+            out->unpaid[i] * (1 - fmin(hazard_on(fit, method, situation, out->first + i),
+                                       hazard_limit(fit, situation, out->first + i)));
     out->length = i;
 }
 
@@ -124,6 +137,20 @@ static double steadied_risk(const struct tl_learn_fit *fit, const struct tl_situ
     return 1 / (1 + exp(-log_odds(risk) - shift));
 }
 
+/* The table's range is everyone's, which is too narrow for a customer who pays erratically. */
+static void widen_to_record(const struct tl_situation *s, struct tl_learn_outlook *out)
+{
+    const struct tl_habits *habits = &s->habits;
+    const uint32_t outer = habits->recents / 10;
+
+    if (habits->recents < RANGE_PAYMENTS_MIN)
+        return;
+    out->earliest =
+        tl_earlier(out->earliest, tl_later(s->day, s->state.due + habits->recent[outer]));
+    out->latest = tl_later(
+        out->latest, tl_valid_day(s->state.due + habits->recent[habits->recents - 1 - outer]));
+}
+
 void tl_curve_outlook(const struct tl_learn_fit *fit, enum tl_learn_method method,
                       const struct tl_situation *s, struct tl_learn_outlook *out)
 {
@@ -139,6 +166,10 @@ void tl_curve_outlook(const struct tl_learn_fit *fit, enum tl_learn_method metho
         .risk = tl_curve_unpaid(&curve, late_day(s)),
         .unpaid = tl_curve_unpaid(&curve, s->day + TL_LEARN_UNPAID_DAYS),
         .balance_minor = s->state.balance_minor};
+    if (tl_situation_stopped(s))
+        return;
+    if (method == TL_BY_MEDIAN && !s->slowed)
+        widen_to_record(s, out);
     if (method == TL_BY_MODEL && s->day < late_day(s))
         out->risk = steadied_risk(fit, s, out->risk);
     /* Once the customer's usual day has passed, only the table can say more. */

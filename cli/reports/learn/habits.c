@@ -13,7 +13,8 @@ enum {
     LATELY_MAX = 10,
     LATELY_DAYS = 30,
     BEFORE_MIN = 5,
-    QUIET_DAYS = 90, /* after which a change is no longer news */
+    QUIET_DAYS = 90,   /* after which a change is no longer news */
+    STOPPED_DAYS = 30, /* later than any recent payment */
 };
 
 /* Walks a customer's debts in a list, back from the day. */
@@ -69,6 +70,29 @@ static void count_matured(const struct tl_vantage *at, struct tl_habits *out)
     }
 }
 
+/* A customer has stopped if it missed two due days since its last payment, the first by far more
+ * than it ever does.  A debt with a dispute, a plan or a part payment is not missed. */
+static int32_t stopped_since(const struct tl_vantage *at, const struct tl_habits *habits)
+{
+    struct walk walk = walk_back(at, &at->history->matured, at->day - TL_LEARN_LATE_DAYS);
+    const int32_t slowest = tl_later(habits->recent[habits->recents - 1], 0);
+    const struct tl_past_debt *debt;
+    int32_t first = TL_LEARN_NEVER;
+    int32_t last = 0;
+
+    for (uint32_t n = 0; n < MATURED_MAX && (debt = step(&walk)) != NULL; n++) {
+        const struct tl_debt_state state = tl_debt_state_on(at->history, debt, at->day);
+
+        if (debt->known < at->day || state.disputed || state.plan ||
+            state.part_paid != TL_LEARN_NEVER || state.due + slowest >= at->day ||
+            state.due + slowest <= habits->payment[0]->closed)
+            continue;
+        first = tl_earlier(first, state.due);
+        last = tl_later(last, state.due);
+    }
+    return first < last && at->day - first > slowest + STOPPED_DAYS ? first : TL_LEARN_NEVER;
+}
+
 void tl_habits_read(const struct tl_vantage *at, struct tl_habits *out)
 {
     struct walk walk = walk_back(at, &at->history->payments, at->day);
@@ -82,6 +106,8 @@ void tl_habits_read(const struct tl_vantage *at, struct tl_habits *out)
     }
     tl_sort_days(out->recent, out->recents);
     count_matured(at, out);
+    out->stopped =
+        out->recents >= BEFORE_MIN && out->overdue > 0 ? stopped_since(at, out) : TL_LEARN_NEVER;
 }
 
 void tl_habits_text(char out[TL_LEARN_TEXT_SIZE], int32_t usual_days, uint32_t payments)
@@ -125,6 +151,8 @@ static void read_trend(const struct tl_vantage *at, int32_t usual, struct trend 
             (trend->count < LATELY_MIN || debt->due >= at->day - LATELY_DAYS)) {
             trend->lately++;
             trend->current |= debt->known >= at->day - QUIET_DAYS;
+        } else if (debt->known >= at->day) {
+            continue; /* it is not how the customer used to pay */
         }
         trend->late[trend->count++] = days;
     }

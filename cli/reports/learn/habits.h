@@ -26,6 +26,8 @@ struct tl_habits {
     uint32_t matured;
     uint32_t late;    /* paid late, or late and still open */
     uint32_t overdue; /* late and still open */
+    /* If the customer has stopped paying, the first due day that it missed; else TL_LEARN_NEVER. */
+    int32_t stopped;
 };
 
 void tl_habits_read(const struct tl_vantage *at, struct tl_habits *out);

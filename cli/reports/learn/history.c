@@ -40,7 +40,8 @@ static struct tl_past_debt past_debt(const struct tl_learn_debt *given)
                                 .due = tl_valid_day(given->due),
                                 .closed = TL_LEARN_NEVER,
                                 .known = TL_LEARN_NEVER,
-                                .excluded = given->no_training};
+                                .excluded = given->no_training,
+                                .no_cash = given->no_cash};
 
     debt.start = tl_later(debt.issued, tl_valid_day(given->recorded));
     if (given->closed != TL_LEARN_NEVER) {

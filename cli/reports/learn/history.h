@@ -21,6 +21,7 @@ struct tl_past_debt {
     int32_t late;   /* of a closed debt: days after its last due day */
     bool paid;
     bool excluded;
+    bool no_cash;
 };
 
 /* Debts by customer, then by a day.  A list of all customers has 0 as the customer. */

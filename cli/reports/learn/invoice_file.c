@@ -1,6 +1,7 @@
 /* Reads each date and amount both ways, and keeps the way that fits the whole file. */
 #include "invoice_file.h"
 
+#include "base/currency.h"
 #include "base/date_formats.h"
 #include "base/date_read.h"
 #include "base/decimal.h"
@@ -18,6 +19,13 @@ enum column { ISSUED, DUE, PAID, AMOUNT, CUSTOMER, COLUMNS };
 enum { WAYS = 2, BOTH_WAYS = 3, DECIMALS = 6, CLEAN_SIZE = 1024 };
 
 static const char *const names[] = {"issued", "due", "paid", "amount", "customer", NULL};
+/* What exports call the same columns.  The first that a file has is taken. */
+static const char *const other_names[COLUMNS][6] = {
+    {"invoice date", "issue date"},
+    {"due date"},
+    {"paid date", "date paid", "payment date"},
+    {"invoice amount", "total"},
+    {"customer number", "customer no", "customer id", "customer name"}};
 
 /* What the file's dates, or its amounts, have shown so far. */
 struct doubt {
@@ -28,12 +36,14 @@ struct doubt {
 struct draft {
     size_t line;
     size_t customer; /* its place in `texts` */
+    uint32_t currency;
     int64_t value[CUSTOMER][WAYS];
 };
 
 struct reading {
     int place[COLUMNS];
-    size_t cells; /* 0: the header is still to come */
+    int currency_place; /* -1: none */
+    size_t cells;       /* 0: the header is still to come */
     struct draft *draft;
     size_t drafts;
     size_t drafts_cap;
@@ -179,11 +189,41 @@ static enum tl_status read_cell(struct reading *r, const struct tl_csv_row *row,
     return TL_OK;
 }
 
+static int place_of(const struct tl_csv_row *header, size_t column)
+{
+    int place = tl_column_find(header, tl_bytes_str(names[column]));
+
+    for (const char *const *name = other_names[column]; place < 0 && *name != NULL; name++)
+        place = tl_column_find(header, tl_bytes_str(*name));
+    return place;
+}
+
+static size_t count_names(void *context, const struct tl_csv_row *row)
+{
+    size_t count = 0;
+
+    (void)context;
+    for (size_t i = 0; i < COLUMNS; i++)
+        count += place_of(row, i) >= 0;
+    return count;
+}
+
+static uint32_t currency_of(const struct reading *r, const struct tl_csv_row *row)
+{
+    const struct tl_currency *currency =
+        r->currency_place >= 0 && (size_t)r->currency_place < row->count
+            ? tl_currency_in(row->field[r->currency_place])
+            : NULL;
+
+    return currency != NULL ? currency->number : 0;
+}
+
 static enum tl_status read_header(struct reading *r, const struct tl_csv_row *row)
 {
     r->cells = row->count;
+    r->currency_place = tl_column_find(row, tl_bytes_str("currency"));
     for (size_t i = 0; i < COLUMNS; i++) {
-        r->place[i] = tl_column_find(row, tl_bytes_str(names[i]));
+        r->place[i] = place_of(row, i);
         if (r->place[i] < 0)
             return tl_why_set(r->why, TL_ERR_ENCODING,
                               "the file needs exactly one column named \"%s\": its columns must "
@@ -209,6 +249,7 @@ static enum tl_status on_row(void *context, const struct tl_csv_row *row)
                               row->line, row->count, r->cells);
     for (enum column column = ISSUED; column < COLUMNS && status == TL_OK; column++)
         status = read_cell(r, row, column, &draft);
+    draft.currency = currency_of(r, row);
     r->draft = tl_mem_grow(r->draft, &r->drafts_cap, r->drafts + 1, sizeof *r->draft);
     r->draft[r->drafts++] = draft;
     return status;
@@ -282,6 +323,7 @@ static void take_rows(struct reading *r, uint32_t exponent, struct tl_invoice_fi
 
         out->row[i] = (struct tl_invoice_row){.customer = out->texts + draft->customer,
                                               .line = draft->line,
+                                              .currency = draft->currency,
                                               .amount_minor =
                                                   minor_units(draft->value[AMOUNT][mark], exponent),
                                               .issued = (int32_t)draft->value[ISSUED][order],
@@ -306,6 +348,11 @@ static bool is_credit(const struct tl_invoice_row *row)
     return row->amount_minor < 0;
 }
 
+static bool is_due_early(const struct tl_invoice_row *row)
+{
+    return row->due < row->issued;
+}
+
 static void warn_of(const struct tl_invoice_file *file, const struct tl_listener *listener,
                     bool (*is)(const struct tl_invoice_row *), const char *what)
 {
@@ -324,8 +371,7 @@ enum tl_status tl_invoice_file_read(const char *path, uint32_t exponent,
                                     struct tl_why *why)
 {
     struct reading r = {.dates.ways = BOTH_WAYS, .amounts.ways = BOTH_WAYS, .why = why};
-    const struct tl_table_wants wants = {
-        .listener = listener, .names = tl_table_names_any, .context = (void *)names};
+    const struct tl_table_wants wants = {.listener = listener, .names = count_names};
     const struct tl_csv_sink sink = {on_row, on_bad, &r};
     enum tl_status status = tl_table_read(path, &wants, &sink, NULL, why);
 
@@ -335,7 +381,9 @@ enum tl_status tl_invoice_file_read(const char *path, uint32_t exponent,
         take_rows(&r, exponent, out);
         warn_of(out, listener, is_prepaid, "invoices paid before their date are not learned from");
         warn_of(out, listener, is_credit, "negative amounts are not learned from");
-        warn_of(out, listener, is_nameless, "invoices without a customer count as new customers'");
+        warn_of(out, listener, is_nameless,
+                "invoices without a customer each count as a new customer's");
+        warn_of(out, listener, is_due_early, "check the invoices that are due before their date");
     }
     tl_mem_free(r.draft);
     tl_mem_free(r.texts);

@@ -12,6 +12,22 @@ static enum tl_learn_method method_of(const struct tl_learn_model *model,
     return tl_gate_method(&model->backtest.scores[output]);
 }
 
+/* A median is slow to show that habits got worse, so the latest lateness takes its place.  That
+ * costs too much to replay, and the backtest goes without it. */
+static void read_situation(const struct tl_learn_model *model, const struct tl_vantage *at,
+                           int32_t days, struct tl_situation *out)
+{
+    struct tl_learn_record record;
+
+    tl_situation_read(at, &model->fit.crowd, days, out);
+    if (out->habits.late == 0)
+        return;
+    tl_learn_record(at->history, (size_t)(at->debt - at->history->debt), at->day, &record);
+    out->slowed = record.worse && record.lately_days > out->usual;
+    if (out->slowed)
+        out->usual = record.lately_days;
+}
+
 void tl_learn_predict(const struct tl_learn_model *model, const struct tl_learn_history *history,
                       size_t debt, int32_t day, struct tl_learn_outlook *out)
 {
@@ -22,7 +38,7 @@ void tl_learn_predict(const struct tl_learn_model *model, const struct tl_learn_
     struct tl_learn_outlook by[TL_METHODS];
     struct tl_situation situation;
 
-    tl_situation_read(&at, &model->fit.crowd, TL_WHOLE_CURVE, &situation);
+    read_situation(model, &at, TL_WHOLE_CURVE, &situation);
     for (enum tl_learn_method method = TL_BY_MEDIAN; method < TL_METHODS; method++) {
         if (method != date && method != risk && method != unpaid)
             continue;
@@ -90,9 +106,10 @@ void tl_learn_cash(const struct tl_learn_model *model, const struct tl_learn_his
     for (size_t i = 0; i < history->debts; i++) {
         const struct tl_vantage at = {history, &history->debt[i], tl_valid_day(day), false};
 
-        if (at.debt->currency != currency || !tl_learn_is_open(history, i, at.day))
+        if (at.debt->currency != currency || at.debt->no_cash ||
+            !tl_learn_is_open(history, i, at.day))
             continue;
-        tl_situation_read(&at, &model->fit.crowd, TL_CASH_DAYS, &situation);
+        read_situation(model, &at, TL_CASH_DAYS, &situation);
         if (method == TL_BY_MODEL)
             tl_situation_study(&situation);
         tl_curve_make(&model->fit, method, &situation, &curve);
@@ -107,12 +124,23 @@ void tl_learn_cash(const struct tl_learn_model *model, const struct tl_learn_his
 }
 
 void tl_learn_received(const struct tl_learn_history *history, uint32_t currency, int32_t day,
-                       int64_t weeks_minor[TL_LEARN_WEEKS])
+                       int64_t open_minor, int64_t weeks_minor[TL_LEARN_WEEKS])
 {
+    int64_t same_day[TL_LEARN_WEEKS] = {0};
+    int64_t morning = 0;
+
     day = tl_valid_day(day);
     for (size_t week = 0; week < TL_LEARN_WEEKS; week++)
         weeks_minor[week] = 0;
-    for (size_t i = 0; i < history->debts; i++)
-        if (history->debt[i].currency == currency && tl_learn_is_open(history, i, day))
-            tl_debt_add_cash(history, &history->debt[i], day, TL_LEARN_NEVER, weeks_minor);
+    for (size_t i = 0; i < history->debts; i++) {
+        const struct tl_past_debt *debt = &history->debt[i];
+
+        if (debt->currency != currency || !tl_learn_is_open(history, i, day))
+            continue;
+        morning = tl_capped_sum(morning, tl_debt_state_on(history, debt, day).balance_minor);
+        tl_debt_add_cash(history, debt, day, day + 1, same_day);
+        tl_debt_add_cash(history, debt, day, TL_LEARN_NEVER, weeks_minor);
+    }
+    if (open_minor >= 0 && morning > open_minor)
+        weeks_minor[0] -= morning - open_minor < same_day[0] ? morning - open_minor : same_day[0];
 }

@@ -20,7 +20,18 @@ static const char *plural(int32_t count)
 
 static void say_habit(const struct tl_situation *s, char *out)
 {
-    tl_habits_text(out, s->usual, s->habits.recents);
+    if (tl_situation_stopped(s))
+        return;
+    if (s->slowed)
+        SAY(out, "has lately been %d day%s late", s->usual, plural(s->usual));
+    else
+        tl_habits_text(out, s->usual, s->habits.recents);
+}
+
+static void say_stopped(const struct tl_situation *s, char *out)
+{
+    if (tl_situation_stopped(s))
+        SAY(out, "has paid no invoice in full for %d days", s->day - s->habits.payment[0]->closed);
 }
 
 static void say_due(const struct tl_situation *s, char *out)
@@ -126,6 +137,18 @@ static void say_part_paid(const struct tl_situation *s, char *out)
     SAY(out, "%s", s->state.part_paid != TL_LEARN_NEVER ? "is partly paid" : "");
 }
 
+/* A baseline reads none of these, and a reader would assume that it does. */
+static void say_left_out(const struct tl_situation *s, char *out)
+{
+    const bool promised = s->state.promised != TL_LEARN_NEVER && s->state.promised >= s->day;
+
+    if (s->state.disputed)
+        SAY(out, "has a dispute, which this estimate leaves out");
+    else if (s->state.plan || promised)
+        SAY(out, "has a %s, which this estimate leaves out",
+            s->state.plan ? "payment plan" : "promise to pay");
+}
+
 static const struct reason {
     void (*say)(const struct tl_situation *s, char *out);
     uint32_t features;
@@ -186,6 +209,7 @@ void tl_reasons_give(const struct tl_learn_fit *fit, enum tl_learn_method method
                      const struct tl_situation *situation, struct tl_learn_outlook *outlook)
 {
     outlook->reason_count = 0;
+    add(outlook, situation, say_stopped);
     if (method == TL_BY_MODEL) {
         add_strongest(fit, situation, outlook);
         return;
@@ -193,4 +217,5 @@ void tl_reasons_give(const struct tl_learn_fit *fit, enum tl_learn_method method
     if (method == TL_BY_MEDIAN)
         add(outlook, situation, say_habit);
     add(outlook, situation, say_due);
+    add(outlook, situation, say_left_out);
 }

@@ -21,6 +21,7 @@ void tl_situation_read(const struct tl_vantage *at, const struct tl_crowd *crowd
     out->debt = at->debt;
     out->crowd = crowd;
     out->day = at->day;
+    out->slowed = false;
     out->state = tl_debt_state_on(at->history, at->debt, at->day);
     end = tl_horizon_of(at->day, out->state.due);
     out->first = tl_later(at->day, end - TL_CURVE_DAYS);
@@ -28,6 +29,13 @@ void tl_situation_read(const struct tl_vantage *at, const struct tl_crowd *crowd
     tl_habits_read(at, &out->habits);
     out->usual = out->habits.recents > 0 ? tl_median_of(out->habits.recent, out->habits.recents)
                                          : crowd->usual;
+}
+
+bool tl_situation_stopped(const struct tl_situation *s)
+{
+    return s->habits.stopped != TL_LEARN_NEVER && !s->state.plan &&
+           s->state.part_paid == TL_LEARN_NEVER &&
+           (s->state.promised == TL_LEARN_NEVER || s->state.promised < s->day);
 }
 
 /* A day that a past payment points to. */

@@ -16,6 +16,7 @@ struct tl_situation {
     int32_t first; /* the curve's first day: `day`, unless the due day is very far away */
     int32_t length;
     int32_t usual; /* the customer's median lateness, or everyone's */
+    bool slowed;   /* its habits got worse, and `usual` is its latest lateness instead */
 
     /* Only the model needs the rest, which tl_situation_study fills in. */
     int32_t likely;  /* the weighted median of the days that past payments point to */
@@ -36,6 +37,9 @@ struct tl_situation {
 void tl_situation_read(const struct tl_vantage *at, const struct tl_crowd *crowd, int32_t days,
                        struct tl_situation *out);
 void tl_situation_study(struct tl_situation *situation);
+
+/* Whether its customer has stopped paying, and nothing says that this debt will differ. */
+bool tl_situation_stopped(const struct tl_situation *situation);
 
 /* The first day after the longest curve. */
 int32_t tl_horizon_of(int32_t day, int32_t due);
