@@ -99,7 +99,7 @@ def owing(node):
 
 
 def owes_most(debts):
-    most = sorted(debts, key=lambda number: (-debts[number]["owed_minor"], number))[:10]
+    most = sorted(debts, key=lambda number: (-debts[number]["owed_minor"], number))[:3]
     return [[number, 840, 1, money(debts[number]["owed_minor"])] for number in most]
 
 
@@ -112,7 +112,7 @@ def silent(debts, rows, today):
     heard = {row["case_id"] for row in rows if row["event"] in told and days(row["date"]) > days(today) - 60}
     late = [number for number, debt in debts.items() if debt["days_past_due"] > 0 and number not in heard]
     late.sort(key=lambda number: (-debts[number]["days_past_due"], number))
-    return [[number, debts[number]["days_past_due"], debts[number]["stage"]] for number in late[:5]]
+    return [[number, debts[number]["days_past_due"], debts[number]["stage"]] for number in late[:3]]
 
 
 def disputed(rows, today):
@@ -127,7 +127,7 @@ def came_back(rows):
     back = [(row["date"], paid[row["case_id"], row["name"]]) for row in rows if row["event"] == "bounced"]
     back.sort(key=lambda pair: pair[1]["case_id"])
     back.sort(key=lambda pair: pair[0], reverse=True)
-    return [[date, row["case_id"], row["detail"], money(int(row["amount_cents"]))] for date, row in back[:5]]
+    return [[date, row["case_id"], row["detail"], money(int(row["amount_cents"]))] for date, row in back[:3]]
 
 
 def counted(node, today, imported):
