@@ -222,7 +222,8 @@ static void whens(void **state)
     TAKES(RULE(FEE).guard_count = TL_CLAUSES_MAX);
     TAKES(RULE(FEE).guard[0].left_count = TL_TERMS_MAX);
     TAKES(RULE(FEE).guard[0].right_count = TL_TERMS_MAX);
-    TAKES(RULE(FEE).guard[0].left[0] = TL_FEATURE_COUNT - 1);
+    TAKES(RULE(FEE).guard[0].left[0] = TL_FEATURE_RISK - 1);
+    REFUSES("guard", RULE(FEE).guard[0].left[0] = TL_FEATURE_RISK);
     TAKES(RULE(FEE).guard[0].op = TL_OP_GT);
     TAKES(RULE(FEE).guard[0].op = TL_OP_LT);
     REFUSES("guard", RULE(FEE).guard[0].left_count = TL_TERMS_MAX + 1);
@@ -230,7 +231,7 @@ static void whens(void **state)
     REFUSES("guard", RULE(FEE).guard[0].op = TL_OP_GT + 1);
     REFUSES("guard", RULE(FEE).guard[0].left[0] = TL_FEATURE_COUNT);
     REFUSES("guard", RULE(FEE).guard[0].right[0] = TL_FEATURE_COUNT);
-    TAKES(RULE(FEE).guard[0].right[0] = TL_FEATURE_COUNT - 1);
+    TAKES(RULE(FEE).guard[0].right[0] = TL_FEATURE_RISK - 1);
 }
 
 static void whats(void **state)

@@ -40,15 +40,16 @@ struct https {
 static enum tl_status name_read(struct https *h, enum tl_site_kind kind, struct tl_why *why)
 {
     const char *typed = tl_opt_value(&h->call->args, site_words[kind]);
-    const enum tl_status status =
-        typed != NULL ? tl_site_name_read(h->name[kind], typed, why) : TL_OK;
+    char name[TL_SITE_NAME_TEXT];
+    const enum tl_status status = typed != NULL ? tl_site_name_read(name, typed, why) : TL_OK;
 
     if (typed == NULL || status != TL_OK)
         return status;
-    if (!h->local && !tl_site_name_is_public(h->name[kind]))
+    if (!h->local && !tl_site_name_is_public(name))
         return tl_why_field(why, TL_ERR_USAGE, "local",
-                            "no public certificate authority signs for '%s'", h->name[kind]);
-    (void)snprintf(h->url[kind], sizeof h->url[kind], "https://%s", h->name[kind]);
+                            "no public certificate authority signs for '%s'", name);
+    (void)snprintf(h->name[kind], sizeof h->name[kind], "%s", name);
+    (void)snprintf(h->url[kind], sizeof h->url[kind], "https://%s", name);
     return TL_OK;
 }
 
