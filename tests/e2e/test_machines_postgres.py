@@ -176,9 +176,12 @@ def a_slow_form(m, one, second):
         try:
             first = pool.submit(form.send)
             wait_until(lambda: m.database.psql("SELECT 1 FROM pg_locks WHERE locktype = 'advisory'"), 60, "the form's turn")
+            one.process.send_signal(signal.SIGSTOP)
+            m.node.process.send_signal(signal.SIGCONT)
             form.send(409, visitor=elsewhere).has("still being saved")
         finally:
-            m.node.process.send_signal(signal.SIGCONT)
+            for process in (m.node.process, one.process):
+                process.send_signal(signal.SIGCONT)
         same(form.send(visitor=elsewhere).path, first.result().path, "where the repeated form leads")
     same(m.node.ask("case", "show", "INV-3")["principal_paid_minor"], 500, "what the form paid")
 
