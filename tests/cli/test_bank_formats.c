@@ -646,7 +646,8 @@ static void a_long_text_is_kept_whole_or_refused(void **state)
         {sample_bai2, "88,more", "88,invoice invoice invoice invoice invoice\n"},
         {sample_ofx, "ALDER & SONS <INV", "invoice "},
         {sample_nacha, "799R10",
-         "705invoice invoice invoice invoice invoice invoice invoice invoice invoice invoice 00010000011\n"}};
+         "705invoice invoice invoice invoice invoice invoice invoice invoice invoice invoice "
+         "00010000011\n"}};
 
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {

@@ -163,22 +163,22 @@ static void judge_trend(const struct tl_vantage *at, struct tl_learn_record *rec
 {
     struct trend trend = {0};
     int32_t *before;
-    uint32_t befores;
+    uint32_t earlier;
     int32_t then;
     int32_t now;
     double scatter = 0;
 
     read_trend(at, record->usual_days, &trend);
     before = trend.late + trend.lately;
-    befores = trend.count - trend.lately;
-    if (befores < BEFORE_MIN || !trend.current)
+    earlier = trend.count - trend.lately;
+    if (earlier < BEFORE_MIN || !trend.current)
         return;
     tl_sort_days(trend.late, trend.lately);
-    tl_sort_days(before, befores);
+    tl_sort_days(before, earlier);
     now = tl_median_of(trend.late, trend.lately);
-    then = tl_median_of(before, befores);
-    for (uint32_t i = 0; i < befores; i++)
-        scatter += abs(before[i] - then) / (befores - 1.0);
+    then = tl_median_of(before, earlier);
+    for (uint32_t i = 0; i < earlier; i++)
+        scatter += abs(before[i] - then) / (earlier - 1.0);
     if (now > 0 && now - then >= TL_LEARN_LATE_DAYS && now - then >= 2.5 * scatter) {
         record->worse = true;
         record->before_days = then;

@@ -15,10 +15,10 @@ const struct tl_cmd tl_cmd_portal = {
     .name = "portal",
     .usage = "[--listen IP:PORT]",
     .summary = "serve the page on which debtors help themselves",
-    .more =
-        "Debtors see their balance, pay, choose a plan, dispute and stop messages there. It "
-        "signs with the key author-portal.key, and runs until it gets SIGINT or SIGTERM. It "
-        "speaks plain HTTP, so put it behind a proxy with: tally https. See docs/operate/portal.md.",
+    .more = "Debtors see their balance, pay, choose a plan, dispute and stop messages there. It "
+            "signs with the key author-portal.key, and runs until it gets SIGINT or SIGTERM. It "
+            "speaks plain HTTP, so put it behind a proxy with: tally https. See "
+            "docs/operate/portal.md.",
     .example = "tally portal",
     .options = portal_options,
     .program = PROGRAM};
