@@ -47,7 +47,7 @@ def letters(office, chris):
     chris.visitor.get("/outbox").has("letters that you print")  # a vendor cannot enclose documents
     settings = office.member.dir / "send.yaml"
     settings.write_text(settings.read_text().replace("format: csv", "format: pdf"))
-    office.ledger.wait(16)
+    office.ledger.wait(30)  # past the retry, however long the steps above took
     office.ledger.round(AGENCY)
     settings.write_text(settings.read_text().replace("format: pdf", "format: csv"))
     batch = next(row["batch"] for row in office.ask("send", "status") if row["topic"] == "letters")
