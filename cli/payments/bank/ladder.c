@@ -347,15 +347,22 @@ static bool recovers(struct climb *c, int64_t whole, const struct reading *r, bo
            (confirmed || c->minor - whole == debt->lost_minor) && tl_fit_sets(&others, found) == 0;
 }
 
-static void weigh(struct climb *c, struct reading *r)
+static int64_t whole_of_named(const struct climb *c)
 {
-    const bool named = tl_clues_name(c->clues, c->named[0]);
-    struct tl_fit fit = {c->all, c->named, c->names, c->minor, c->on, "invoice number and amount"};
-    const char *doubt = NULL;
     int64_t whole = 0;
 
     for (size_t i = 0; i < c->names && whole <= TL_AMOUNT_MAX; i++)
         whole += tl_fit_whole(c->named[i], c->on);
+    return whole;
+}
+
+static void weigh(struct climb *c, struct reading *r)
+{
+    const bool named = tl_clues_name(c->clues, c->named[0]);
+    struct tl_fit fit = {c->all, c->named, c->names, c->minor, c->on, "invoice number and amount"};
+    const int64_t whole = whole_of_named(c);
+    const char *doubt = NULL;
+
     if (!named && c->clues->named && !c->clues->crowded)
         r->doubt = "the name and the number point to different customers";
     if (recovers(c, whole, r, named)) {
