@@ -316,7 +316,7 @@ static enum tl_status access_begin(struct access *a, struct tl_uploads *uploads,
     a->u = known;
     if (a->turn.turns != NULL)
         status = tl_shared_read(&uploads->shared, name, &a->u, why);
-    if (tl_upload_is_busy(a->u) && !a->u->elsewhere && !a->u->taken && !worked_here)
+    if (a->u != NULL && tl_upload_is_busy(a->u) && !a->u->elsewhere && !a->u->taken && !worked_here)
         (void)pthread_cond_broadcast(&uploads->changed); /* it was taken over */
     if (a->u != known)
         append(uploads, a->u);

@@ -4,6 +4,7 @@
 #include "base/mem.h"
 #include "records/predictions.h"
 
+#include <math.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -38,7 +39,7 @@ static void flush(struct predicting *p)
 
 static uint16_t permille(double chance)
 {
-    return chance >= 1 ? 1000u : chance > 0 ? (uint16_t)(chance * 1000 + 0.5) : 0u;
+    return chance >= 1 ? 1000u : chance > 0 ? (uint16_t)lround(chance * 1000) : 0u;
 }
 
 static int32_t day_of(const struct tl_learn_outlook *outlook, int32_t day)

@@ -104,7 +104,7 @@ static struct tl_bytes without_dust(struct tl_bytes text, char point)
     while (digits < text.len && text.ptr[text.len - 1 - digits] >= '0' &&
            text.ptr[text.len - 1 - digits] <= '9')
         digits++;
-    if (digits > DECIMALS && digits < text.len && text.ptr[text.len - 1 - digits] == point)
+    if (digits > DECIMALS && digits < text.len && text.ptr[text.len - 1 - digits] == (uint8_t)point)
         text.len -= digits - DECIMALS;
     return text;
 }
