@@ -1,6 +1,6 @@
 /* stored_figures.h -- results that are slow to count, stored for the day in the book (ADR 137).
  *
- * They can have account numbers, so whoever deletes those deletes all figures.  So does a rebuild.
+ * They can have account numbers, so deleting those deletes all figures.  So does a rebuild.
  * A count that was under way meanwhile is not stored.  Failures stay in the handle.  Not in a
  * transaction. */
 #ifndef TL_BOOK_STORED_FIGURES_H

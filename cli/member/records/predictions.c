@@ -5,7 +5,7 @@
 #include <string.h>
 
 /* `refresh` is the number of the refresh that wrote the row.  prediction_refresh has one row: the
- * last number given out, and the day of the last refresh that ended. */
+ * last number assigned, and the day of the last refresh that ended. */
 static const char *const steps[] = {
     "CREATE TABLE prediction (case_id TEXT PRIMARY KEY, customer TEXT NOT NULL, made_on INTEGER NOT"
     " NULL, model BLOB NOT NULL, currency INTEGER NOT NULL, owed_minor INTEGER NOT NULL, risk"

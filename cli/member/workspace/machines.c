@@ -18,7 +18,7 @@ static bool is_shared(const struct tl_workspace *ws)
     return ws->records.db != NULL && tl_db_is_far(ws->records.db);
 }
 
-/* The id lies in the folder, because machines may share one, or have their own at the same path.
+/* The id is in the folder, because machines may share one, or have their own at the same path.
  * It stays empty if there is none. */
 static void id_read(char id[ID_TEXT], const char *top, bool make)
 {

@@ -4,7 +4,7 @@
 
 #include "inside.h"
 
-/* tl_workspace_locate fills in ws->place anew, and leaves it as it is if nobody tells. */
+/* tl_workspace_locate fills in ws->place again, and leaves it as it is if nobody tells. */
 void tl_workspace_locate(struct tl_workspace *ws);
 /* tl_workspace_choose gives the file or server by what is known.  *apart: it is this user's alone.
  */

@@ -498,7 +498,7 @@ struct decision {
     enum { ANSWER, CONFIRM, CANCEL } is;
 };
 
-/* A decision that the other servers cannot learn of is taken back. */
+/* A decision that the other servers cannot learn of is reversed. */
 static enum tl_status decide(struct tl_uploads *uploads, struct tl_upload_name name,
                              struct decision d, struct tl_why *why)
 {
@@ -518,7 +518,7 @@ static enum tl_status decide(struct tl_uploads *uploads, struct tl_upload_name n
     status = tl_shared_write(&uploads->shared, u, why);
     if (status != TL_OK) {
         u->state = before;
-        u->canceled = !tl_upload_is_busy(u); /* the next reader makes it anew from the copy */
+        u->canceled = !tl_upload_is_busy(u); /* the next reader rebuilds it from the copy */
     }
     return access_end(&a, status);
 }
