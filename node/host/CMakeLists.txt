@@ -26,3 +26,5 @@ tl_room(tl_host
 # Apart from tl_host, because test programs say goodbye in their own way.
 add_library(tl_panic STATIC panic.c)
 target_link_libraries(tl_panic PUBLIC tl_ledger PRIVATE tl_flags)
+# GNU ld reads an archive once, and this one may come before the archives that call it.
+target_link_options(tl_panic INTERFACE LINKER:--undefined=tl_panic)
