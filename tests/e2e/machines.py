@@ -45,7 +45,6 @@ class Second(Node):
         return f"{self.dir}/keys/author-second.key"
 
     def command(self, *words, **options):
-        options.setdefault("key", f"{self.dir}/keys/author-{words[0] if words[0] in ('serve', 'portal') else 'second'}.key")
         return [f"tls+tcp://127.0.0.1:{self.port}" if word.startswith("ipc://") else word for word in super().command(*words, **options)]
 
 

@@ -112,10 +112,25 @@ static bool has_key(const struct tl_pool *pool, const struct tl_pubkey *key)
     return memcmp(pool->key.pub.b, key->b, sizeof key->b) == 0;
 }
 
+/* A token that was made on another machine has the path of its key there. */
+static const char *key_path_of(const struct tl_keys *keys, const struct tl_token *token,
+                               char beside[TL_PATH_MAX])
+{
+    const char *own = keys->own->key_path;
+    const char *folder_end = strrchr(own, '/');
+    const char *name = strrchr(token->key_path, '/');
+
+    if (folder_end == NULL || name == NULL || tl_file_exists(token->key_path))
+        return token->key_path;
+    (void)snprintf(beside, TL_PATH_MAX, "%.*s%s", (int)(folder_end - own), own, name);
+    return tl_file_exists(beside) ? beside : token->key_path;
+}
+
 static enum tl_status add_pool(struct tl_keys *keys, const struct tl_token *token,
                                struct tl_pool **out, struct tl_why *why)
 {
-    const enum tl_status status = pool_open(keys, token->key_path, false, out, why);
+    char path[TL_PATH_MAX];
+    const enum tl_status status = pool_open(keys, key_path_of(keys, token, path), false, out, why);
 
     if (status != TL_OK)
         return status;

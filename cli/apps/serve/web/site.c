@@ -7,6 +7,7 @@
 
 #include "tl/check.h"
 #include "tl/clock.h"
+#include "tl/memberdir.h"
 
 #include <string.h>
 
@@ -17,7 +18,24 @@ static tl_job_serve serve_with;
 
 /* ---- the site ---- */
 
-/* Browsers share cookies between ports, so each server on a machine needs a name of its own. */
+/* Browsers share cookies between ports, so each server on a machine needs a name of its own.
+ * The staff's servers on several machines need the same one, whichever key started them. */
+static void cookie_mark(char mark[9], const char *key_path, const struct tl_keyfile *own)
+{
+    const char *slash = strrchr(key_path, '/');
+    struct tl_keyfile shared;
+    char path[TL_PATH_MAX];
+
+    tl_hex(mark, tl_bytes(own->pub.b, 4));
+    (void)snprintf(path, sizeof path, "%.*sauthor-" TL_MEMBERDIR_API_KEY ".key",
+                   slash != NULL ? (int)(slash - key_path) + 1 : 0, key_path);
+    if (strcmp(own->name, TL_MEMBERDIR_PORTAL_KEY) == 0 ||
+        tl_keyfile_load(&shared, path, TL_KEY_AUTHOR, NULL) != TL_OK)
+        return;
+    tl_hex(mark, tl_bytes(shared.pub.b, 4));
+    tl_keyfile_wipe(&shared);
+}
+
 static enum tl_status name_cookie(struct tl_web *web, struct tl_why *why)
 {
     struct tl_keyfile key;
@@ -27,7 +45,7 @@ static enum tl_status name_cookie(struct tl_web *web, struct tl_why *why)
 
     if (status != TL_OK)
         return status;
-    tl_hex(mark, tl_bytes(key.pub.b, 4));
+    cookie_mark(mark, web->config.server->key, &key);
     (void)snprintf(web->cookie, sizeof web->cookie, "%s_%s", web->config.pages->gate->cookie, mark);
     (void)snprintf(web->member, sizeof web->member, "%s", key.member);
     tl_keyfile_wipe(&key);
