@@ -1,6 +1,6 @@
 """Two machines share a member through PostgreSQL: the move, restarts, holds, turns, forms, uploads, a node that is down, a restore."""
 import concurrent.futures
-import os
+import contextlib
 import shutil
 import signal
 import subprocess
@@ -72,39 +72,56 @@ def holds(m, second):
     second.run("run", "--once", check=False)
     has(m.round()["files"]["text"], "cut.csv")
     refused(m.node, "send", cause="has failed")
+    with Server(m.node) as server:
+        sign_in(server).get("/money/dropped").has("on the machine", "second/acme/in").lacks("No file needs you")
     shutil.move(second.inbox / "failed/bank/cut.csv", m.inbox / "bank")
     m.round()
     second.run("run", "--once", check=False)
     refused(second, "send", cause="has failed")
     (m.inbox / "failed/bank/cut.csv").unlink()
+
+
+def settings(m, second):
+    """Staff turn sending off.  The second machine's copy is still live, and was saved later."""
+    live = m.settings.read_text()
+    m.edit("\nlive: true", "\nlive: false")
+    m.round()
+    second.settings.write_text(live + "# the second machine\n")
+    refused(second, "send", cause="differs")
+    drop(second.inbox, "bank/good.csv", "Date,Description,Amount\n2070-06-13,Zebulon Works 7 INV-7,50.00\n")
+    refused(second, "run", "--once", cause="differs")
+    same(m.node.ask("case", "show", "INV-7")["principal_paid_minor"], 5000, "what the second machine's file paid")
+    same(len(reminders(m, 8)), 1, "reminders while something held them")
     m.node.run("send", "stop")
-    m.settings.write_text(m.settings.read_text() + "# changed\n")
-    os.utime(second.settings, (1, 1))
+    for path in (m.settings, second.settings):
+        path.write_text(live)
     m.round()
     m.node.run("send", "start")
-    refused(second, "send", cause="are newer")
-    refused(second, "run", "--once", cause="are newer")
-    same(len(reminders(m, 8)), 1, "reminders while something held them")
-    shutil.copy(m.settings, second.settings)
 
 
-def turns(m, second):
-    """The second machine's round is in the middle of an email."""
+@contextlib.contextmanager
+def in_an_email(m, node):
+    """That machine's round waits for the mail server meanwhile."""
     arrived, go_on = threading.Event(), threading.Event()
 
-    def wait(stage, _):
-        if stage == "data":
+    def wait(stage, recipient):
+        if stage == "data" and recipient.startswith("ap"):
             arrived.set()
             go_on.wait(COMMAND_SECONDS)
 
     m.server.fault = wait
-    with subprocess.Popen(second.command("run", "--once"), env=second.consortium.environment, stdout=subprocess.DEVNULL):
+    with subprocess.Popen(node.command("run", "--once"), env=node.consortium.environment, stdout=subprocess.DEVNULL):
         try:
-            expect(arrived.wait(COMMAND_SECONDS), "the second machine sends nothing")
-            refused(m.node, "send", "--timeout", "1", cause="another pass")
-            refused(m.node, "run", "--once", "--timeout", "1", cause="another machine")
+            expect(arrived.wait(COMMAND_SECONDS), "the machine sends nothing")
+            yield
         finally:
             go_on.set()
+
+
+def turns(m, second):
+    with in_an_email(m, second):
+        refused(m.node, "send", "--timeout", "1", cause="another pass")
+        refused(m.node, "run", "--once", "--timeout", "1", cause="another machine")
     same([len(reminders(m, n)) for n in range(1, 9)], [1] * 7 + [2], "reminders after the opt-outs")
 
 
@@ -211,17 +228,29 @@ def a_restore(m, second):
     same([len(reminders(m, n)) for n in (9, 10)], [2, 2], "reminders before and after the restore")
 
 
+def a_silent_routine(m, second):
+    """Only a routine with the same settings takes its jobs over."""
+    second.settings.write_text(m.settings.read_text() + "# edited\n")
+    m.go(32, 11)
+    refused(second, "run", "--once", cause="differs")
+    for ending in ("", "# now its own\n"):
+        second.settings.write_text(m.settings.read_text() + ending)
+        expect("differs" not in second.run("run", "--once", check=False).stderr, "the second routine does not take over")
+
+
 def machines_postgres(build, _):
     with machines.member(build) as m:
         second = machines.Second(m)
         m.node.run("reconcile", str(drop(m.home, "list.csv", invoices(dict.fromkeys(range(1, 9), -5)))), "--yes")
         m.go(1, 11)
-        m.round()
+        with in_an_email(m, m.node):
+            refused(m.node, "records", "move", m.url, "--timeout", "1", cause="going out")
         with Portal(m.node) as portal:
             the_move(m, second, portal)
             restarts(m, second, portal)
         node_down(m, second)
         holds(m, second)
+        settings(m, second)
         turns(m, second)
         with Server(m.node) as one:
             a_slow_form(m, one, second)
@@ -229,3 +258,4 @@ def machines_postgres(build, _):
                 repeats(m, (one, other))
                 pages(m, (one, other))
         a_restore(m, second)
+        a_silent_routine(m, second)

@@ -20,6 +20,9 @@
  * Rows and reasons may be personal data. */
 TL_MUST_USE enum tl_status tl_dropped_files(struct tl_workspace *ws, struct tl_json **out,
                                             struct tl_why *why);
+/* True if a file holds messages in a folder that this program cannot see: another machine's, or one
+ * that its service hides.  `why` then says which. */
+bool tl_dropped_out_of_reach(struct tl_workspace *ws, struct tl_why *why);
 /* Gives the caller that object, without rows and reasons, and the file's content. */
 TL_MUST_USE enum tl_status tl_dropped_read(struct tl_workspace *ws, const char *key,
                                            struct tl_json **about, struct tl_file_bytes *content,

@@ -209,7 +209,8 @@ static void settle(struct tl_workspace *ws)
     ws->labeled = false;
     if (status != TL_OK)
         tl_warn(tl_workspace_listener(ws), NULL,
-                "the member's records are not up to date, and a later command will try again: %s",
+                "account numbers in the member's records are not up to date, and a later command "
+                "will update them: %s",
                 why.text);
 }
 

@@ -11,7 +11,7 @@ static const char *const steps[] = {
     "CREATE TABLE folder_hold (folder TEXT PRIMARY KEY, at_s INTEGER NOT NULL, words TEXT NOT "
     "NULL);"
     "CREATE TABLE home_routine (id INTEGER PRIMARY KEY, at_s INTEGER NOT NULL,"
-    " settings BLOB NOT NULL, saved_s INTEGER NOT NULL);"};
+    " settings BLOB NOT NULL);"};
 static const struct tl_records_part part = {"machines", steps, sizeof steps / sizeof steps[0]};
 
 static void need(struct tl_records *records)
@@ -70,35 +70,41 @@ void tl_folder_holds_end_silent(struct tl_records *records)
         tl_db_put(records->db, "DELETE FROM folder_hold WHERE at_s < ?", &since, 1);
 }
 
-void tl_home_routine_set(struct tl_records *records, const struct tl_home_routine *home)
+void tl_home_routine_set(struct tl_records *records, const struct tl_hash *settings)
 {
     need(records);
     tl_db_put(records->db,
-              "INSERT INTO home_routine VALUES (0, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET at_s ="
-              " excluded.at_s, settings = excluded.settings, saved_s = excluded.saved_s",
+              "INSERT INTO home_routine VALUES (0, ?, ?) ON CONFLICT (id) DO UPDATE SET at_s ="
+              " excluded.at_s, settings = excluded.settings",
               (const struct tl_cell[]){tl_cell_int(tl_now_s()),
-                                       tl_cell_blob(tl_bytes(home->settings.b, TL_HASH_BYTES)),
-                                       tl_cell_int(home->saved_s)},
-              3);
+                                       tl_cell_blob(tl_bytes(settings->b, TL_HASH_BYTES))},
+              2);
 }
 
-static bool take_home(void *host, const struct tl_db_row *row)
-{
-    struct tl_home_routine *home = host;
-
-    if (row->cell[0].bytes.len == TL_HASH_BYTES)
-        (void)memcpy(home->settings.b, row->cell[0].bytes.ptr, TL_HASH_BYTES);
-    home->saved_s = row->cell[1].number;
-    return false;
-}
-
-bool tl_home_routine_get(struct tl_records *records, struct tl_home_routine *out)
+void tl_home_routine_end_silent(struct tl_records *records)
 {
     const struct tl_cell since = tl_cell_int(tl_now_s() - HOME_SILENT_S);
 
-    *out = (struct tl_home_routine){.saved_s = -1};
     if (exist(records))
-        tl_db_few(records->db, "SELECT settings, saved_s FROM home_routine WHERE at_s > ?", &since,
-                  1, &(struct tl_db_visitor){take_home, out});
-    return out->saved_s >= 0;
+        tl_db_put(records->db, "DELETE FROM home_routine WHERE at_s < ?", &since, 1);
+}
+
+static bool take_settings(void *host, const struct tl_db_row *row)
+{
+    struct tl_home_routine *home = host;
+
+    home->known = true;
+    if (row->cell[0].bytes.len == TL_HASH_BYTES)
+        (void)memcpy(home->settings.b, row->cell[0].bytes.ptr, TL_HASH_BYTES);
+    return false;
+}
+
+struct tl_home_routine tl_home_routine_get(struct tl_records *records)
+{
+    struct tl_home_routine home = {.known = false};
+
+    if (exist(records))
+        tl_db_few(records->db, "SELECT settings FROM home_routine", NULL, 0,
+                  &(struct tl_db_visitor){take_settings, &home});
+    return home;
 }

@@ -18,13 +18,13 @@ void tl_folder_holds_end_silent(struct tl_records *records);
 
 /* ---- the routine on the node's machine ---- */
 
-/* Of the file of settings that it uses. */
 struct tl_home_routine {
-    struct tl_hash settings;
-    int64_t saved_s;
+    bool known;
+    struct tl_hash settings; /* of the file that it last used */
 };
-void tl_home_routine_set(struct tl_records *records, const struct tl_home_routine *home);
-/* False: none has run in the last three days. */
-bool tl_home_routine_get(struct tl_records *records, struct tl_home_routine *out);
+void tl_home_routine_set(struct tl_records *records, const struct tl_hash *settings);
+struct tl_home_routine tl_home_routine_get(struct tl_records *records);
+/* Forgets it if it has not run for three days. */
+void tl_home_routine_end_silent(struct tl_records *records);
 
 #endif

@@ -7,7 +7,6 @@
 #include "records/machines.h"
 
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #define ID_BYTES 8u
@@ -84,51 +83,63 @@ bool tl_machines_settings_hold(struct tl_workspace *ws, struct tl_fields *fields
 
 /* ---- the settings ---- */
 
-static bool measure(struct tl_home_routine *out, const char *path)
+/* All zero for a file that cannot be read. */
+static struct tl_hash hash_of(const char *path)
 {
     struct tl_file_bytes file = {0};
-    struct stat about;
-    const bool read =
-        stat(path, &about) == 0 && tl_file_read(path, TL_YAML_BYTES_MAX, &file, NULL) == TL_OK;
+    struct tl_hash hash = {{0}};
 
-    *out = (struct tl_home_routine){.saved_s = read && about.st_mtime > 0 ? about.st_mtime : 0};
-    if (read)
-        tl_hash_domain(&out->settings, "tallystick/settings/v1", tl_bytes(file.text, file.len));
+    if (tl_file_read(path, TL_YAML_BYTES_MAX, &file, NULL) == TL_OK)
+        tl_hash_domain(&hash, "tallystick/settings/v1", tl_bytes(file.text, file.len));
     tl_file_bytes_free(&file);
-    return read;
+    return hash;
 }
 
 void tl_machines_home_note(struct tl_workspace *ws, const char *settings)
 {
-    struct tl_home_routine home;
+    struct tl_hash hash;
 
     if (!is_shared(ws) || ws->place.folder[0] == '\0')
         return;
-    (void)measure(&home, settings);
-    tl_home_routine_set(&ws->records, &home);
+    hash = hash_of(settings);
+    tl_home_routine_set(&ws->records, &hash);
 }
 
-static bool home_find(struct tl_workspace *ws, struct tl_home_routine *home)
+bool tl_machines_node_is_elsewhere(const struct tl_workspace *ws)
 {
-    return is_shared(ws) && ws->place.folder[0] == '\0' && tl_home_routine_get(&ws->records, home);
+    return is_shared(ws) && ws->place.folder[0] == '\0';
 }
 
-bool tl_machines_home_is_elsewhere(struct tl_workspace *ws)
-{
-    return home_find(ws, &(struct tl_home_routine){.saved_s = 0});
-}
-
-bool tl_machines_settings_are_stale(struct tl_workspace *ws, struct tl_why *why)
+/* A file's time says nothing: an edit or a restore makes old content look new. */
+bool tl_machines_settings_differ(struct tl_workspace *ws, const char *settings, struct tl_why *why)
 {
     struct tl_home_routine home;
-    struct tl_home_routine here;
-    char path[TL_PATH_MAX];
+    struct tl_hash here;
 
-    if (!home_find(ws, &home) || !tl_workspace_routine_path(ws, path) || !measure(&here, path) ||
-        tl_hash_eq(&here.settings, &home.settings) || here.saved_s > home.saved_s)
+    if (!tl_machines_node_is_elsewhere(ws))
+        return false;
+    home = tl_home_routine_get(&ws->records);
+    here = hash_of(settings);
+    if (!home.known || tl_hash_eq(&here, &home.settings))
         return false;
     (void)tl_why_set(why, TL_ERR_PARTIAL,
-                     "the settings on the node's machine are newer than '%s'; copy them here",
-                     path);
+                     "'%s' differs from the settings on the node's machine; copy those here",
+                     settings);
     return true;
+}
+
+bool tl_machines_copy_differs(struct tl_workspace *ws, struct tl_why *why)
+{
+    char path[TL_PATH_MAX];
+
+    return tl_workspace_routine_path(ws, path) && tl_machines_settings_differ(ws, path, why);
+}
+
+bool tl_machines_may_lead(struct tl_workspace *ws, const char *settings)
+{
+    if (!tl_machines_node_is_elsewhere(ws))
+        return true;
+    if (!tl_machines_settings_differ(ws, settings, &(struct tl_why){0}))
+        tl_home_routine_end_silent(&ws->records);
+    return !tl_home_routine_get(&ws->records).known;
 }

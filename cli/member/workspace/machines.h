@@ -18,10 +18,14 @@ bool tl_machines_settings_hold(struct tl_workspace *ws, struct tl_fields *fields
 
 /* The routine on the node's machine calls it in each round, with the path of its settings. */
 void tl_machines_home_note(struct tl_workspace *ws, const char *settings);
-/* True on another machine, while that routine is in use. */
-bool tl_machines_home_is_elsewhere(struct tl_workspace *ws);
-/* True on another machine whose send.yaml differs from that routine's and is older, so that it may
- * lack what staff have changed.  `why` then says so. */
-bool tl_machines_settings_are_stale(struct tl_workspace *ws, struct tl_why *why);
+bool tl_machines_node_is_elsewhere(const struct tl_workspace *ws);
+/* True on another machine if that file differs from that routine's, so that it may lack what staff
+ * have changed.  `why` then says so. */
+bool tl_machines_settings_differ(struct tl_workspace *ws, const char *settings, struct tl_why *why);
+/* The same for this machine's send.yaml, if it has one. */
+bool tl_machines_copy_differs(struct tl_workspace *ws, struct tl_why *why);
+/* Whether a routine with these settings does all jobs.  On another machine it takes them over if
+ * that routine had the same settings, and has been silent for three days. */
+bool tl_machines_may_lead(struct tl_workspace *ws, const char *settings);
 
 #endif

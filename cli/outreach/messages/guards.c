@@ -112,8 +112,9 @@ static void check_unfinished(struct tl_pass *p)
 static void check_restore(struct tl_pass *p)
 {
     if (tl_restores_count(p->records) != tl_sender_number(p->records, "restores_known"))
-        hold(p, "the member's records were restored, and lack the messages and opt-outs since that"
-                " backup; sending waits until a person starts it");
+        hold(p, "the member's records were restored, and may lack the payments, messages and "
+                "opt-outs since that backup; load the later lists and bank files again; sending "
+                "waits until a person starts it");
 }
 
 static uint64_t people_due(const struct tl_pass *p)

@@ -297,6 +297,23 @@ enum tl_status tl_dropped_read(struct tl_workspace *ws, const char *key, struct 
     return status;
 }
 
+bool tl_dropped_out_of_reach(struct tl_workspace *ws, struct tl_why *why)
+{
+    struct folder f = {.ws = ws};
+    struct tl_routine_job job;
+    char settings[TL_PATH_MAX];
+
+    if (tl_workspace_records(ws, &f.records, why) != TL_OK ||
+        tl_routine_need(f.records, why) != TL_OK)
+        return false;
+    if (tl_workspace_routine_path(ws, settings))
+        return top_find(&f, settings, why) == TL_OK && !tl_inbox_holds(f.top, why) &&
+               tl_machines_files_hold(ws, f.top, why);
+    tl_routine_job_read(f.records, JOB, &job);
+    (void)tl_why_set(why, TL_ERR_PARTIAL, "%s", job.text);
+    return job.state != TL_ROUTINE_OK;
+}
+
 /* ---- resolving ---- */
 
 static enum tl_status set_aside(struct folder *f, struct dropped *d, const char *note,

@@ -8,13 +8,18 @@
 #include "workspace/inside.h"
 #include "workspace/outgoing_guard.h"
 
+#include "tl/clock.h"
 #include "tl/memberdir.h"
 
+#include <fcntl.h>
 #include <libgen.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #define CONFIG_BYTES_MAX (1u << 20)
+#define LOOK_MS          50u
 
 struct moving {
     struct tl_workspace *ws;
@@ -24,6 +29,7 @@ struct moving {
     char draft[TL_PATH_MAX]; /* of the new one */
     struct tl_owner owner;
     struct tl_config config;
+    int sender_lock; /* or -1 */
 };
 
 static enum tl_status find(struct moving *m, struct tl_why *why)
@@ -129,6 +135,23 @@ static enum tl_status server_try(const struct moving *m, struct tl_why *why)
     return status;
 }
 
+/* A pass could not store the results of its emails in flight.  It locks its settings' folder. */
+static enum tl_status sender_keep_out(struct moving *m, struct tl_why *why)
+{
+    const uint64_t until_ms = tl_clock_mono_ms() + m->ws->config.timeout_ms;
+
+    m->sender_lock = open(m->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (m->sender_lock < 0)
+        return tl_why_errno(why, TL_ERR_IO, "cannot open '%s'", m->dir);
+    while (flock(m->sender_lock, LOCK_EX | LOCK_NB) != 0) {
+        if (tl_clock_mono_ms() >= until_ms)
+            return tl_why_set(why, TL_ERR_FULL,
+                              "messages are going out; try again when they have gone");
+        tl_clock_sleep_ms(LOOK_MS);
+    }
+    return TL_OK;
+}
+
 static enum tl_status move(struct moving *m, struct tl_why *why)
 {
     struct tl_workspace *ws = m->ws;
@@ -138,6 +161,8 @@ static enum tl_status move(struct moving *m, struct tl_why *why)
     if (status != TL_OK)
         return status;
     status = as_owner(m, draft_write, why);
+    if (status == TL_OK)
+        status = sender_keep_out(m, why);
     if (status == TL_OK)
         status = server_try(m, why);
     if (status == TL_OK)
@@ -156,7 +181,7 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
 {
     static const struct tl_column columns[] = {TL_COLUMN("records", "records", TEXT),
                                                TL_COLUMN_END};
-    struct moving m = {.ws = call->ws, .url = call->args.word[0]};
+    struct moving m = {.ws = call->ws, .url = call->args.word[0], .sender_lock = -1};
     struct tl_json *row;
     enum tl_status status = tl_cmd_words(call, 1, 1, "a database, as postgresql://USER@HOST/NAME");
 
@@ -165,6 +190,8 @@ static enum tl_status run(struct tl_call *call, struct tl_why *why)
     if (!tl_db_is_server(m.url))
         return tl_why_set(why, TL_ERR_USAGE, "name the database as postgresql://USER@HOST/NAME");
     status = move(&m, why);
+    if (m.sender_lock >= 0)
+        (void)close(m.sender_lock);
     if (status != TL_OK)
         return tl_why_wrap(why, status, "cannot move the records");
     row = tl_json_object();

@@ -6,6 +6,7 @@
 #include "members/webhook_status.h"
 #include "setup/machine.h"
 #include "workspace/inside.h"
+#include "workspace/machines.h"
 #include "workspace/outgoing_guard.h"
 #include "workspace/witness.h"
 
@@ -50,7 +51,9 @@ static void node_check(struct tl_doctor *doctor, const struct tl_json *node)
                       "it is waiting for: %s", cause);
     else
         tl_doctor_add(doctor, TL_DOCTOR_FAILED,
-                      tl_doctor_start_remedy(doctor, TL_UNIT_NODE, command),
+                      tl_doctor_lacks(doctor, "tls.crt")
+                          ? "run 'tally doctor' on the node's machine"
+                          : tl_doctor_start_remedy(doctor, TL_UNIT_NODE, command),
                       tl_json_has_str(node, "state", "slow") ? "it does not answer in time"
                                                              : "it is down, or refuses this key");
 }
@@ -169,6 +172,7 @@ static void routine_check(struct tl_doctor *doctor, struct tl_workspace *ws)
 {
     struct tl_json *row = tl_json_object();
     const char *start = tl_doctor_start_remedy(doctor, TL_UNIT_ROUTINE, "tally run");
+    struct tl_why why = {0};
 
     tl_routine_status(row, ws);
     tl_webhook_status(row, ws);
@@ -183,6 +187,9 @@ static void routine_check(struct tl_doctor *doctor, struct tl_workspace *ws)
     else
         tl_doctor_add(doctor, TL_DOCTOR_WARNING, start,
                       "it has never run, so no message goes out and no backup is made by itself");
+    if (tl_machines_copy_differs(ws, &why))
+        tl_doctor_add(doctor, TL_DOCTOR_FAILED, "see docs/operate/machines.md",
+                      "this machine sends nothing: %s", why.text);
     problems_add(doctor, tl_json_get(row, "routine_problems"));
     doctor->check = "webhooks";
     problems_add(doctor, tl_json_get(row, "webhook_problems"));

@@ -70,7 +70,7 @@ static bool machines_hold(struct tl_office *office, struct tl_why *why)
     /* The pass itself reports a failure. */
     (void)(tl_workspace_records(office->ws, &records, NULL) == TL_OK);
     return tl_machines_settings_hold(office->ws, &office->settings.fields, why) ||
-           tl_machines_settings_are_stale(office->ws, why);
+           tl_machines_copy_differs(office->ws, why);
 }
 
 static bool is_stopped(struct tl_office *office)

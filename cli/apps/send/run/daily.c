@@ -6,6 +6,7 @@
 #include "base/today.h"
 #include "records/kept_files.h"
 #include "records/wording.h"
+#include "workspace/machines.h"
 
 #include "tl/entry.h"
 
@@ -335,6 +336,9 @@ void tl_job_backup(const struct tl_round *round)
 
     if (round->plan->backup.key == NULL)
         tl_round_drop(round, TL_JOB_BACKUP);
+    else if (tl_machines_node_is_elsewhere(round->ws))
+        tl_round_fail(round, TL_JOB_BACKUP, NULL,
+                      "no backup is made, because the routine on the node's machine does not run");
     else if (is_due(round, TL_JOB_BACKUP, round->plan->backup.hour, &job) &&
              !tl_job_rests(round, &job))
         tl_backup_make(round, true, file);

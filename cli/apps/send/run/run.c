@@ -341,8 +341,9 @@ static enum tl_status help(struct routine *r, struct tl_why *broken)
     staff_find(r);
     if (loaded != TL_OK) {
         tl_warning("the routine waits for sound settings: %s", broken->text);
-    } else if (tl_machines_settings_are_stale(r->ws, broken)) {
-        tl_warning("the routine waits: %s", broken->text);
+    } else if (tl_machines_settings_differ(r->ws, r->config, broken)) {
+        tl_warning("this machine sends nothing: %s", broken->text);
+        (void)tl_job_files(&r->round); /* a file that waits would hold every machine */
         return TL_ERR_PARTIAL;
     } else {
         helper_jobs_do(&r->round);
@@ -453,6 +454,10 @@ static enum tl_status with_records(struct routine *r,
     config.data_dir = NULL; /* records that only this user sees would not reach `tally status` */
     ws = tl_workspace_new(&config);
     status = tl_workspace_records_examine(ws, why);
+    if (status != TL_OK && !ws->place.exists && config.records == NULL && !r->round.once)
+        (void)tl_why_set(why, status,
+                         "the routine waits: the node has not said where the member's records are; "
+                         "see `tally status`");
     if (status == TL_OK)
         status = tl_workspace_records(ws, &r->round.records, why);
     if (status == TL_OK)
@@ -461,7 +466,7 @@ static enum tl_status with_records(struct routine *r,
         status = tl_changes_need(r->round.records, why);
     r->ws = r->round.ws = ws;
     r->shared = status == TL_OK && tl_db_is_far(r->round.records->db);
-    r->round.helps = r->shared && tl_machines_home_is_elsewhere(ws);
+    r->round.helps = r->shared && !tl_machines_may_lead(ws, r->config);
     if (status == TL_OK)
         status = act(r, why);
     r->ws = r->round.ws = NULL;

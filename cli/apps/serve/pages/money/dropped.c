@@ -76,6 +76,8 @@ void tl_money_dropped(struct tl_page *page)
     if (tl_json_count(files) > 0)
         tl_page_saw(page, NULL);
     tl_json_free(files);
+    if (tl_dropped_out_of_reach(page->ws, &why))
+        tl_json_set_str(page->data, "elsewhere", why.text);
     tl_page_show(page, "money/dropped", "Files that need you");
 }
 
