@@ -3,6 +3,7 @@
 #include "payers.h"
 
 #include "learn/curve.h"
+#include "learn/history.h"
 #include "learn/numbers.h"
 #include "learn/trial.h"
 #include "tl/entry.h"
@@ -58,12 +59,14 @@ static void assert_same_outlook(const struct tl_learn_outlook *a, const struct t
 static void check_cash(const struct trained *t)
 {
     struct tl_learn_cash cash;
-    int64_t received[TL_LEARN_WEEKS];
+    int64_t received[TL_LEARN_WEEKS] = {0};
     int64_t sum = 0;
     double error = 0;
 
     tl_learn_cash(t->model, t->history, 0, TODAY, &cash);
-    tl_learn_received(t->history, 0, TODAY, cash.open_minor, received);
+    for (size_t i = 0; i < t->history->debts; i++)
+        if (tl_learn_is_open(t->history, i, TODAY))
+            tl_debt_add_cash(t->history, &t->history->debt[i], TODAY, TL_LEARN_NEVER, received);
     for (size_t week = 0; week < TL_LEARN_WEEKS; week++) {
         assert_in_range(cash.weeks[week].expected_minor, cash.weeks[week].low_minor,
                         cash.weeks[week].high_minor);
@@ -418,6 +421,7 @@ static void the_median_gives_way_to_what_the_customer_does_now(void **state)
     (void)state;
     assert_true(outlook.unlikely && outlook.risk > 0.8 && record.worse);
     assert_string_equal(outlook.reasons[0], "has paid no invoice in full for 115 days");
+    assert_int_equal(record.lately_days, 100);
     outlook = outlook_after(one_left, true, &record);
     assert_true(outlook.expected == TODAY + 25 && !record.worse);
     assert_string_equal(outlook.reasons[2], "has a dispute, which this estimate leaves out");
@@ -426,6 +430,24 @@ static void the_median_gives_way_to_what_the_customer_does_now(void **state)
     assert_string_equal(outlook.reasons[0], "has lately been 20 days late");
     outlook = outlook_after(erratic, false, &record);
     assert_true(outlook.earliest <= TODAY + 25 + 3 && outlook.latest >= TODAY + 25 + 40);
+}
+
+static void five_prompt_payments_in_a_row_clear_a_late_payer(void **state)
+{
+    struct tl_learn_record record;
+    struct tl_learn_outlook outlook;
+    int32_t late[20];
+
+    (void)state;
+    for (size_t i = 0; i < 20; i++)
+        late[i] = i < 7 ? 1 : 30;
+    outlook = outlook_after(late, false, &record);
+    assert_true(outlook.expected == TODAY + 26 && outlook.risk < 0.5);
+    assert_string_equal(outlook.reasons[0], "has lately been 1 day late");
+    late[2] = 30;
+    assert_int_equal(outlook_after(late, false, &record).expected, TODAY + 55);
+    late[2] = 999; /* it is still open */
+    assert_int_equal(outlook_after(late, false, &record).expected, TODAY + 55);
 }
 
 static bool stop_at_once(void *context)
@@ -497,6 +519,7 @@ int main(void)
         cmocka_unit_test(a_new_member_gets_the_due_day),
         cmocka_unit_test(worse_habits_need_more_than_one_slip),
         cmocka_unit_test(the_median_gives_way_to_what_the_customer_does_now),
+        cmocka_unit_test(five_prompt_payments_in_a_row_clear_a_late_payer),
         cmocka_unit_test(extreme_values_are_survived),
         cmocka_unit_test(the_day_of_the_month_follows_the_calendar),
     };

@@ -292,6 +292,28 @@ static void a_forecast_gets_only_the_money_that_it_covered(void **state)
     same_number(number(tally("report forecast --until %s", made_on), "0.received_minor"), 80000);
 }
 
+/* All on the forecast's day, A's payment is returned before it, and B's and C's after it. */
+static void a_forecast_does_not_cover_what_seemed_paid(void **state)
+{
+    (void)state;
+    creditor_start(PLAIN_POLICY);
+    open_list("A C1 0 100; B C2 0 200; C C3 0 400");
+    tally("pay A 100 --ref a --not-in-list");
+    tally("pay B 200 --ref b --not-in-list");
+    tally("pay C 390 --ref c --not-in-list");
+    wait_days(2);
+    tally("pay reverse A --ref a --reason bounced");
+    same(list(at(tally("learn"), "forecasts"), "debts open_minor"), "2 11000");
+    tally("pay reverse B --ref b --reason bounced");
+    tally("pay reverse C --ref c --reason bounced");
+    wait_days(3);
+    tally("pay A 100 --ref d");
+    tally("pay B 200 --ref e");
+    tally("pay C 400 --ref f");
+    wait_days(5);
+    same(list(at(tally("learn"), "past"), "received_minor"), "11000");
+}
+
 static void what_a_vendor_excludes_never_trains(void **state)
 {
     struct fake_record *customer;
@@ -410,6 +432,7 @@ int main(void)
         MEMBER_TEST(an_erasure_reaches_past_invoices),
         MEMBER_TEST(forecasts_are_kept_beside_what_happened),
         MEMBER_TEST(a_forecast_gets_only_the_money_that_it_covered),
+        MEMBER_TEST(a_forecast_does_not_cover_what_seemed_paid),
         MEMBER_TEST(what_a_vendor_excludes_never_trains),
         MEMBER_TEST(an_agency_observes_a_debt_until_its_recall),
         MEMBER_TEST(personal_data_changes_no_score),

@@ -92,7 +92,7 @@ struct tl_learn_record {
     /* Its latest debts, overdue open ones included, are clearly later than those before. */
     bool worse;
     int32_t before_days;           /* with `worse`: the median lateness then */
-    int32_t lately_days;           /* and now */
+    int32_t lately_days;           /* and now; if it stopped paying, since it first missed */
     char text[TL_LEARN_TEXT_SIZE]; /* "usually pays 12 days late" */
 };
 
@@ -203,11 +203,5 @@ struct tl_learn_cash {
 /* The cash expected from the debts that are open on the day.  Future sales are not in it. */
 void tl_learn_cash(const struct tl_learn_model *model, const struct tl_learn_history *history,
                    uint32_t currency, int32_t day, struct tl_learn_cash *out);
-
-/* What those same debts then paid in each week, as far as the history knows.  `open_minor` is
- * the forecast's.  Where it is less than the morning's, the forecast came after money that was
- * recorded on its day, and that money is left out. */
-void tl_learn_received(const struct tl_learn_history *history, uint32_t currency, int32_t day,
-                       int64_t open_minor, int64_t weeks_minor[TL_LEARN_WEEKS]);
 
 #endif

@@ -15,7 +15,7 @@ static const char *const steps[] = {
     "CREATE TABLE cash_forecast (made_on INTEGER NOT NULL, currency INTEGER NOT NULL, week INTEGER"
     " NOT NULL, scaled INTEGER NOT NULL, debts INTEGER NOT NULL, open_minor INTEGER NOT NULL,"
     " expected_minor INTEGER NOT NULL, low_minor INTEGER NOT NULL, high_minor INTEGER NOT NULL,"
-    " received_minor INTEGER, PRIMARY KEY (made_on, currency, week));"
+    " received_minor INTEGER, leaf INTEGER NOT NULL, PRIMARY KEY (made_on, currency, week));"
     "CREATE TABLE forecast_inputs (id INTEGER PRIMARY KEY, day INTEGER NOT NULL, at_s INTEGER NOT"
     " NULL, labels INTEGER NOT NULL, past_revision INTEGER NOT NULL, debts INTEGER NOT NULL, past"
     " INTEGER NOT NULL, estimated INTEGER NOT NULL, excluded_debts INTEGER NOT NULL);"};
@@ -101,7 +101,8 @@ static bool take_week(void *host, const struct tl_db_row *row)
                                     .currency = (uint16_t)cell[1].number,
                                     .scaled = cell[3].number != 0,
                                     .debts = cell[4].number,
-                                    .open_minor = cell[5].number};
+                                    .open_minor = cell[5].number,
+                                    .leaf = cell[10].number};
     }
     *(week < TL_FORECAST_WEEKS ? &one->week[week] : &one->total) = amount;
     if (week < TL_FORECAST_WEEKS && cell[9].kind == TL_CELL_INT) {
@@ -117,8 +118,8 @@ void tl_forecasts_load(struct tl_records *records, int32_t since, int32_t until,
     if (exist(records))
         tl_db_each(records->db,
                    "SELECT made_on, currency, week, scaled, debts, open_minor, expected_minor,"
-                   " low_minor, high_minor, received_minor FROM cash_forecast WHERE made_on BETWEEN"
-                   " ? AND ? ORDER BY made_on, currency, week",
+                   " low_minor, high_minor, received_minor, leaf FROM cash_forecast WHERE made_on"
+                   " BETWEEN ? AND ? ORDER BY made_on, currency, week",
                    (const struct tl_cell[]){tl_cell_int(since), tl_cell_int(until)}, 2,
                    &(struct tl_db_visitor){take_week, out});
 }
@@ -146,10 +147,11 @@ void tl_forecast_put(struct tl_records *records, const struct tl_forecast *forec
                                         tl_cell_int(amount->high_minor),
                                         w < forecast->ended_weeks
                                             ? tl_cell_int(forecast->received_minor[w])
-                                            : tl_cell_text(NULL)};
+                                            : tl_cell_text(NULL),
+                                        tl_cell_int(forecast->leaf)};
 
         tl_db_put(records->db,
-                  "INSERT INTO cash_forecast VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT"
+                  "INSERT INTO cash_forecast VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT"
                   " (made_on, currency, week) DO UPDATE SET received_minor ="
                   " excluded.received_minor",
                   cells, COUNT(cells));

@@ -37,6 +37,7 @@ struct tl_forecast {
     bool scaled;   /* past errors set its ranges */
     int64_t debts; /* that were open */
     int64_t open_minor;
+    int64_t leaf; /* of the last posting that it knew */
     struct tl_forecast_amount week[TL_FORECAST_WEEKS];
     struct tl_forecast_amount total;
     uint32_t ended_weeks; /* `received_minor` is known for so many */

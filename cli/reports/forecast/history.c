@@ -18,6 +18,7 @@ void tl_member_history_free(struct tl_member_history *history)
     tl_mem_free(history->fact);
     tl_mem_free(history->by_id);
     tl_mem_free(history->link);
+    tl_mem_free(history->earlier.at);
 }
 
 void tl_member_history_add(struct tl_member_history *history, const struct tl_learn_debt *debt,

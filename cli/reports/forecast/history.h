@@ -8,6 +8,7 @@
 
 #include "book/casebook.h"
 #include "records/customers.h"
+#include "records/forecasts.h"
 
 #include "tl/learn.h"
 
@@ -47,6 +48,10 @@ struct tl_member_history {
     struct tl_customer_link *link; /* by `from` */
     size_t links;
     size_t link_cap;
+    int64_t leaf; /* of the last posting */
+    /* Optional, and freed with the rest.  Reading adds what the debts that each covered have paid.
+     */
+    struct tl_forecasts earlier;
 };
 
 /* history_cases.c: reads the ledger's debts.  Set `book`, `records` and `today`, and zero the rest.

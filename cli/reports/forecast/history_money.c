@@ -2,6 +2,7 @@
 #include "history.h"
 
 #include "base/mem.h"
+#include "learn/numbers.h"
 #include "records/mirror.h"
 
 #include <stdlib.h>
@@ -13,7 +14,10 @@
 enum kind { OTHER, PAYMENT, LISTED };
 
 struct change {
-    int64_t amount_minor; /* of the balance */
+    int64_t amount_minor; /* of the balance, less what was reversed */
+    int64_t posted_minor;
+    int64_t leaf;
+    int64_t known_leaf; /* an earlier one, if a list showed this money first */
     int32_t day;
     int32_t recorded;
     uint32_t ref; /* a hash of the payment's name */
@@ -36,16 +40,6 @@ struct reading {
     size_t list_cap;
     bool connected;
 };
-
-static int32_t later(int32_t a, int32_t b)
-{
-    return a > b ? a : b;
-}
-
-static int32_t earlier(int32_t a, int32_t b)
-{
-    return a < b ? a : b;
-}
 
 /* ---- payments that only lists show ---- */
 
@@ -78,8 +72,8 @@ static int32_t middle_day(const struct reading *r, int32_t day)
         low--;
     if (low == 0)
         return day;
-    return earlier(day,
-                   (later(r->list[low - 1u].day, r->history->debt[r->debt].issued) + day + 1) / 2);
+    return tl_earlier(
+        day, (tl_later(r->list[low - 1u].day, r->history->debt[r->debt].issued) + day + 1) / 2);
 }
 
 /* Connected books state their payments, so any other decrease is a credit or an edit. */
@@ -102,11 +96,11 @@ static void date_listed(struct reading *r)
 
 /* ---- what was reversed ---- */
 
-/* Returns the last day on which any of what it canceled was recorded. */
-static int32_t cancel(struct reading *r, size_t at, bool exact)
+/* Returns the newest change that it canceled any of, or NULL. */
+static const struct change *cancel(struct reading *r, size_t at, bool exact)
 {
     struct change *back = &r->change[at];
-    int32_t recorded = 0;
+    const struct change *newest = NULL;
 
     for (size_t i = at; i-- > 0 && back->amount_minor > 0;) {
         struct change *first = &r->change[i];
@@ -118,9 +112,9 @@ static int32_t cancel(struct reading *r, size_t at, bool exact)
             continue;
         first->amount_minor += part;
         back->amount_minor -= part;
-        recorded = later(recorded, first->recorded);
+        newest = newest != NULL ? newest : first;
     }
-    return recorded;
+    return newest;
 }
 
 /* A payment takes the place of the list's decrease that it explains, and was known since that list.
@@ -130,14 +124,17 @@ static void explain_decrease(struct reading *r, size_t at)
     struct change *back = &r->change[at];
     struct change *payment = at + 1u < r->count ? back + 1 : NULL;
     const int64_t amount = back->amount_minor;
-    const int32_t recorded = cancel(r, at, true);
+    const struct change *listed = cancel(r, at, true);
 
-    if (payment == NULL || back->amount_minor != 0 || payment->kind != PAYMENT ||
+    if (payment == NULL || listed == NULL || back->amount_minor != 0 || payment->kind != PAYMENT ||
         payment->recorded != back->recorded || payment->amount_minor > -amount)
         return;
-    *back = *payment;
+    back->kind = PAYMENT;
+    back->ref = payment->ref;
+    back->day = payment->day;
     back->amount_minor = -amount;
-    back->recorded = recorded;
+    back->recorded = listed->recorded;
+    back->known_leaf = listed->known_leaf;
     payment->amount_minor += amount;
 }
 
@@ -178,6 +175,31 @@ static void cancel_reversed(struct reading *r)
     }
 }
 
+/* ---- earlier forecasts ---- */
+
+/* A forecast covered the balance as it knew it, so not a payment that was returned afterward. */
+static void add_received(const struct reading *r, struct tl_forecast *forecast)
+{
+    const struct tl_learn_debt *debt = &r->history->debt[r->debt];
+    int64_t covered = 0;
+
+    if (debt->currency != forecast->currency ||
+        tl_later(debt->issued, debt->recorded) > forecast->made_on)
+        return;
+    for (size_t i = 0; i < r->count && r->change[i].leaf <= forecast->leaf; i++)
+        covered += r->change[i].posted_minor;
+    for (size_t i = 0; i < r->count && covered > 0; i++) {
+        const struct change *change = &r->change[i];
+        const int32_t week = tl_later(change->day - forecast->made_on, 0) / 7;
+        const int64_t part = -change->amount_minor < covered ? -change->amount_minor : covered;
+
+        if (change->kind == OTHER || change->known_leaf <= forecast->leaf || week >= TL_LEARN_WEEKS)
+            continue;
+        forecast->received_minor[week] = tl_capped_sum(forecast->received_minor[week], part);
+        covered -= part;
+    }
+}
+
 /* ---- the end ---- */
 
 /* The number of changes up to the one that cleared the balance for good; 0: it is not cleared. */
@@ -212,10 +234,10 @@ static const struct change *clear(struct reading *r, size_t end)
 
         if (change->amount_minor >= 0)
             continue;
-        recorded = later(recorded, change->recorded);
+        recorded = tl_later(recorded, change->recorded);
         sum[change->kind != OTHER] -= change->amount_minor;
         if (change->kind == OTHER)
-            last_other = later(last_other, change->day);
+            last_other = tl_later(last_other, change->day);
         else if (last == NULL || change->day >= last->day)
             last = change;
     }
@@ -250,7 +272,7 @@ static void end_unpaid(struct reading *r)
                   &id, 1, &(struct tl_db_visitor){take_day, r});
     }
     if (origin->left_on != TL_LEARN_NEVER)
-        debt->closed = debt->closed_recorded = later(origin->left_on, debt->recorded);
+        debt->closed = debt->closed_recorded = tl_later(origin->left_on, debt->recorded);
 }
 
 /* What came with the debt is part of its first amount. */
@@ -275,7 +297,7 @@ static void note_changes(struct reading *r, size_t end, const struct change *clo
                                            money ? -change->amount_minor : change->amount_minor,
                                        .debt = r->debt,
                                        .kind = money ? TL_LEARN_PART_PAYMENT : TL_LEARN_ADJUSTMENT,
-                                       .recorded = later(change->recorded, debt->recorded),
+                                       .recorded = tl_later(change->recorded, debt->recorded),
                                        .day = change->day});
     }
 }
@@ -288,6 +310,8 @@ static void finish(struct reading *r)
 
     cancel_reversed(r);
     date_listed(r);
+    for (size_t i = 0; i < r->history->earlier.count; i++)
+        add_received(r, &r->history->earlier.at[i]);
     end = clearing_of(r);
     if (end > 0)
         closing = clear(r, end);
@@ -314,6 +338,9 @@ static bool take_posting(void *host, const struct tl_db_row *row)
     const struct tl_cell *cell = row->cell;
     const uint32_t debt = tl_member_history_find_cell(r->history, &cell[0]);
     const struct change change = {.amount_minor = cell[1].number,
+                                  .posted_minor = cell[1].number,
+                                  .leaf = cell[6].number,
+                                  .known_leaf = cell[6].number,
                                   .day = (int32_t)cell[2].number,
                                   .recorded = tl_member_history_day(r->history, &cell[3]),
                                   .ref = tl_source_hash(cell[4].bytes),
@@ -322,6 +349,8 @@ static bool take_posting(void *host, const struct tl_db_row *row)
     if (r->count > 0 && debt != r->debt)
         finish(r);
     r->debt = debt;
+    if (change.leaf > r->history->leaf)
+        r->history->leaf = change.leaf;
     if (debt == TL_NO_DEBT || change.recorded > r->history->origin[debt].left_on)
         return true;
     r->change = tl_mem_grow(r->change, &r->cap, r->count + 1u, sizeof change);
@@ -339,12 +368,12 @@ static void close_the_rest(struct tl_member_history *history)
 
         if (debt->closed == TL_LEARN_NEVER &&
             (origin->owed_minor <= 0 || origin->ended || origin->left_on != TL_LEARN_NEVER))
-            debt->closed = debt->closed_recorded = earlier(debt->issued, debt->recorded) - 1;
+            debt->closed = debt->closed_recorded = tl_earlier(debt->issued, debt->recorded) - 1;
         if (debt->closed == TL_LEARN_NEVER)
             continue;
-        debt->closed = earlier(debt->closed, debt->paid ? history->today : history->today - 1);
+        debt->closed = tl_earlier(debt->closed, debt->paid ? history->today : history->today - 1);
         debt->closed_recorded =
-            earlier(later(debt->closed_recorded, debt->recorded - 1), history->today - 1);
+            tl_earlier(tl_later(debt->closed_recorded, debt->recorded - 1), history->today - 1);
     }
 }
 
@@ -360,9 +389,9 @@ void tl_member_history_read_money(struct tl_member_history *history)
                    " ('unfinished', 'recorded') ORDER BY list_on",
                    NULL, 0, &(struct tl_db_visitor){take_list, &r});
     tl_db_each(history->book->db,
-               "SELECT p.case_id, p.amount_minor, p.day, l.recorded, p.ref, p.kind FROM posting p"
-               " LEFT JOIN leaf l ON l.leaf = p.leaf WHERE p.kind <> 'recovery' ORDER BY p.case_id,"
-               " p.leaf, p.amount_minor DESC",
+               "SELECT p.case_id, p.amount_minor, p.day, l.recorded, p.ref, p.kind, p.leaf FROM"
+               " posting p LEFT JOIN leaf l ON l.leaf = p.leaf WHERE p.kind <> 'recovery' ORDER BY"
+               " p.case_id, p.leaf, p.amount_minor DESC",
                NULL, 0, &(struct tl_db_visitor){take_posting, &r});
     if (r.count > 0)
         finish(&r);

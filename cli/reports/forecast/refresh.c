@@ -8,6 +8,8 @@
 #include "records/predictions.h"
 #include "workspace/inside.h"
 
+#include <string.h>
+
 #define MODEL_DAYS 7
 /* A payment can be recorded, or returned, this long after its week. */
 #define SETTLING_DAYS 60
@@ -22,7 +24,6 @@ struct refresh {
     struct tl_learn_model *model;
     bool trained;
     struct tl_forecast_inputs inputs;
-    struct tl_forecasts earlier;
     struct tl_forecasts today;
 };
 
@@ -120,6 +121,7 @@ static void add_forecast(struct refresh *r, uint16_t currency)
                                 .scaled = cash.scaled,
                                 .debts = cash.debts,
                                 .open_minor = cash.open_minor,
+                                .leaf = r->history.leaf,
                                 .total = amount_of(cash.total)};
     for (size_t w = 0; w < TL_FORECAST_WEEKS; w++)
         one->week[w] = amount_of(cash.weeks[w]);
@@ -137,26 +139,20 @@ static void forecast_cash(struct refresh *r)
             add_forecast(r, currency);
 }
 
-/* Before the past invoices are added, which those forecasts may not have had. */
-static void count_received(struct refresh *r)
+/* Reading the history counts their money again. */
+static void load_earlier(struct refresh *r)
 {
     const int32_t today = r->history.today;
-    struct tl_learn_history *ledger;
 
     tl_forecasts_load(r->history.records, today - 7 * TL_LEARN_WEEKS - SETTLING_DAYS, today - 7,
-                      &r->earlier);
-    if (r->earlier.count == 0)
-        return;
-    ledger = tl_member_history_copy(&r->history);
-    for (size_t i = 0; i < r->earlier.count; i++) {
-        struct tl_forecast *one = &r->earlier.at[i];
+                      &r->history.earlier);
+    for (size_t i = 0; i < r->history.earlier.count; i++) {
+        struct tl_forecast *one = &r->history.earlier.at[i];
         const uint32_t weeks = (uint32_t)(today - one->made_on) / 7u;
 
         one->ended_weeks = weeks < TL_FORECAST_WEEKS ? weeks : TL_FORECAST_WEEKS;
-        tl_learn_received(ledger, one->currency, one->made_on, one->open_minor,
-                          one->received_minor);
+        (void)memset(one->received_minor, 0, sizeof one->received_minor);
     }
-    tl_learn_history_free(ledger);
 }
 
 /* ---- the whole ---- */
@@ -192,9 +188,9 @@ static enum tl_status compute(struct refresh *r, bool train, bool stores, struct
     r->inputs = (struct tl_forecast_inputs){.day = r->history.today,
                                             .labels = tl_labels_last(records),
                                             .past_revision = tl_past_invoices_revision(records)};
-    tl_member_history_read(&r->history);
     if (stores)
-        count_received(r);
+        load_earlier(r);
+    tl_member_history_read(&r->history);
     tl_member_history_add_past(&r->history);
     status = tl_casebook_status(r->history.book, why);
     if (status == TL_OK)
@@ -229,8 +225,8 @@ static enum tl_status store_forecasts(struct refresh *r, struct tl_why *why)
 
     r->inputs.at_s = tl_now_s();
     tl_db_begin(records->db);
-    for (size_t i = 0; i < r->earlier.count; i++)
-        tl_forecast_put(records, &r->earlier.at[i]);
+    for (size_t i = 0; i < r->history.earlier.count; i++)
+        tl_forecast_put(records, &r->history.earlier.at[i]);
     tl_forecasts_drop_day(records, r->history.today);
     for (size_t i = 0; i < r->today.count; i++)
         tl_forecast_put(records, &r->today.at[i]);
@@ -243,7 +239,6 @@ static void finish(struct refresh *r)
     tl_learn_model_free(r->model);
     tl_learn_history_free(r->copy);
     tl_member_history_free(&r->history);
-    tl_mem_free(r->earlier.at);
 }
 
 enum tl_status tl_forecast_refresh(struct tl_workspace *ws, bool train, struct tl_why *why)

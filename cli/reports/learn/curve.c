@@ -168,7 +168,7 @@ void tl_curve_outlook(const struct tl_learn_fit *fit, enum tl_learn_method metho
         .balance_minor = s->state.balance_minor};
     if (tl_situation_stopped(s))
         return;
-    if (method == TL_BY_MEDIAN && !s->slowed)
+    if (method == TL_BY_MEDIAN && !s->changed)
         widen_to_record(s, out);
     if (method == TL_BY_MODEL && s->day < late_day(s))
         out->risk = steadied_risk(fit, s, out->risk);

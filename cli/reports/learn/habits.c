@@ -13,6 +13,7 @@ enum {
     LATELY_MAX = 10,
     LATELY_DAYS = 30,
     BEFORE_MIN = 5,
+    IMPROVED_MIN = 5,  /* pay days in a row */
     QUIET_DAYS = 90,   /* after which a change is no longer news */
     STOPPED_DAYS = 30, /* later than any recent payment */
 };
@@ -110,6 +111,27 @@ void tl_habits_read(const struct tl_vantage *at, struct tl_habits *out)
         out->recents >= BEFORE_MIN && out->overdue > 0 ? stopped_since(at, out) : TL_LEARN_NEVER;
 }
 
+/* With a debt overdue, the prompt payments may only be those that came first. */
+bool tl_habits_improved(const struct tl_habits *habits, int32_t usual_days, int32_t *lately_days)
+{
+    int32_t late[IMPROVED_MIN];
+    uint32_t count = 0;
+
+    if (habits->overdue > 0 || usual_days <= TL_LEARN_LATE_DAYS)
+        return false;
+    for (uint32_t i = 0; i < habits->recents && count < IMPROVED_MIN; i++) {
+        if (habits->payment[i]->late > usual_days - TL_LEARN_LATE_DAYS)
+            return false;
+        if (i == 0 || habits->payment[i]->closed != habits->payment[i - 1]->closed)
+            late[count++] = habits->payment[i]->late;
+    }
+    if (count < IMPROVED_MIN)
+        return false;
+    tl_sort_days(late, count);
+    *lately_days = tl_median_of(late, count);
+    return true;
+}
+
 void tl_habits_text(char out[TL_LEARN_TEXT_SIZE], int32_t usual_days, uint32_t payments)
 {
     const char *verb = payments == 1 ? "paid once," : "usually pays";
@@ -205,6 +227,12 @@ void tl_learn_record(const struct tl_learn_history *history, size_t debt, int32_
             out->last_paid = tl_later(out->last_paid, habits.payment[i]->closed);
         }
         judge_trend(&at, out);
+    }
+    /* Each new invoice would lower the median of a customer who pays none. */
+    if (habits.stopped != TL_LEARN_NEVER) {
+        out->before_days = out->worse ? out->before_days : out->usual_days;
+        out->lately_days = at.day - habits.stopped;
+        out->worse = true;
     }
     tl_habits_text(out->text, out->usual_days, out->recent);
 }

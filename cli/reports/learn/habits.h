@@ -32,6 +32,9 @@ struct tl_habits {
 
 void tl_habits_read(const struct tl_vantage *at, struct tl_habits *out);
 
+/* True if each of the latest payments came at least a week sooner than the usual late one. */
+bool tl_habits_improved(const struct tl_habits *habits, int32_t usual_days, int32_t *lately_days);
+
 /* "usually pays 12 days late" */
 void tl_habits_text(char out[TL_LEARN_TEXT_SIZE], int32_t usual_days, uint32_t payments);
 

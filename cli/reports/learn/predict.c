@@ -12,7 +12,7 @@ static enum tl_learn_method method_of(const struct tl_learn_model *model,
     return tl_gate_method(&model->backtest.scores[output]);
 }
 
-/* A median is slow to show that habits got worse, so the latest lateness takes its place.  That
+/* A median is slow to show that habits changed, so the latest lateness takes its place.  That
  * costs too much to replay, and the backtest goes without it. */
 static void read_situation(const struct tl_learn_model *model, const struct tl_vantage *at,
                            int32_t days, struct tl_situation *out)
@@ -23,9 +23,11 @@ static void read_situation(const struct tl_learn_model *model, const struct tl_v
     if (out->habits.late == 0)
         return;
     tl_learn_record(at->history, (size_t)(at->debt - at->history->debt), at->day, &record);
-    out->slowed = record.worse && record.lately_days > out->usual;
-    if (out->slowed)
+    out->changed = record.worse && record.lately_days > out->usual;
+    if (out->changed)
         out->usual = record.lately_days;
+    else
+        out->changed = tl_habits_improved(&out->habits, out->usual, &out->usual);
 }
 
 void tl_learn_predict(const struct tl_learn_model *model, const struct tl_learn_history *history,
@@ -121,26 +123,4 @@ void tl_learn_cash(const struct tl_learn_model *model, const struct tl_learn_his
         out->weeks[week] = amount_of(model, &sum, week, out->open_minor);
     out->total = amount_of(model, &sum, TL_CASH_TOTAL, out->open_minor);
     round_weeks(&sum, out);
-}
-
-void tl_learn_received(const struct tl_learn_history *history, uint32_t currency, int32_t day,
-                       int64_t open_minor, int64_t weeks_minor[TL_LEARN_WEEKS])
-{
-    int64_t same_day[TL_LEARN_WEEKS] = {0};
-    int64_t morning = 0;
-
-    day = tl_valid_day(day);
-    for (size_t week = 0; week < TL_LEARN_WEEKS; week++)
-        weeks_minor[week] = 0;
-    for (size_t i = 0; i < history->debts; i++) {
-        const struct tl_past_debt *debt = &history->debt[i];
-
-        if (debt->currency != currency || !tl_learn_is_open(history, i, day))
-            continue;
-        morning = tl_capped_sum(morning, tl_debt_state_on(history, debt, day).balance_minor);
-        tl_debt_add_cash(history, debt, day, day + 1, same_day);
-        tl_debt_add_cash(history, debt, day, TL_LEARN_NEVER, weeks_minor);
-    }
-    if (open_minor >= 0 && morning > open_minor)
-        weeks_minor[0] -= morning - open_minor < same_day[0] ? morning - open_minor : same_day[0];
 }

@@ -22,7 +22,9 @@ static void say_habit(const struct tl_situation *s, char *out)
 {
     if (tl_situation_stopped(s))
         return;
-    if (s->slowed)
+    if (s->changed && s->usual <= 0)
+        SAY(out, "has lately paid by the due date");
+    else if (s->changed)
         SAY(out, "has lately been %d day%s late", s->usual, plural(s->usual));
     else
         tl_habits_text(out, s->usual, s->habits.recents);

@@ -21,7 +21,7 @@ void tl_situation_read(const struct tl_vantage *at, const struct tl_crowd *crowd
     out->debt = at->debt;
     out->crowd = crowd;
     out->day = at->day;
-    out->slowed = false;
+    out->changed = false;
     out->state = tl_debt_state_on(at->history, at->debt, at->day);
     end = tl_horizon_of(at->day, out->state.due);
     out->first = tl_later(at->day, end - TL_CURVE_DAYS);

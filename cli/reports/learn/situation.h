@@ -16,7 +16,7 @@ struct tl_situation {
     int32_t first; /* the curve's first day: `day`, unless the due day is very far away */
     int32_t length;
     int32_t usual; /* the customer's median lateness, or everyone's */
-    bool slowed;   /* its habits got worse, and `usual` is its latest lateness instead */
+    bool changed;  /* its habits did, and `usual` is its latest lateness instead */
 
     /* Only the model needs the rest, which tl_situation_study fills in. */
     int32_t likely;  /* the weighted median of the days that past payments point to */
