@@ -2715,6 +2715,7 @@ static void read_arms(struct view file)
     crypto_hash_sha256_state state;
     struct b32 last = {{0}};
     struct view head;
+    (void)take_prefix(&file, "\xef\xbb\xbf");
     if (take_prefix(&file, "subject,arm"))
         (void)take_until(&file, '\n', &head);
     arms.lines = file;
@@ -3084,8 +3085,14 @@ static void verify_export(struct view file, struct genesis *g)
     bool trusted = g->count != 0;
     memset(&ledger, 0, sizeof ledger);
     ledger.g = g;
-    if (call.arms != NULL)
+    if (call.arms != NULL) {
+        const char *export = call.file;
+        call.command = "arms"; /* so that a fault of that file is not blamed on the export */
+        call.file = call.arms;
         read_arms(map_file(call.arms));
+        call.command = "export";
+        call.file = export;
+    }
     hold(take_prefix(&file, "TALLYEX1"), "this is not a ledger export");
     while (ledger.last != END_FRAME) {
         uint8_t kind = read_frame(&ledger, &file, &payload);

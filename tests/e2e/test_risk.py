@@ -50,11 +50,12 @@ def arms(m):
     lines = m.tally("experiment", "arms", "1", "--csv").splitlines(keepends=True)
     m.tally("export", "ledger.export")
     verify(m, lines, 0, "60 customers")
+    verify(m, ["\ufeff", *(line.rstrip() + "\r\n" for line in lines)], 0, "60 customers")
     moved = lines[5][:65] + "10"[int(lines[5][65])] + lines[5][66:]
     verify(m, [*lines[:5], moved, *lines[6:]], 4, "customer 5 of the arms is not in the arm")
     verify(m, lines[:-1], 4, "no experiment that took effect")
     verify(m, lines[:0:-1], 4, "do not ascend")
-    verify(m, ["subject,arm\n"], 4, "must be lines")
+    verify(m, ["subject,arm\n"], 4, "arms.csv' is not valid: the arms must be lines")
 
 
 def risk(build, _):
@@ -74,6 +75,7 @@ def risk(build, _):
             owner.get("/").lacks("Zebulon Works 2 pays later")
             owner.get("/settings/schedule").submit("Preview the effect", 422, risky_before_due="3").has("give it more days")
             effect = owner.get("/settings/schedule").submit("Preview the effect", risky_before_due="14", spare_reliable="yes")
+            effect.has("neither risky nor reliable")
             effect.has("only for risky customers", "except for reliable customers").submit("Save this schedule", None)
             m.round()
             form = dict(owner.get("/settings/schedule").form("Preview the effect").pairs)

@@ -17,6 +17,7 @@ def adopt(acme, payers):
     acme.pay(payers)
     result = acme.verdict()
     same(result["verdict"], "switch", str(result))
+    same("counting only debts" in result["outcome"], result["varies"] in ("timing", "calls"), "whether the verdict names its debts")
     with acme.routine():
         acme.m.ask("experiment", "adopt", result["experiment"])
     acme.round_at(38, 7)

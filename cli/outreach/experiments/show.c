@@ -7,6 +7,7 @@
 #include "wording/draft.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #define NEWS_DAYS 7
 #define LINE_TEXT 1000u
@@ -149,10 +150,14 @@ static void prose_add(struct tl_draft *prose, const struct tl_experiment_row *ro
 {
     char harm[TL_EXPERIMENT_VALUE_TEXT];
     char line[2u * LINE_TEXT];
+    char state[32];
 
+    TL_SET_TEXT(state, "%s", state_of(row));
+    for (char *at = strchr(state, '_'); at != NULL; at = strchr(at, '_'))
+        *at = ' ';
     harm_write(harm, sizeof harm, row, "\n   ");
     TL_SET_TEXT(line, "%s%" PRId64 ". %s\n   %s; %s to %s\n   %s%s.\n   %s\n",
-                prose->len > 0 ? "\n" : "", row->id, tl_json_get_str(tree, "what"), state_of(row),
+                prose->len > 0 ? "\n" : "", row->id, tl_json_get_str(tree, "what"), state,
                 tl_json_get_str(tree, "started_on"), tl_json_get_str(tree, "ends_on"),
                 row->outcome[0] != '\0' ? row->outcome : "The verdict comes on ",
                 row->outcome[0] != '\0' ? "" : tl_json_get_str(tree, "verdict_on"), harm);

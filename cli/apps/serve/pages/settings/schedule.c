@@ -326,6 +326,10 @@ static void preview(struct tl_page *page)
     if (status == TL_OK) {
         if (tl_page_value(page, "new_name") != NULL)
             tl_json_set_str(page->data, "adds", tl_page_value(page, "new_name"));
+        tl_json_set(page->data, "by_risk",
+                    tl_json_bool(tl_page_value(page, "risky_before_due") != NULL ||
+                                 tl_page_value(page, "risky_reminder") != NULL ||
+                                 tl_page_value(page, "spare_reliable") != NULL));
         tl_effect_show(page, effect, HERE, tl_setting_keys(TL_SETTING_SCHEDULE));
     } else {
         tl_page_error_of(page, status, &why);
