@@ -68,13 +68,7 @@ static int64_t taker_of(const struct tl_workspace *ws, const char *requester)
 static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, struct tl_why *why)
 {
     enum tl_status status = check(&o->request, why);
-    int64_t since = 0;
 
-    if (status == TL_OK)
-        status = tl_workspace_records(ws, &o->records, why);
-    /* Before anything waits for a lock, which another export may hold until it has ended. */
-    if (status == TL_OK)
-        since = tl_given_last_tick(o->records->db);
     if (status == TL_OK)
         status = tl_workspace_may_send(ws, why);
     if (status == TL_OK && !o->preview)
@@ -86,7 +80,6 @@ static enum tl_status start(struct tl_outgoing *o, struct tl_workspace *ws, stru
     if (status != TL_OK)
         return status;
     tl_workspace_warn_apart(ws, "this list may repeat what colleagues exported");
-    o->given.since = since;
     o->given.taker = taker_of(ws, o->request.requester);
     return TL_OK;
 }

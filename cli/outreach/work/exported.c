@@ -15,11 +15,6 @@ static int64_t last_tick(struct tl_db *db)
     return tl_db_number(db, "SELECT coalesce(max(changed), 0) FROM given_claim", NULL, 0, 0);
 }
 
-int64_t tl_given_last_tick(struct tl_db *db)
-{
-    return tl_db_has(db, "given_claim") ? last_tick(db) : 0;
-}
-
 enum tl_status tl_given_open(struct tl_given *given, struct tl_records *records, struct tl_why *why)
 {
     enum tl_status status = tl_exported_need(records, why);

@@ -30,9 +30,6 @@ struct tl_given {
 TL_MUST_USE enum tl_status tl_given_open(struct tl_given *given, struct tl_records *records,
                                          struct tl_why *why);
 
-/* The value that `since` would get now.  It only reads, so it waits for no other export. */
-int64_t tl_given_last_tick(struct tl_db *db);
-
 /* What earlier exports did with a step.  Of several, the last in this order counts. */
 enum tl_given_state {
     TL_GIVEN_FREE,
@@ -41,7 +38,7 @@ enum tl_given_state {
     TL_GIVEN_EXPORTED, /* and has no result.  From here on, an export skips the step. */
     TL_GIVEN_LOST,     /* its result is "sent", but the ledger lacks the entry */
     TL_GIVEN_CLAIMED,  /* its export has not ended */
-    TL_GIVEN_RACED     /* written after `since` */
+    TL_GIVEN_RACED     /* written since tl_given_open */
 };
 #define TL_GIVEN_STATES (TL_GIVEN_RACED + 1)
 struct tl_given_status {
