@@ -73,10 +73,12 @@ def columns(small, large):
     return f"{small * 1000:>9.1f}{large * 1000:>9.1f}{large / small:>6.1f}"
 
 
-def measure_all(pairs, cases, restarts):
+def measure_all(pairs, sites, cases, restarts):
     slow, routes = [], set()
     print(f"{'milliseconds':60}{'status':>7}{'done':>8}{SMALL:>9,}{cases:>9,}{'ratio':>6}{'after a restart':>24}")
     for name, pair in pairs.items():
+        for one in sites:
+            one.stay_signed_in()
         times, answer = best(warm, pair)
         route = name.split("?")[0]
         first = best(restarted, pair)[0] if restarts and route not in routes else None
@@ -98,14 +100,16 @@ def main():
     args = parser.parse_args()
     with contextlib.ExitStack() as stack:
         home = pathlib.Path(args.keep or stack.enter_context(tempfile.TemporaryDirectory(prefix="tally-")))
-        sides = []
+        sites = []
         for cases in (SMALL, args.cases):
             (home / str(cases)).mkdir(parents=True, exist_ok=True)
             ledger = stack.enter_context(Ledger(args.build, home / str(cases), cases, lambda text: print(text, file=sys.stderr, flush=True)))
             ledger.complete()
-            sides.append(stack.enter_context(Sites(ledger)).requests())
-        pairs = {name: pair for name, pair in paired(*sides).items() if re.search(args.only, name) and not is_whole(pair[0].route)}
-        return int(bool(measure_all(pairs, args.cases, not args.no_restarts)))
+            sites.append(stack.enter_context(Sites(ledger)))
+        large = sites[1].requests()  # first, because the other's sessions would not outlast it
+        pairs = {name: pair for name, pair in paired(sites[0].requests(), large).items()
+                 if re.search(args.only, name) and not is_whole(pair[0].route)}
+        return int(bool(measure_all(pairs, sites, args.cases, not args.no_restarts)))
 
 
 sys.exit(main())

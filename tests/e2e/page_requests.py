@@ -16,6 +16,7 @@ from portaling import Portal
 from serving import Server, today
 
 WAIT_S = 7200
+VISIT_EVERY_S = 60
 # Routes that no request takes, with the reason.  Every other one must be reached.
 LEFT_OUT = {
     r"POST /settings/(connections|test|sending/(mail|login|sign-in|test))|POST /(pay/confirm|events/stripe|debts/.*/autopay$)":
@@ -118,7 +119,8 @@ def filters_of(form):
 class Walk:
     """`requests` are by names that do not depend on the ledger."""
 
-    def __init__(self, site, visitor, starts):
+    def __init__(self, site, visitor, starts, meanwhile):
+        self.meanwhile = meanwhile
         self.site, self.visitor, self.requests, self.waiting = site, visitor, {}, list(starts)
         self.follow()
         self.waiting = [self.filled(path) for method, path in self.unreached() if method == "GET"]
@@ -157,6 +159,7 @@ class Walk:
             self.requests[name] = Request(self.visitor, route, target)
             if is_whole(route):
                 continue
+            self.meanwhile()
             page = wait_until(lambda target=target: counted(self.visitor.get(target, None)), WAIT_S, target)
             page.path = re.sub(r"[?&]working=.*", "", page.path)
             self.waiting.append(page.path)
@@ -188,6 +191,7 @@ class Sites(contextlib.ExitStack):
     def __init__(self, ledger, settings=None, environment=None):
         super().__init__()
         self.ledger, self.server, self.portal = ledger, Server(ledger.node, settings), Portal(ledger.node)
+        self.homes, self.visited = [], time.monotonic()
         for server in (self.server, self.portal):
             server.environment = server.environment | (environment or {})
 
@@ -196,6 +200,14 @@ class Sites(contextlib.ExitStack):
         self.enter_context(self.server)
         self.enter_context(self.portal)
         return self
+
+    def stay_signed_in(self):
+        """An idle session ends, and then every request would only get the way to the sign-in."""
+        if time.monotonic() < self.visited + VISIT_EVERY_S:
+            return
+        self.visited = time.monotonic()
+        for visitor, path in self.homes:
+            expect(Request(visitor, path, path).send().status == 200, f"the session for {path} has ended")
 
     def requests(self, sites=("staff", "guest", "portal")):
         """Pages come before forms, which change what the pages show."""
@@ -206,7 +218,9 @@ class Sites(contextlib.ExitStack):
         visitors = {"staff": admin, "guest": guest, "portal": self.portal.sign_in("INV-331")}
         starts = STARTS | {"staff": [admin.get("/search?q=INV-301").path, *STARTS["staff"]],
                            "portal": [*STARTS["portal"], self.portal.link("INV-331")]}
-        found = {name: request for site in sites for name, request in Walk(site, visitors[site], starts[site]).requests.items()}
+        self.homes = [(admin, "/account"), (guest, "/guest/account"), (visitors["portal"], "/account")]
+        found = {name: request for site in sites for name, request in
+                 Walk(site, visitors[site], starts[site], self.stay_signed_in).requests.items()}
         return dict(sorted(found.items(), key=lambda pair: (pair[1].pairs is not None, ends_a_debt(pair[0]), pair[0])))
 
 
