@@ -23,8 +23,9 @@ enum tl_status tl_workspace_records_examine(struct tl_workspace *ws, struct tl_w
     if (status != TL_OK || w == NULL || w->examined || tl_db_is_far(records->db) ||
         w->file.st_size > EXAMINED_BYTES_MAX)
         return status;
-    w->examined = tl_db_number(records->db, "SELECT quick_check = 'ok' FROM pragma_quick_check(1)",
-                               NULL, 0, 0) == 1;
+    w->examined =
+        tl_db_number(records->db, "SELECT quick_check = 'ok' FROM pragma_quick_check LIMIT 1", NULL,
+                     0, 0) == 1;
     status = tl_db_status(records->db, why);
     if (w->examined || (status != TL_OK && status != TL_ERR_CORRUPT))
         return status;
