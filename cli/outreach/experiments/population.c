@@ -10,10 +10,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define OPEN_DEBTS                                                                                 \
-    " FROM case_now c CROSS JOIN progress p LEFT JOIN name n ON n.case_id = c.case_id WHERE"       \
+#define OPEN_AMONG(cases)                                                                          \
+    " FROM " cases " c CROSS JOIN progress p LEFT JOIN name n ON n.case_id = c.case_id WHERE"      \
     " c.party <> 0 AND c.ended = 0 AND c.holder = p.member AND c.owed_minor > 0 AND (c.due_day IS" \
     " NULL OR c.due_day <= ?)"
+#define OPEN_DEBTS OPEN_AMONG("case_now")
+/* Enough for a suggestion, so that its page does not read past every paid or placed debt. */
+#define LARGEST_OPEN_DEBTS                                                                         \
+    OPEN_AMONG("(SELECT case_id, party, ended, holder, owed_minor, due_day FROM case_now WHERE"    \
+               " party = 1 AND owed_minor > 0 ORDER BY owed_minor DESC LIMIT 5000)")
 
 struct tl_enrolled_debt {
     struct tl_id case_id;
@@ -195,7 +200,7 @@ bool tl_population_may_do(struct tl_casebook *book, const struct tl_experiment_r
 
     return tl_db_number(book->db,
                         "SELECT count(*) FROM (SELECT DISTINCT coalesce(n.customer, c.case_id) AS"
-                        " who" OPEN_DEBTS " AND coalesce(c.due_day, 0) > ? LIMIT ?) AS few",
+                        " who" LARGEST_OPEN_DEBTS " AND coalesce(c.due_day, 0) > ? LIMIT ?) AS few",
                         cells, 3, 0) == least;
 }
 
