@@ -176,6 +176,7 @@ def read_nacha(data):
             stated = (int(line[4:10]), int(line[10:20]), int(line[20:32]), int(line[32:44]))
             expect(stated == sums(entries[first:]) and (line[1:4], line[44:54], line[79:]) ==
                    (head[1:4], head[40:50], head[79:]), f"a wrong batch control: {line}")
+            expect(head[50:53] != "TEL" or stated[3] == 0, "a TEL batch has a credit")
     control = next(line for line in lines if line[0] == "9")
     stated = [int(control[a:b]) for a, b in ((1, 7), (7, 13), (13, 21), (21, 31), (31, 43), (43, 55))]
     expect(stated == [batches, len(lines) // 10, *sums(entries)], f"a wrong file control: {control}")

@@ -58,67 +58,99 @@ static void put_entry(struct tl_buf *out, const struct tl_originator *o, const s
     batch->hash += strtoll(e->routing, NULL, 10) / 10;
 }
 
-static void put_entries(struct tl_buf *out, const struct tl_order *order, size_t from, size_t to,
-                        struct controls *batch)
-{
-    const struct tl_originator *o = &order->originator;
-    const struct tl_debit *last = &order->item[to - 1u].debit;
-    const char *payment_type = strcmp(last->type, "WEB") == 0 ? "R" : ""; /* recurring */
+struct writer {
+    struct tl_buf *out;
+    const struct tl_order *order;
+    struct controls file;
+    unsigned batches;
+};
 
-    for (const struct tl_order_item *item = order->item + from; item < order->item + to; item++)
-        put_entry(out, o,
+/* Items of one type and day: their debits, their offset, or both. */
+struct batch {
+    size_t from;
+    size_t to;
+    const char *type;
+    const char *description;
+    int64_t debits_minor;
+    int64_t credits_minor;
+};
+
+static void put_entries(const struct writer *w, const struct batch *b, struct controls *batch)
+{
+    const struct tl_order *order = w->order;
+    const struct tl_originator *o = &order->originator;
+    const struct tl_debit *last = &order->item[b->to - 1u].debit;
+    const char *payment_type = strcmp(b->type, "WEB") == 0 ? "R" : ""; /* recurring */
+
+    for (const struct tl_order_item *item = order->item + b->from;
+         item < order->item + b->to && b->debits_minor > 0; item++)
+        put_entry(w->out, o,
                   &(struct entry){strcmp(item->account.kind, "SAVINGS") == 0 ? "37" : "27",
                                   item->account.routing, item->account.number,
                                   item->debit.amount_minor, item->debit.id, item->account.holder,
                                   payment_type, item->debit.serial},
                   batch);
-    if (batch->credits_minor > 0)
-        put_entry(out, o,
-                  &(struct entry){"22", o->routing, o->offset_account, batch->credits_minor,
-                                  order->id, "OFFSET", payment_type, last->serial + 1},
+    if (b->credits_minor > 0)
+        put_entry(w->out, o,
+                  &(struct entry){"22", o->routing, o->offset_account, b->credits_minor, order->id,
+                                  "OFFSET", payment_type, last->serial + 1},
                   batch);
 }
 
-static size_t put_batch(struct tl_buf *out, const struct tl_order *order, size_t from,
-                        unsigned number, struct controls *file)
+static void put_batch(struct writer *w, const struct batch *b)
 {
-    const struct tl_originator *o = &order->originator;
-    const struct tl_debit *first = &order->item[from].debit;
-    const bool balanced = o->offset_account[0] != '\0';
-    const char *service = balanced ? "200" : "225";
+    const struct tl_originator *o = &w->order->originator;
+    const struct tl_debit *first = &w->order->item[b->from].debit;
+    const char *service = b->credits_minor == 0 ? "225" : b->debits_minor == 0 ? "220" : "200";
+    const unsigned number = ++w->batches;
     struct controls batch = {0};
-    const size_t to = tl_order_batch(order, from, &batch.debits_minor);
 
-    batch.credits_minor = balanced ? batch.debits_minor : 0;
-    tl_order_print(out, "5%s%-16.16s%-20.20s%-10.10s%.3s%-10.10s%6s", service, o->name,
-                   first->batch, o->company_id, first->type,
-                   first->retry > 0 ? "RETRY PYMT" : o->description, "");
-    put_day(out, (int32_t)first->settle_on);
-    tl_order_print(out, "   1%.8s%07u\r\n", o->routing, number);
-    put_entries(out, order, from, to, &batch);
-    tl_order_print(
-        out, "8%s%06" PRId64 "%010" PRId64 "%012" PRId64 "%012" PRId64 "%-10.10s%25s%.8s%07u\r\n",
-        service, batch.entries, batch.hash % HASH_WRAP, batch.debits_minor, batch.credits_minor,
-        o->company_id, "", o->routing, number);
-    file->entries += batch.entries;
-    file->hash += batch.hash;
-    file->debits_minor += batch.debits_minor;
-    file->credits_minor += batch.credits_minor;
-    return to;
+    tl_order_print(w->out, "5%s%-16.16s%-20.20s%-10.10s%.3s%-10.10s%6s", service, o->name,
+                   first->batch, o->company_id, b->type, b->description, "");
+    put_day(w->out, (int32_t)first->settle_on);
+    tl_order_print(w->out, "   1%.8s%07u\r\n", o->routing, number);
+    put_entries(w, b, &batch);
+    tl_order_print(w->out,
+                   "8%s%06" PRId64 "%010" PRId64 "%012" PRId64 "%012" PRId64
+                   "%-10.10s%25s%.8s%07u\r\n",
+                   service, batch.entries, batch.hash % HASH_WRAP, b->debits_minor,
+                   b->credits_minor, o->company_id, "", o->routing, number);
+    w->file.entries += batch.entries;
+    w->file.hash += batch.hash;
+    w->file.debits_minor += b->debits_minor;
+    w->file.credits_minor += b->credits_minor;
+}
+
+/* A TEL batch may have no credit, so its offset follows in a batch of its own. */
+static size_t put_debits(struct writer *w, size_t from)
+{
+    const struct tl_originator *o = &w->order->originator;
+    const struct tl_debit *first = &w->order->item[from].debit;
+    const bool balanced = o->offset_account[0] != '\0';
+    const bool apart = strcmp(first->type, "TEL") == 0;
+    struct batch b = {.from = from,
+                      .type = first->type,
+                      .description = first->retry > 0 ? "RETRY PYMT" : o->description};
+
+    b.to = tl_order_batch(w->order, from, &b.debits_minor);
+    b.credits_minor = balanced && !apart ? b.debits_minor : 0;
+    put_batch(w, &b);
+    if (balanced && apart)
+        put_batch(w, &(struct batch){from, b.to, "CCD", o->description, 0, b.debits_minor});
+    return b.to;
 }
 
 void tl_order_nacha(struct tl_buf *out, const struct tl_order *order)
 {
-    struct controls file = {0};
+    struct writer w = {.out = out, .order = order};
     char nines[LINE_BYTES - 1u] = "";
-    unsigned batches = 0;
 
     put_header(out, order);
     for (size_t at = 0; at < order->count;)
-        at = put_batch(out, order, at, ++batches, &file);
+        at = put_debits(&w, at);
     tl_order_print(out, "9%06u%06zu%08" PRId64 "%010" PRId64 "%012" PRId64 "%012" PRId64 "%39s\r\n",
-                   batches, out->len / LINE_BYTES / 10u + 1u, file.entries, file.hash % HASH_WRAP,
-                   file.debits_minor, file.credits_minor, "");
+                   w.batches, out->len / LINE_BYTES / 10u + 1u, w.file.entries,
+                   w.file.hash % HASH_WRAP, w.file.debits_minor, w.file.credits_minor, "");
     TL_CHECK(out->len % LINE_BYTES == 0);
     (void)memset(nines, '9', sizeof nines - 1u);
     while (!out->full && out->len / LINE_BYTES % 10u != 0)
