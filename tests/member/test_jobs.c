@@ -175,9 +175,20 @@ static void a_parent_without_an_invoice_gets_its_jobs_statement(void **state)
     lacks(words, "D-1", "X-1");
 }
 
+static void skipping_a_parents_message_skips_it_for_all_jobs(void **state)
+{
+    (void)state;
+    start(JOBS OWN, "commercial");
+    same(fields(tally("outbox show S-1"), "id version"),
+         fields(find(tally("outbox"), "name", "Ridge"), "id version"));
+    tally("outbox skip N-1");
+    same(list(pass(0, ""), "to"), "dock");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
+        MEMBER_TEST(skipping_a_parents_message_skips_it_for_all_jobs),
         MEMBER_TEST(a_link_opens_the_jobs_at_its_address),
         MEMBER_TEST(a_contacts_email_names_its_one_job),
         MEMBER_TEST(an_old_link_does_not_follow_a_job_to_its_parent),

@@ -80,6 +80,30 @@ static void it_has_a_row_for_each_message_of_the_next_days(void **state)
     same(list(pass(0, ""), "to"), "ap3");
 }
 
+/* One message is found without the others, and must still be the one in the list. */
+static void a_message_is_the_same_from_each_of_its_debts(void **state)
+{
+    (void)state;
+    start(NULL);
+    for (int n = 1; n <= 4; n++) /* two people, each under two customer numbers */
+        invoice(n, .name = n <= 2 ? "Pat Lee" : "Kim Roe",
+                .email = n <= 2 ? "pat@example.com" : "kim@example.com",
+                .street = n <= 2 ? "1 Elm Street" : "9 Oak Street", .amount = format("%d00.00", n),
+                .due = n <= 2 ? NULL : "2070-06-09");
+    invoice(5);
+    load();
+    tally("person match");
+    same(outbox("debts total_minor"), "1 10000; 2 30000; 2 70000");
+    for (int n = 1; n <= 5; n++) {
+        const struct tl_json *shown = tally("outbox show INV-%d", n);
+
+        same(fields(shown, "version debts"),
+             fields(find(tally("outbox"), "to", text(shown, "to")), "version debts"));
+    }
+    tally("outbox skip INV-1");
+    same(list(pass(0, ""), "to"), "ap5");
+}
+
 static void an_edit_goes_out_unless_an_amount_has_changed(void **state)
 {
     const struct tl_json *sent;
@@ -384,6 +408,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         MEMBER_TEST(it_has_a_row_for_each_message_of_the_next_days),
+        MEMBER_TEST(a_message_is_the_same_from_each_of_its_debts),
         MEMBER_TEST(an_edit_goes_out_unless_an_amount_has_changed),
         MEMBER_TEST(a_message_goes_out_on_the_day_that_is_shown),
         MEMBER_TEST(words_for_one_day_do_not_go_out_much_later),

@@ -573,9 +573,11 @@ int64_t tl_authorization_most(const struct tl_authorization *given, const struct
     return f->autopay_varies ? INT64_MAX : f->autopay_minor;
 }
 
-void tl_debits_forecast(struct tl_debiting *d, const struct tl_next_debit_visitor *visitor)
+void tl_debits_forecast(struct tl_debiting *d, const struct tl_id *only,
+                        const struct tl_next_debit_visitor *visitor)
 {
     struct authorities all = {.count = 0};
+    char hex[2u * TL_ID_BYTES + 1u];
     struct forecasting *f;
 
     if (!tl_debiting_ok(d) || !tl_debits_in_use(d->db))
@@ -586,8 +588,13 @@ void tl_debits_forecast(struct tl_debiting *d, const struct tl_next_debit_visito
     f->in_doubt = tl_debits_in_doubt(d);
     for (uint32_t scheme = 0; scheme < TL_SCHEMES; scheme++)
         tl_originator_load(&f->originator[scheme], d->db, (enum tl_scheme)scheme);
-    tl_db_each(d->book->db, AUTHORITIES("c.ended = 0 AND c.party <> 0"), NULL, 0,
-               &(struct tl_db_visitor){take_authority, &all});
+    if (only != NULL)
+        tl_db_few(d->book->db, AUTHORITIES("c.ended = 0 AND c.party <> 0 AND c.case_id = ?"),
+                  (const struct tl_cell[]){tl_cell_case(hex, only)}, 1,
+                  &(struct tl_db_visitor){take_authority, &all});
+    else
+        tl_db_each(d->book->db, AUTHORITIES("c.ended = 0 AND c.party <> 0"), NULL, 0,
+                   &(struct tl_db_visitor){take_authority, &all});
     for (size_t i = 0; i < all.count && tl_debiting_ok(d); i++) {
         f->authority = all.item[i];
         if (f->authority.by_card)

@@ -29,7 +29,9 @@ struct tl_next_debit_visitor {
     void (*visit)(void *host, const struct tl_debit_case *debt, const struct tl_next_debit *coming);
     void *host;
 };
-void tl_debits_forecast(struct tl_debiting *d, const struct tl_next_debit_visitor *visitor);
+/* Of all debts, or of `only`. */
+void tl_debits_forecast(struct tl_debiting *d, const struct tl_id *only,
+                        const struct tl_next_debit_visitor *visitor);
 
 /* The day of the second try, if an installment's debit comes back for insufficient funds. */
 int32_t tl_debit_retry_on(const struct tl_originator *o, int32_t due_on);

@@ -81,4 +81,4 @@ static enum tl_status read_replies(struct tl_pass *p, struct tl_why *why)
     return tl_ledger_record(p->ws, &p->flagged, why);
 }
 
-const struct tl_send_helper tl_assistant = {read_replies, tl_answers_send, NULL};
+const struct tl_send_helper tl_assistant = {.read = read_replies, .answer = tl_answers_send};

@@ -138,6 +138,27 @@ static void add_campaigns(struct tl_casebook *book)
                  " ('LEGAL_RELEASE', 'SUIT_FILED', 'FURNISH_ELIGIBLE')");
 }
 
+static bool tie_again(void *host, const struct tl_db_row *row)
+{
+    struct tl_case c;
+
+    if (tl_case_decode(&c, row->cell[1].bytes) != TL_OK) {
+        tl_book_damaged(host, "case", row->cell[0].bytes);
+        return false;
+    }
+    tl_table_tie.stand(host, &row->cell[0], &c);
+    return true;
+}
+
+static void add_ties(struct tl_casebook *book)
+{
+    tl_db_script(book->db, tl_table_tie.tables);
+    tl_db_each(
+        book->db,
+        "SELECT case_id, record FROM case_now WHERE party + unplaced <> 0 AND record IS NOT NULL",
+        NULL, 0, &(struct tl_db_visitor){tie_again, book});
+}
+
 void tl_book_upgrade(struct tl_casebook *book, int64_t from)
 {
     const struct tl_cell format = tl_cell_int(TL_BOOK_FORMAT);
@@ -180,6 +201,8 @@ void tl_book_upgrade(struct tl_casebook *book, int64_t from)
                      " payment WHERE amount_minor < 0 AND payment LIKE 'card-%'");
     if (from < 28)
         add_campaigns(book);
+    if (from < 30)
+        add_ties(book);
     tl_book_indexes_make(book->db);
     tl_book_pend_uncounted(book);
     replace_views(book->db, tl_book_figures);

@@ -80,20 +80,6 @@ static void own_new(struct page *g, const struct tl_outgoing *o, size_t from, si
         g->owner[i] = owner;
 }
 
-/* The forecast gives the notices of all cases, and those of other pages belong to no step here. */
-static enum tl_status load_debit_notices(struct page *g, struct tl_outgoing *o, struct tl_why *why)
-{
-    const enum tl_status status = tl_outgoing_debit_notices(o, why);
-
-    own_new(g, o, 0, SIZE_MAX);
-    for (size_t i = 0; i < o->due.count; i++)
-        for (size_t k = 0; k < g->count; k++)
-            if (g->tried[k].step->kind == TL_KIND_DEBIT_NOTICE && is_for(&g->tried[k], FORMAL) &&
-                memcmp(g->tried[k].step->case_id.b, o->due.item[i].case_id.b, TL_ID_BYTES) == 0)
-                g->owner[i] = k;
-    return status;
-}
-
 #define KEY_TEXT (2u * (TL_ID_BYTES + TL_HASH_BYTES) + 1u)
 static const char *writing_key(char out[KEY_TEXT], const struct tl_due *due)
 {
@@ -128,26 +114,22 @@ static enum tl_status load(struct page *g, struct tl_outgoing *o, enum stage sta
                            struct tl_why *why)
 {
     enum tl_status status = TL_OK;
-    bool debits = false;
 
     if (stage == WRITINGS)
         return load_writings(g, o, why);
-    for (size_t i = 0; i < g->count; i++)
-        debits = debits ||
-                 (g->tried[i].step->kind == TL_KIND_DEBIT_NOTICE && is_for(&g->tried[i], stage));
-    if (debits)
-        status = load_debit_notices(g, o, why);
-    for (size_t i = 0; i < g->count; i++) {
+    for (size_t i = 0; i < g->count && status == TL_OK; i++) {
         const struct tl_queued *step = g->tried[i].step;
         const size_t from = o->due.count;
 
-        if (!is_for(&g->tried[i], stage) || step->kind == TL_KIND_DEBIT_NOTICE)
+        if (!is_for(&g->tried[i], stage))
             continue;
         if (step->kind == TL_KIND_PLAN_NOTICE)
             tl_outgoing_plan_notices(o, &step->case_id,
                                      o->request.way == TL_WAY_LETTERS || !g->p->rules->links);
         else if (step->kind == TL_KIND_REPORT_NOTICE)
-            status = status == TL_OK ? tl_outgoing_report_notices(o, &step->case_id, why) : status;
+            status = tl_outgoing_report_notices(o, &step->case_id, why);
+        else if (step->kind == TL_KIND_DEBIT_NOTICE)
+            status = tl_outgoing_debit_notices(o, &step->case_id, why);
         else if (step->turn == TL_DEMAND_UNANNOUNCED)
             tl_demand_load_reminder(&o->due, o->book, o->request.way, &step->case_id);
         else

@@ -94,10 +94,14 @@ struct tl_send_helper {
     /* Optional: it takes the place of tl_handoff_row and of the carrier. */
     enum tl_status (*row)(struct tl_pass *p, struct tl_outgoing *o, struct tl_outgoing_row *row,
                           struct tl_why *why);
+    /* Optional, in a dry run: the queue need only have this debt's person.  Nothing is counted. */
+    const struct tl_id *only;
 };
 
 /* queue.c.  Steps are ordered by person. */
 TL_MUST_USE enum tl_status tl_queue_load(struct tl_pass *p, struct tl_why *why);
+/* The helper's `only`, or NULL. */
+const struct tl_id *tl_queue_only(const struct tl_pass *p);
 /* NULL if a channel is set up for steps of that kind; else why they stay for a person. */
 const char *tl_queue_lacks_channel(const struct tl_send_rules *rules, uint8_t kind);
 bool tl_queue_is_reminder(uint8_t kind);

@@ -2,6 +2,7 @@
 #include "pass.h"
 
 #include "demands.h"
+#include "related.h"
 #include "sample.h"
 
 #include "autopay/late_notices.h"
@@ -11,6 +12,7 @@
 #include "book/policies.h"
 #include "book/table.h"
 #include "work/charge_notices.h"
+#include "work/jobs.h"
 #include "workspace/inside.h"
 
 #include <stdlib.h>
@@ -31,7 +33,11 @@ struct loading {
     size_t keys;
     size_t keys_cap;
     int64_t now_s;
+    bool has_jobs;
     struct tl_json *gone; /* waits of steps that are no longer due */
+    /* Both are NULL for all debts. */
+    const struct tl_id *only;
+    struct tl_json *related;
 };
 
 bool tl_queue_is_reminder(uint8_t kind)
@@ -83,16 +89,6 @@ static void add_key(struct loading *l, struct tl_bytes bytes)
     l->key[l->keys++] = (struct key){tl_fnv(TL_FNV_START, bytes), (uint32_t)l->p->queued};
 }
 
-/* "Acme:Warehouse" may share a message with "Acme". */
-static struct tl_bytes without_job(struct tl_bytes customer)
-{
-    const uint8_t *colon = customer.len > 0 ? memchr(customer.ptr, ':', customer.len) : NULL;
-
-    return colon != NULL && memchr(customer.ptr, ' ', customer.len) != NULL
-               ? tl_bytes(customer.ptr, (size_t)(colon - customer.ptr))
-               : customer;
-}
-
 /* It keeps the demand's `person`, so that both are on one page. */
 static void add_first_reminder(struct loading *l, struct tl_queued demand)
 {
@@ -110,6 +106,7 @@ static bool take_step(void *host, const struct tl_db_row *row)
     struct tl_pass *p = l->p;
     const uint32_t kinds = tl_ways[TL_WAY_LETTERS].kinds | tl_ways[TL_WAY_VOICE].kinds;
     struct tl_queued step = {.person = (uint32_t)p->queued, .rank = (uint32_t)p->queued};
+    struct tl_customer_id head;
     struct tl_ties ties;
     struct tl_case c;
 
@@ -124,8 +121,10 @@ static bool take_step(void *host, const struct tl_db_row *row)
     ties = tl_ties_of(&l->facets->debtor[0]);
     for (uint32_t i = 0; i < ties.count; i++)
         add_key(l, tl_bytes(ties.key[i].b, TL_HASH_BYTES));
-    add_key(l, row->cell[1].kind == TL_CELL_TEXT ? without_job(row->cell[1].bytes)
+    add_key(l, row->cell[1].kind == TL_CELL_TEXT ? tl_customer_without_job(row->cell[1].bytes)
                                                  : row->cell[2].bytes);
+    if (l->has_jobs && c.debt_class != TL_DEBT_CONSUMER && tl_jobs_head(p->records, &c.id, &head))
+        add_key(l, tl_bytes_str(head.text));
     if (p->calendar == NULL)
         p->calendar = tl_book_policy_fetch(l->book, &c.policy);
     step.case_id = c.id;
@@ -230,6 +229,20 @@ static bool take_wait(void *host, const struct tl_db_row *row)
     return true;
 }
 
+#define WAITS "SELECT case_id, kind, day, retry_s, stamp, lasting FROM message_wait"
+static void read_waits(struct loading *l)
+{
+    const struct tl_db_visitor visitor = {take_wait, l};
+
+    if (l->only == NULL)
+        tl_db_each(l->p->records->db, WAITS, NULL, 0, &visitor);
+    for (size_t i = 0; i < tl_json_count(l->related); i++) {
+        const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_at(l->related, i)));
+
+        tl_db_few(l->p->records->db, WAITS " WHERE case_id = ?", &id, 1, &visitor);
+    }
+}
+
 static void forget_gone(struct loading *l)
 {
     struct tl_db *db = l->p->records->db;
@@ -267,7 +280,7 @@ static void add_notices(struct loading *l, const struct tl_due_list *list, uint8
 }
 
 /* Those about a plan send the debtor to the portal, and a letter would come too late for them. */
-static void add_plan_notices(struct loading *l)
+static void add_plan_notices(struct loading *l, const struct tl_id *only)
 {
     struct tl_pass *p = l->p;
     struct tl_outgoing o = {.ws = p->ws, .book = l->book, .records = p->records, .given = p->given};
@@ -276,7 +289,7 @@ static void add_plan_notices(struct loading *l)
     for (uint32_t i = 0; i < p->rules->reminder_count; i++)
         electronic = electronic || p->rules->reminders[i] != TL_WAY_LETTERS;
     if (p->rules->reminder_count > 0)
-        tl_outgoing_plan_notices(&o, NULL, !electronic || !p->rules->links);
+        tl_outgoing_plan_notices(&o, only, !electronic || !p->rules->links);
     add_notices(l, &o.due, TL_KIND_PLAN_NOTICE);
     tl_due_free(&o.due);
 }
@@ -286,7 +299,7 @@ static enum tl_status add_debit_notices(struct loading *l, struct tl_why *why)
 {
     struct tl_pass *p = l->p;
     struct tl_outgoing o = {.ws = p->ws, .book = l->book};
-    const enum tl_status status = tl_outgoing_debit_notices(&o, why);
+    const enum tl_status status = tl_outgoing_debit_notices(&o, l->only, why);
 
     add_notices(l, &o.due, TL_KIND_DEBIT_NOTICE);
     tl_due_free(&o.due);
@@ -296,7 +309,7 @@ static enum tl_status add_debit_notices(struct loading *l, struct tl_why *why)
 static enum tl_status add_report_notices(struct loading *l, struct tl_why *why)
 {
     struct tl_outgoing o = {.ws = l->p->ws, .book = l->book, .records = l->p->records};
-    const enum tl_status status = tl_outgoing_report_notices(&o, NULL, why);
+    const enum tl_status status = tl_outgoing_report_notices(&o, l->only, why);
 
     add_notices(l, &o.due, TL_KIND_REPORT_NOTICE);
     tl_due_free(&o.due);
@@ -307,14 +320,14 @@ static enum tl_status add_writings(struct loading *l, struct tl_why *why)
 {
     struct tl_pass *p = l->p;
     struct tl_outgoing o = {.ws = p->ws, .book = l->book, .records = p->records, .given = p->given};
-    enum tl_status status = tl_outgoing_charge_notices(&o, NULL, why);
+    enum tl_status status = tl_outgoing_charge_notices(&o, l->only, why);
 
     add_notices(l, &o.due, TL_KIND_CHARGE_NOTICE);
     tl_due_free(&o.due);
     if (!p->request->dry_run)
         tl_confirmations_begin(p->records, p->day);
     if (status == TL_OK)
-        status = tl_outgoing_confirmations(&o, NULL, why);
+        status = tl_outgoing_confirmations(&o, l->only, why);
     add_notices(l, &o.due, TL_KIND_CONFIRMATION);
     tl_due_free(&o.due);
     return status;
@@ -332,12 +345,30 @@ static void arrange(struct loading *l)
     if (p->request->unattended)
         tl_journal_wake_now(p->records);
     if (p->request->sample == 0)
-        tl_db_each(p->records->db,
-                   "SELECT case_id, kind, day, retry_s, stamp, lasting FROM message_wait", NULL, 0,
-                   &(struct tl_db_visitor){take_wait, l});
+        read_waits(l);
     forget_gone(l);
     if (p->queued > 0)
         qsort(p->queue, p->queued, sizeof *p->queue, by_person);
+}
+
+static void add_everyones_steps(struct loading *l)
+{
+    add_plan_notices(l, NULL);
+    tl_db_each(l->book->db,
+               "SELECT w.kind, w.customer, w.case_id, c.record FROM work_today w JOIN case_now c"
+               " ON c.case_id = w.case_id" TL_MOST_URGENT_FIRST,
+               NULL, 0, &(struct tl_db_visitor){take_step, l});
+}
+
+static void add_related_steps(struct loading *l)
+{
+    struct tl_id id;
+
+    l->related = tl_related_cases(l->p->records, l->book, l->only);
+    for (size_t i = 0; i < tl_json_count(l->related); i++)
+        if (tl_unhex(id.b, sizeof id.b, tl_json_chars(tl_json_at(l->related, i))))
+            add_plan_notices(l, &id);
+    tl_steps_of_cases(l->book, l->related, &(struct tl_db_visitor){take_step, l});
 }
 
 static enum tl_status add_all(struct loading *l, struct tl_why *why)
@@ -347,20 +378,20 @@ static enum tl_status add_all(struct loading *l, struct tl_why *why)
 
     if (status == TL_OK)
         status = add_writings(l, why);
-    add_plan_notices(l);
-    tl_db_each(l->book->db,
-               "SELECT w.kind, w.customer, w.case_id, c.record FROM work_today w JOIN case_now c"
-               " ON c.case_id = w.case_id ORDER BY w.kind <> 'notice', w.due_on, w.owed_minor "
-               "DESC, w.leaf",
-               NULL, 0, &(struct tl_db_visitor){take_step, l});
+    (l->only != NULL ? add_related_steps : add_everyones_steps)(l);
     if (status == TL_OK) /* these can wait, and may be many */
         status = add_report_notices(l, why);
     return status;
 }
 
+const struct tl_id *tl_queue_only(const struct tl_pass *p)
+{
+    return p->request->helper != NULL ? p->request->helper->only : NULL;
+}
+
 enum tl_status tl_queue_load(struct tl_pass *p, struct tl_why *why)
 {
-    struct loading l = {.p = p, .now_s = tl_now_s()};
+    struct loading l = {.p = p, .now_s = tl_now_s(), .only = tl_queue_only(p)};
     enum tl_status status;
 
     if (!p->request->dry_run) {
@@ -372,9 +403,11 @@ enum tl_status tl_queue_load(struct tl_pass *p, struct tl_why *why)
         return status;
     p->day = l.book->closed_on + 1;
     l.facets = tl_mem_new(1, sizeof *l.facets);
+    l.has_jobs = tl_jobs_exist(p->records);
     l.gone = tl_json_array();
     if (p->request->sample > 0)
-        tl_sample_steps(l.book, p->request->sample, &(struct tl_db_visitor){take_step, &l});
+        tl_sample_steps(p->records, l.book, p->request->sample,
+                        &(struct tl_db_visitor){take_step, &l});
     else
         status = add_all(&l, why);
     if (status == TL_OK)
@@ -384,6 +417,7 @@ enum tl_status tl_queue_load(struct tl_pass *p, struct tl_why *why)
     tl_mem_free(l.key);
     tl_mem_free(l.facets);
     tl_json_free(l.gone);
+    tl_json_free(l.related);
     return status == TL_OK ? tl_db_status(p->records->db, why) : status;
 }
 

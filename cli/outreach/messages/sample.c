@@ -1,7 +1,7 @@
 /* Finds customers by the indexes of open steps.  The work list has no index in its own order. */
 #include "sample.h"
 
-#include "tl/check.h"
+#include "related.h"
 
 #define MANY_STEPS 3000
 /* Most open steps are due.  The others are paused, or another member's. */
@@ -14,11 +14,11 @@
     " next_step WHERE ready_leaf IS NOT NULL ORDER BY case_id LIMIT ?) AS ready"
 
 struct sampling {
-    struct tl_db *db;
+    struct tl_records *records;
+    struct tl_casebook *book;
     const struct tl_db_visitor *visitor;
     struct tl_json *seen; /* cases */
     size_t steps;
-    char sql[8192];
 };
 
 static bool take_case(void *cases, const struct tl_db_row *row)
@@ -35,40 +35,29 @@ static bool take_step(void *host, const struct tl_db_row *row)
     return s->visitor->visit(s->visitor->host, row);
 }
 
-static void add_customer(struct sampling *s, const char *case_id)
+static void add_customer(struct sampling *s, const char *hex)
 {
-    struct tl_json *cases = tl_json_array();
+    struct tl_json *cases;
+    struct tl_id id;
 
-    tl_json_add(cases, tl_json_str(case_id));
-    tl_db_each(s->db,
-               "SELECT o.case_id FROM name n CROSS JOIN name o WHERE n.case_id = ? AND"
-               " o.customer = n.customer",
-               (const struct tl_cell[]){tl_cell_text(case_id)}, 1,
-               &(struct tl_db_visitor){take_case, cases});
-    for (size_t i = 0; i < tl_json_count(cases); i++) {
-        const char *id = tl_json_chars(tl_json_at(cases, i));
-        const struct tl_cell cell = tl_cell_text(id);
-
-        if (tl_json_get(s->seen, id) != NULL)
-            continue;
-        tl_json_set_int(s->seen, id, 1);
-        tl_db_few(s->db, s->sql, (const struct tl_cell[]){cell, cell, cell, cell}, 4,
-                  &(struct tl_db_visitor){take_step, s});
-    }
+    if (!tl_unhex(id.b, sizeof id.b, hex))
+        return;
+    cases = tl_related_cases(s->records, s->book, &id);
+    for (size_t i = 0; i < tl_json_count(cases); i++)
+        tl_json_set_int(s->seen, tl_json_chars(tl_json_at(cases, i)), 1);
+    tl_steps_of_cases(s->book, cases, &(struct tl_db_visitor){take_step, s});
     tl_json_free(cases);
 }
 
-void tl_sample_steps(struct tl_casebook *book, uint32_t customers,
+void tl_sample_steps(struct tl_records *records, struct tl_casebook *book, uint32_t customers,
                      const struct tl_db_visitor *visitor)
 {
     const struct tl_cell most = tl_cell_int((int64_t)customers * TRIES_EACH);
-    struct sampling s = {.db = book->db, .visitor = visitor, .seen = tl_json_object()};
+    struct sampling s = {
+        .records = records, .book = book, .visitor = visitor, .seen = tl_json_object()};
     struct tl_json *cases = tl_json_array();
 
-    TL_CHECK(snprintf(s.sql, sizeof s.sql,
-                      "SELECT w.kind, w.customer, w.case_id, w.record FROM (%s) w",
-                      tl_book_work_of_case) < (int)sizeof s.sql);
-    tl_db_each(s.db, OPEN_STEPS, (const struct tl_cell[]){most, most}, 2,
+    tl_db_each(book->db, OPEN_STEPS, (const struct tl_cell[]){most, most}, 2,
                &(struct tl_db_visitor){take_case, cases});
     for (size_t i = 0; i < tl_json_count(cases) && customers > 0; i++) {
         const char *id = tl_json_chars(tl_json_at(cases, i));

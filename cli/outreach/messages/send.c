@@ -141,7 +141,8 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
     if (p->request->accept_volume)
         tl_sender_set(p->records, "volume_accepted", p->day, "");
     tl_trial_load(p);
-    tl_guards_check(p);
+    if (tl_queue_only(p) == NULL)
+        tl_guards_check(p);
     return tl_db_status(p->records->db, why);
 }
 
@@ -260,7 +261,7 @@ static enum tl_status run(struct tl_pass *p, struct tl_why *why)
             tl_warn(tl_workspace_listener(p->ws), NULL, "the records cannot note this failure");
         return tl_why_wrap(why, status, "cannot send the messages");
     }
-    if (p->request->sample > 0)
+    if (p->request->sample > 0 || tl_queue_only(p) != NULL)
         return tl_emit_end(p->sink, why);
     if (p->request->mode == TL_SEND_LIST && p->today > p->rules->daily_cap)
         (void)tl_guards_hold(p);

@@ -6,11 +6,13 @@
 #include "base/today.h"
 #include "book/policies.h"
 #include "messages/on_request.h"
+#include "messages/related.h"
 #include "messages/thanks.h"
 #include "messages/trial.h"
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define HEX_LEN (2u * TL_ID_BYTES)
@@ -302,29 +304,43 @@ static bool take_step(void *host, const struct tl_db_row *row)
     return true;
 }
 
-/* A step reaches the sender when its day is closed. */
-static struct forecast forecast_of(const struct survey *s, struct tl_casebook *book, int32_t from,
-                                   int32_t to)
-{
-    char hex[HEX_LEN + 1u] = "";
-    char days[2][11];
-    struct forecast f = {.count = 0};
+#define COMING(WHICH)                                                                              \
+    "SELECT x.case_id, x.step, x.due_on FROM next_step x CROSS JOIN case_now c CROSS JOIN"         \
+    " progress p LEFT JOIN name n ON n.case_id = x.case_id WHERE c.case_id = x.case_id"            \
+    " AND x.due_on >= ? AND x.due_on <= ? AND x.ready_leaf IS NULL AND x.step IN"                  \
+    " ('reminder', 'predue_reminder', 'demand') AND x.says_paid_until IS NULL AND"                 \
+    " c.party <> 0 AND c.holder = p.member" WHICH " ORDER BY n.customer, x.due_on, x.case_id"      \
+    " LIMIT 1000"
 
-    tl_date_text(days[0], from - 1);
-    tl_date_text(days[1], to - 1);
-    if (s->rows == NULL)
-        tl_hex(hex, tl_bytes(s->wanted.b, TL_ID_BYTES));
-    tl_db_few(book->db,
-              "SELECT x.case_id, x.step, x.due_on FROM next_step x CROSS JOIN case_now c CROSS JOIN"
-              " progress p LEFT JOIN name n ON n.case_id = x.case_id WHERE c.case_id = x.case_id"
-              " AND x.due_on >= ? AND x.due_on <= ? AND x.ready_leaf IS NULL AND x.step IN"
-              " ('reminder', 'predue_reminder', 'demand') AND x.says_paid_until IS NULL AND"
-              " c.party <> 0 AND c.holder = p.member AND (? IN ('', x.case_id) OR n.customer ="
-              " (SELECT customer FROM name WHERE case_id = ?)) ORDER BY n.customer, x.due_on,"
-              " x.case_id LIMIT 1000",
-              (const struct tl_cell[]){tl_cell_text(days[0]), tl_cell_text(days[1]),
-                                       tl_cell_text(hex), tl_cell_text(hex)},
-              4, &(struct tl_db_visitor){take_step, &f});
+static int by_day(const void *left, const void *right)
+{
+    const struct tl_step_name *a = left;
+    const struct tl_step_name *b = right;
+
+    return a->on != b->on ? (a->on < b->on ? -1 : 1)
+                          : memcmp(a->case_id.b, b->case_id.b, TL_ID_BYTES);
+}
+
+/* A step reaches the sender when its day is closed. */
+static struct forecast forecast_of(const struct survey *s, struct tl_records *records,
+                                   struct tl_casebook *book, int32_t from, int32_t to)
+{
+    struct tl_json *related = s->rows == NULL ? tl_related_cases(records, book, &s->wanted) : NULL;
+    struct forecast f = {.count = 0};
+    const struct tl_db_visitor visitor = {take_step, &f};
+    char days[2][11];
+    struct tl_cell cells[3] = {tl_book_date_cell(days[0], from - 1),
+                               tl_book_date_cell(days[1], to - 1)};
+
+    if (related == NULL)
+        tl_db_few(book->db, COMING(""), cells, 2, &visitor);
+    for (size_t i = 0; i < tl_json_count(related); i++) {
+        cells[2] = tl_cell_text(tl_json_chars(tl_json_at(related, i)));
+        tl_db_few(book->db, COMING(" AND x.case_id = ?"), cells, 3, &visitor);
+    }
+    if (related != NULL && f.count > 1)
+        qsort(f.step, f.count, sizeof *f.step, by_day);
+    tl_json_free(related);
     return f;
 }
 
@@ -391,7 +407,7 @@ static enum tl_status see_days(struct survey *s, struct tl_pass *p, struct tl_wh
         struct forecast f;
 
         s->goes_on = tl_outbox_sending_day(p, from);
-        f = forecast_of(s, book, from, s->goes_on);
+        f = forecast_of(s, p->records, book, from, s->goes_on);
         if (p->rules->letters)
             status = see_way(p, &f, TL_WAY_LETTERS, DEMANDS, why);
         if (status == TL_OK && tl_trial_way(p) != TL_ALL_WAYS)
@@ -445,7 +461,8 @@ static enum tl_status take_nothing(struct tl_sink *sink, size_t section, const s
 static enum tl_status run(struct survey *s, struct tl_workspace *ws, struct tl_rehearsal *r,
                           struct tl_why *why)
 {
-    static const struct tl_send_helper helper = {read_nothing, narrow_queue, see_row};
+    const struct tl_send_helper helper = {read_nothing, narrow_queue, see_row,
+                                          s->rows == NULL ? &s->wanted : NULL};
     const struct tl_send_request request = {.mode = TL_SEND_LIST,
                                             .rules = r->rules,
                                             .dry_run = true,

@@ -38,12 +38,13 @@ static void add(void *host, const struct tl_debit_case *debt, const struct tl_ne
     tl_hasher_done(&hasher, &due->step);
 }
 
-enum tl_status tl_outgoing_debit_notices(struct tl_outgoing *o, struct tl_why *why)
+enum tl_status tl_outgoing_debit_notices(struct tl_outgoing *o, const struct tl_id *only,
+                                         struct tl_why *why)
 {
     struct adding a = {.list = &o->due, .client = o->client};
 
     tl_debiting_join(&a.d, o->ws, o->book, why);
-    tl_debits_forecast(&a.d, &(struct tl_next_debit_visitor){add, &a});
+    tl_debits_forecast(&a.d, only, &(struct tl_next_debit_visitor){add, &a});
     (void)tl_debiting_ok(&a.d);
     return a.d.status;
 }

@@ -153,7 +153,7 @@ static enum tl_status gather(struct tl_outgoing *o, struct tl_why *why)
     if (o->request.way == TL_WAY_CALLS)
         calls_order(o);
     if ((kinds & TL_WORK_KIND(TL_DUE_NOTICE)) != 0)
-        status = tl_outgoing_debit_notices(o, why);
+        status = tl_outgoing_debit_notices(o, NULL, why);
     if ((kinds & TL_WORK_KIND(TL_DUE_NOTICE)) != 0 && status == TL_OK)
         status = tl_outgoing_report_notices(o, NULL, why);
     tl_outgoing_begin(o);

@@ -4,7 +4,6 @@
 #include "customer_debts.h"
 
 #include "people/contacts.h"
-#include "records/customers.h"
 
 #include <string.h>
 #include <strings.h>
@@ -37,11 +36,26 @@ static bool take_case(void *host, const struct tl_db_row *row)
     return true;
 }
 
-static bool has_jobs(struct tl_records *records)
+bool tl_jobs_exist(struct tl_records *records)
 {
     return tl_customer_tables_exist(records) &&
            tl_db_number(records->db, "SELECT 1 FROM customer_record WHERE parent <> '' LIMIT 1",
                         NULL, 0, 0) != 0;
+}
+
+bool tl_jobs_head(struct tl_records *records, const struct tl_id *case_id,
+                  struct tl_customer_id *head)
+{
+    struct tl_customer_id parent;
+
+    *head = tl_customer_id_of_case(records, case_id);
+    parent = tl_customer_care(records, head).parent;
+    if (parent.text[0] != '\0')
+        *head = parent;
+    return parent.text[0] != '\0' ||
+           tl_db_number(records->db,
+                        "SELECT 1 FROM customer_record WHERE parent <> '' AND parent = ? LIMIT 1",
+                        (const struct tl_cell[]){tl_cell_text(head->text)}, 1, 0) != 0;
 }
 
 struct tl_json *tl_jobs_customers(struct tl_records *records, struct tl_casebook *book,
@@ -51,22 +65,13 @@ struct tl_json *tl_jobs_customers(struct tl_records *records, struct tl_casebook
     struct tl_customer_id head;
     struct tl_cell cell;
 
-    if (!due->business || !has_jobs(records))
+    if (!due->business || !tl_jobs_exist(records) || !tl_jobs_head(records, &due->case_id, &head))
         return NULL;
-    head = tl_customer_id_of_case(records, &due->case_id);
-    if (tl_customer_care(records, &head).parent.text[0] != '\0')
-        head = tl_customer_care(records, &head).parent;
     cell = tl_cell_text(head.text);
-    if (tl_db_number(records->db,
-                     "SELECT 1 FROM customer_record WHERE parent <> '' AND parent = ? LIMIT 1",
-                     &cell, 1, 0) == 0)
-        return NULL;
     f.customers = tl_json_array();
     f.seen = tl_json_object();
     tl_db_few(records->db,
-              "SELECT min(case_id) FROM customer_debt WHERE customer IN (SELECT CAST(? AS TEXT)"
-              " UNION SELECT id FROM customer_record WHERE parent <> '' AND parent = ?)"
-              " GROUP BY customer ORDER BY customer",
+              "SELECT min(case_id)" TL_DEBTS_OF_HEAD " GROUP BY customer ORDER BY customer",
               (const struct tl_cell[]){cell, cell}, 2, &(struct tl_db_visitor){take_case, &f});
     tl_json_free(f.seen);
     return f.customers;
@@ -137,7 +142,7 @@ void tl_jobs_debts(struct tl_due_list *list, struct tl_outgoing *o, const struct
     struct tl_json *customers;
 
     tl_customer_debts(list, o->book, case_id);
-    if (!has_jobs(o->records))
+    if (!tl_jobs_exist(o->records))
         return;
     g.first = tl_due_add_case(&own, o->book, case_id);
     customers = g.first != NULL ? tl_jobs_customers(o->records, o->book, g.first) : NULL;
@@ -168,7 +173,7 @@ struct tl_json *tl_job_name(struct tl_records *records, const struct tl_due *due
     const char *name;
     const char *colon;
 
-    if (!due->business || !has_jobs(records))
+    if (!due->business || !tl_jobs_exist(records))
         return NULL;
     tl_customer_record_of_case(records, &due->case_id, &record);
     name = tl_json_get_str(record.details, "name");

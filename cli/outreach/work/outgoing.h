@@ -204,9 +204,10 @@ void tl_outgoing_guard_keep(struct tl_outgoing *o);
 TL_MUST_USE enum tl_status tl_outgoing_guard_resume(struct tl_outgoing *o, struct tl_why *why);
 void tl_outgoing_guard_free(struct tl_outgoing_guard *guard);
 
-/* debit_notices.c: adds to `due` the notices that debits wait for. */
-TL_MUST_USE enum tl_status tl_outgoing_debit_notices(struct tl_outgoing *o, struct tl_why *why);
-/* The same for notices of a negative credit report, of all cases or of `only`. */
+/* debit_notices.c: adds to `due` the notices that debits wait for, of all cases or of `only`. */
+TL_MUST_USE enum tl_status tl_outgoing_debit_notices(struct tl_outgoing *o,
+                                                     const struct tl_id *only, struct tl_why *why);
+/* The same for notices of a negative credit report. */
 TL_MUST_USE enum tl_status tl_outgoing_report_notices(struct tl_outgoing *o,
                                                       const struct tl_id *only, struct tl_why *why);
 

@@ -252,9 +252,9 @@ static bool take_case(void *host, const struct tl_db_row *row)
 #define AGREEMENTS(WHICH)                                                                          \
     "SELECT c.record, c.case_id, a.ended_on FROM (SELECT case_id, max(ended_on) AS ended_on FROM"  \
     " promise WHERE latest <> 0 AND kind <> 'promise' AND accepted_on IS NOT NULL AND (ended_on"   \
-    " IS NULL OR (outcome = 'broken' AND ended_on >= ?))" WHICH " GROUP BY case_id) a JOIN"        \
-    " case_now c ON c.case_id = a.case_id CROSS JOIN progress p WHERE c.party <> 0 AND c.ended ="  \
-    " 0 AND c.holder = p.member ORDER BY c.case_id"
+    " IS NULL OR (outcome = 'broken' AND ended_on >= ?))" WHICH " GROUP BY case_id) a"             \
+    " CROSS JOIN case_now c CROSS JOIN progress p WHERE c.case_id = a.case_id AND c.party <> 0"    \
+    " AND c.ended = 0 AND c.holder = p.member ORDER BY a.case_id"
 
 /* A debt without an agreement.  Its member of `unseen` changes, but no member comes or goes. */
 static void take_unseen(void *host, const char *hex, const struct tl_json *value)

@@ -1,0 +1,200 @@
+/* Follows customer numbers, jobs and ties through their indexes. */
+#include "related.h"
+
+#include "base/mem.h"
+#include "records/labels.h"
+#include "work/jobs.h"
+
+#include "tl/check.h"
+
+#include <stdlib.h>
+
+struct tl_bytes tl_customer_without_job(struct tl_bytes customer)
+{
+    const uint8_t *colon = customer.len > 0 ? memchr(customer.ptr, ':', customer.len) : NULL;
+
+    return colon != NULL && memchr(customer.ptr, ' ', customer.len) != NULL
+               ? tl_bytes(customer.ptr, (size_t)(colon - customer.ptr))
+               : customer;
+}
+
+/* ---- debts ---- */
+
+struct search {
+    struct tl_db *db;
+    struct tl_json *cases;
+    /* Sets, so that a customer with many debts is searched once. */
+    struct tl_json *seen_cases;
+    struct tl_json *seen_customers;
+    struct tl_json *seen_marks; /* and the heads of jobs */
+};
+
+static bool is_new(struct tl_json *seen, const char *key)
+{
+    if (tl_json_get(seen, key) != NULL)
+        return false;
+    tl_json_set_int(seen, key, 1);
+    return true;
+}
+
+static void add_case(struct search *s, const struct tl_cell *id)
+{
+    char hex[2u * TL_ID_BYTES + 1u];
+
+    tl_cell_copy(hex, sizeof hex, id);
+    if (is_new(s->seen_cases, hex))
+        tl_json_add(s->cases, tl_json_str(hex));
+}
+
+static bool take_case(void *host, const struct tl_db_row *row)
+{
+    add_case(host, &row->cell[0]);
+    return true;
+}
+
+static bool take_customer(void *host, const struct tl_db_row *row)
+{
+    struct search *s = host;
+    struct tl_json *parent = tl_json_text(tl_customer_without_job(row->cell[0].bytes));
+    const struct tl_cell cell = tl_cell_text(tl_json_chars(parent));
+
+    if (is_new(s->seen_customers, tl_json_chars(parent)))
+        tl_db_few(s->db,
+                  "SELECT case_id FROM name WHERE customer = ? UNION ALL SELECT case_id FROM name"
+                  " WHERE customer >= CAST(? AS TEXT) || ':' AND customer < CAST(? AS TEXT) || ';'"
+                  " AND customer LIKE '% %'",
+                  (const struct tl_cell[]){cell, cell, cell}, 3,
+                  &(struct tl_db_visitor){take_case, s});
+    tl_json_free(parent);
+    return true;
+}
+
+static bool take_mark(void *host, const struct tl_db_row *row)
+{
+    struct search *s = host;
+    char mark[24];
+
+    (void)snprintf(mark, sizeof mark, "%lld", (long long)row->cell[0].number);
+    if (is_new(s->seen_marks, mark))
+        tl_db_few(s->db, "SELECT case_id FROM tie WHERE mark = ?", row->cell, 1,
+                  &(struct tl_db_visitor){take_case, s});
+    return true;
+}
+
+static void add_jobs(struct search *s, struct tl_records *records, const struct tl_cell *case_id)
+{
+    struct tl_customer_id head;
+    struct tl_id id;
+
+    if (tl_cell_to_case(&id, case_id) && tl_jobs_head(records, &id, &head) &&
+        is_new(s->seen_marks, head.text))
+        tl_db_few(records->db, "SELECT case_id" TL_DEBTS_OF_HEAD,
+                  (const struct tl_cell[]){tl_cell_text(head.text), tl_cell_text(head.text)}, 2,
+                  &(struct tl_db_visitor){take_case, s});
+}
+
+struct tl_json *tl_related_cases(struct tl_records *records, struct tl_casebook *book,
+                                 const struct tl_id *case_id)
+{
+    struct search s = {book->db, tl_json_array(), tl_json_object(), tl_json_object(),
+                       tl_json_object()};
+    char hex[2u * TL_ID_BYTES + 1u];
+    const bool has_jobs = tl_jobs_exist(records);
+    struct tl_cell id = tl_cell_case(hex, case_id);
+
+    add_case(&s, &id);
+    for (size_t i = 0; i < tl_json_count(s.cases); i++) {
+        id = tl_cell_text(tl_json_chars(tl_json_at(s.cases, i)));
+        tl_db_few(s.db, "SELECT customer FROM name WHERE case_id = ? AND customer IS NOT NULL", &id,
+                  1, &(struct tl_db_visitor){take_customer, &s});
+        tl_db_few(s.db, "SELECT mark FROM tie WHERE case_id = ?", &id, 1,
+                  &(struct tl_db_visitor){take_mark, &s});
+        if (has_jobs)
+            add_jobs(&s, records, &id);
+    }
+    tl_json_free(s.seen_cases);
+    tl_json_free(s.seen_customers);
+    tl_json_free(s.seen_marks);
+    return s.cases;
+}
+
+/* ---- steps ---- */
+
+enum { KIND, CUSTOMER, CASE_ID, RECORD, DUE_ON, OWED, LEAF };
+
+struct step {
+    struct tl_cell cell[RECORD + 1]; /* with their own bytes */
+    int64_t order[4];                /* as TL_MOST_URGENT_FIRST has it */
+};
+
+struct steps {
+    struct step *step;
+    size_t count;
+    size_t cap;
+};
+
+static bool has_bytes(const struct tl_cell *cell)
+{
+    return cell->kind == TL_CELL_TEXT || cell->kind == TL_CELL_BLOB;
+}
+
+static bool take_step(void *host, const struct tl_db_row *row)
+{
+    struct steps *all = host;
+    const struct tl_cell *cell = row->cell;
+    struct step step = {.order = {!tl_bytes_eq(cell[KIND].bytes, tl_bytes_str("notice")),
+                                  tl_book_date(cell[DUE_ON], TL_DATE_NONE), -cell[OWED].number,
+                                  cell[LEAF].number}};
+
+    for (size_t i = 0; i <= RECORD; i++) {
+        step.cell[i] = cell[i];
+        if (has_bytes(&cell[i]))
+            step.cell[i].bytes.ptr =
+                (const uint8_t *)tl_mem_copy((const char *)cell[i].bytes.ptr, cell[i].bytes.len);
+    }
+    all->step = tl_mem_grow(all->step, &all->cap, all->count + 1u, sizeof step);
+    all->step[all->count++] = step;
+    return true;
+}
+
+static int by_urgency(const void *left, const void *right)
+{
+    const struct step *a = left;
+    const struct step *b = right;
+
+    for (size_t i = 0; i < sizeof a->order / sizeof a->order[0]; i++)
+        if (a->order[i] != b->order[i])
+            return a->order[i] < b->order[i] ? -1 : 1;
+    return 0;
+}
+
+void tl_steps_of_cases(struct tl_casebook *book, const struct tl_json *cases,
+                       const struct tl_db_visitor *visitor)
+{
+    struct steps all = {.count = 0};
+    bool wanted = true;
+    char sql[8192];
+
+    TL_CHECK(snprintf(sql, sizeof sql,
+                      "SELECT w.kind, w.customer, w.case_id, w.record, w.due_on, w.owed_minor,"
+                      " w.leaf FROM (%s) w",
+                      tl_book_work_of_case) < (int)sizeof sql);
+    for (size_t i = 0; i < tl_json_count(cases); i++) {
+        const struct tl_cell id = tl_cell_text(tl_json_chars(tl_json_at(cases, i)));
+
+        tl_db_few(book->db, sql, (const struct tl_cell[]){id, id, id, id}, 4,
+                  &(struct tl_db_visitor){take_step, &all});
+    }
+    if (all.count > 1)
+        qsort(all.step, all.count, sizeof *all.step, by_urgency);
+    for (size_t i = 0; i < all.count; i++) {
+        struct tl_cell *cell = all.step[i].cell;
+
+        wanted = wanted && visitor->visit(visitor->host,
+                                          &(struct tl_db_row){.cell = cell, .count = RECORD + 1});
+        for (size_t k = 0; k <= RECORD; k++)
+            if (has_bytes(&cell[k]))
+                tl_mem_free((void *)cell[k].bytes.ptr);
+    }
+    tl_mem_free(all.step);
+}
