@@ -2,6 +2,8 @@
  *
  * A file is named by a key, never by a path, and keeps its key when the routine moves it.  A key
  * that is not in the list gives TL_ERR_NOT_FOUND.  A member without a routine has no such files.
+ * If this program cannot open the folder, the routine acts for it.  TL_ERR_TIMEOUT then means that
+ * the request waits for the routine's next round.
  * tl/workspace.h has the rules for errors, ownership and threads. */
 #ifndef TL_DROPPED_H
 #define TL_DROPPED_H
@@ -20,10 +22,11 @@
  * Rows and reasons may be personal data. */
 TL_MUST_USE enum tl_status tl_dropped_files(struct tl_workspace *ws, struct tl_json **out,
                                             struct tl_why *why);
-/* True if a file holds messages in a folder that this program cannot see: another machine's, or one
- * that its service hides.  `why` then says which. */
-bool tl_dropped_out_of_reach(struct tl_workspace *ws, struct tl_why *why);
-/* Gives the caller that object, without rows and reasons, and the file's content. */
+/* True if none of those `files` holds messages, but another does, such as one on a second machine.
+ * `why` then says which. */
+bool tl_dropped_out_of_reach(struct tl_workspace *ws, const struct tl_json *files,
+                             struct tl_why *why);
+/* Gives the caller that object, perhaps without rows and reasons, and the file's content. */
 TL_MUST_USE enum tl_status tl_dropped_read(struct tl_workspace *ws, const char *key,
                                            struct tl_json **about, struct tl_file_bytes *content,
                                            struct tl_why *why);

@@ -6,9 +6,6 @@
 #include "base/mem.h"
 #include "base/today.h"
 
-#include "tl/file.h"
-
-#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -100,16 +97,23 @@ static void piece_put(struct cursor *c, struct tl_bytes plain)
     tl_mem_free(sealed.ptr);
 }
 
+void tl_item_put_bytes(struct tl_records *records, struct tl_item_name name, struct tl_bytes bytes,
+                       int64_t life_s)
+{
+    struct cursor c = begin(records, name, life_s);
+
+    for (size_t at = 0; !c.whole; at += PIECE_BYTES)
+        piece_put(&c, tl_bytes(bytes.ptr + at,
+                               bytes.len - at < PIECE_BYTES ? bytes.len - at : PIECE_BYTES));
+}
+
 void tl_item_put(struct tl_records *records, struct tl_item_name name, const struct tl_json *tree,
                  int64_t life_s)
 {
-    struct cursor c = begin(records, name, life_s);
     char *text = tl_json_dump(tree);
-    const size_t len = strlen(text);
 
-    for (size_t at = 0; !c.whole; at += PIECE_BYTES)
-        piece_put(&c, tl_bytes(text + at, len - at < PIECE_BYTES ? len - at : PIECE_BYTES));
-    tl_wipe(text, len);
+    tl_item_put_bytes(records, name, tl_bytes_str(text), life_s);
+    tl_wipe(text, strlen(text));
     tl_mem_free(text);
 }
 
@@ -168,19 +172,29 @@ bool tl_item_get_file(struct tl_records *records, struct tl_item_name name, FILE
     return c.found && tl_db_status(records->db, NULL) == TL_OK && fflush(to) == 0;
 }
 
-struct tl_json *tl_item_get(struct tl_records *records, struct tl_item_name name)
+bool tl_item_get_bytes(struct tl_records *records, struct tl_item_name name,
+                       struct tl_file_bytes *out)
 {
-    char *text = NULL;
-    size_t len = 0;
-    FILE *memory = open_memstream(&text, &len);
-    struct tl_json *tree = NULL;
-    char cause[80];
+    FILE *memory = open_memstream(&out->text, &out->len);
+    bool found;
 
     if (memory == NULL)
         tl_mem_out();
-    if (tl_item_get_file(records, name, memory))
-        tree = tl_json_parse(tl_bytes(text, len), cause, sizeof cause);
+    found = tl_item_get_file(records, name, memory);
     (void)fclose(memory);
-    free(text);
+    if (!found)
+        tl_file_bytes_free(out);
+    return found;
+}
+
+struct tl_json *tl_item_get(struct tl_records *records, struct tl_item_name name)
+{
+    struct tl_file_bytes bytes;
+    struct tl_json *tree = NULL;
+    char cause[80];
+
+    if (tl_item_get_bytes(records, name, &bytes))
+        tree = tl_json_parse(tl_bytes(bytes.text, bytes.len), cause, sizeof cause);
+    tl_file_bytes_free(&bytes);
     return tree;
 }

@@ -7,6 +7,7 @@
 
 #include "records.h"
 
+#include "tl/file.h"
 #include "tl/json.h"
 
 #include <stdio.h>
@@ -24,6 +25,8 @@ TL_MUST_USE enum tl_status tl_items_need(struct tl_records *records, struct tl_w
 /* These write, in a transaction.  An item replaces one of its name, and ends after `life_s`. */
 void tl_item_put(struct tl_records *records, struct tl_item_name name, const struct tl_json *tree,
                  int64_t life_s);
+void tl_item_put_bytes(struct tl_records *records, struct tl_item_name name, struct tl_bytes bytes,
+                       int64_t life_s);
 /* The whole file, without moving its position. */
 void tl_item_put_file(struct tl_records *records, struct tl_item_name name, int fd, int64_t life_s);
 void tl_item_drop(struct tl_records *records, struct tl_item_name name);
@@ -35,5 +38,8 @@ void tl_items_erase(struct tl_records *records);
 struct tl_json *tl_item_get(struct tl_records *records, struct tl_item_name name);
 /* False: there is none, or it failed. */
 bool tl_item_get_file(struct tl_records *records, struct tl_item_name name, FILE *to);
+/* The caller frees `out`, which is empty after false. */
+bool tl_item_get_bytes(struct tl_records *records, struct tl_item_name name,
+                       struct tl_file_bytes *out);
 
 #endif

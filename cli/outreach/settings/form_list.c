@@ -408,17 +408,20 @@ const struct tl_setting_form tl_setting_forms[] = {
     {.name = NULL}};
 
 const struct tl_setting_task tl_setting_tasks[] = {
-    {"provider-test", "channels", "Test the provider", "Tested the provider of texts"},
-    {"portal-test", "portal", "Test the portal", "Tested the portal"},
-    {"cards-test", "cards", "Test the key", "Tested the card processor’s key"},
-    {"bureaus-test", "bureaus", "Test the servers", "Tested the bureaus’ servers"},
-    {"doctor", "doctor", "Check now", "Checked the installation"},
-    {"backup", "backups", "Back up now", "Made a backup"},
-    {"backup-key", "backups", "Start backups", "Set the key of the backups"},
-    {"debit-sent", "debits", "The bank has it", "Gave a debit file to the bank"},
-    {"placing", "schedule", "Turn placements on", "Turned placements on for a guest"},
-    {"state-tables", "state-rules", "Adopt", "Chose unreviewed state rule tables"},
-    {"state-approval", "state-rules", "Approve", "Approved unreviewed state rule tables"},
+    {"provider-test", "Test the provider", "Tested the provider of texts"},
+    {"portal-test", "Test the portal", "Tested the portal"},
+    {"cards-test", "Test the key", "Tested the card processor’s key"},
+    {"bureaus-test", "Test the servers", "Tested the bureaus’ servers"},
+    {"doctor", "Check now", "Checked the installation"},
+    {"backup", "Back up now", "Made a backup"},
+    {"backup-key", "Start backups", "Set the key of the backups"},
+    {"debit-sent", "The bank has it", "Gave a debit file to the bank"},
+    {TL_DROPPED_COPY_TASK, NULL, "Opened a dropped file"},
+    {TL_DROPPED_CLOSE_TASK, NULL, "Resolved a dropped file"},
+    {TL_DROPPED_REPLACE_TASK, NULL, "Replaced a dropped file"},
+    {"placing", "Turn placements on", "Turned placements on for a guest"},
+    {"state-tables", "Adopt", "Chose unreviewed state rule tables"},
+    {"state-approval", "Approve", "Approved unreviewed state rule tables"},
     {.name = NULL}};
 
 /* clang-format on */

@@ -70,12 +70,14 @@ extern const struct tl_setting_form tl_setting_forms[];
 
 /* What the routine does once, on request.  Its one value is `value`. */
 struct tl_setting_task {
-    const char *name; /* stored; NULL ends the list */
-    const char *page;
-    const char *button;
-    const char *what; /* for the list of changes */
+    const char *name;   /* stored; NULL ends the list */
+    const char *button; /* needed by a form's test */
+    const char *what;   /* for the list of changes */
 };
 extern const struct tl_setting_task tl_setting_tasks[];
+#define TL_DROPPED_COPY_TASK    "dropped-copy"
+#define TL_DROPPED_CLOSE_TASK   "dropped-close"
+#define TL_DROPPED_REPLACE_TASK "dropped-replace"
 
 /* NULL: there is none of that name. */
 const struct tl_setting_form *tl_setting_form_named(const char *name);

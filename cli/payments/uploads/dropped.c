@@ -1,135 +1,27 @@
-/* Finds the dropped files that need a person, reads their notes, and closes them. */
-#include "tl/dropped.h"
+/* Looks for a dropped file in this machine's folder, and then among those that the routine lists.
+ */
+#include "dropped_folder.h"
+#include "dropped_relay.h"
 
-#include "base/mem.h"
-#include "base/today.h"
 #include "drop_folder/drop_folder.h"
 #include "records/routine.h"
 #include "workspace/machines.h"
 #include "workspace/unrecorded.h"
 
-#include "tl/entry.h"
-
-#include <fcntl.h>
-#include <inttypes.h>
-#include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
-#define FILE_BYTES_MAX (64u << 20)
-#define NOTE_BYTES_MAX (1u << 20)
-#define KEY_TEXT       48u
-#define TREE_TEXT      24u
-#define JOB            "files"
-
-struct dropped {
-    struct tl_inbox_file file;
-    char tree[TREE_TEXT];
-    char key[KEY_TEXT];
-    char *notice; /* NULL: it failed, or is a stray */
-};
-
-struct folder {
-    char top[TL_PATH_MAX];
-    struct tl_workspace *ws;
-    struct tl_records *records;
-    struct dropped *at;
-    size_t count;
-    size_t cap;
-};
-
-/* ---- finding ---- */
-
-static void folder_free(struct folder *f)
+static enum tl_status folder_find(struct tl_dropped_folder *folder, struct tl_workspace *ws,
+                                  struct tl_why *why)
 {
-    for (size_t i = 0; i < f->count; i++)
-        tl_mem_free(f->at[i].notice);
-    tl_mem_free(f->at);
-}
-
-static void add(struct folder *f, const struct tl_inbox_file *file, const char *tree,
-                const char *notice)
-{
-    struct dropped *d;
-
-    f->at = tl_mem_grow(f->at, &f->cap, f->count + 1u, sizeof *f->at);
-    d = &f->at[f->count++];
-    *d = (struct dropped){.file = *file,
-                          .notice = notice != NULL ? tl_mem_copy(notice, strlen(notice)) : NULL};
-    (void)snprintf(d->tree, sizeof d->tree, "%s", tree);
-    (void)snprintf(d->key, sizeof d->key, "%" PRIx64 "-%" PRIx64, file->inode,
-                   (uint64_t)file->saved_ns);
-}
-
-/* `notices` has the texts of the events to review, by their keys. */
-static enum tl_status add_tree(struct folder *f, const char *tree, const struct tl_json *notices,
-                               struct tl_why *why)
-{
-    struct tl_inbox_files files = {0};
-    const enum tl_status status = tl_inbox_list(&files, f->top, tree, why);
-
-    for (size_t i = 0; i < files.count && status == TL_OK; i++) {
-        const struct tl_inbox_file *file = &files.file[i];
-        char event[TL_INBOX_EVENT_TEXT];
-
-        tl_inbox_event(event, file, TL_INBOX_TO_REVIEW);
-        if (notices != NULL   ? tl_json_get(notices, event) != NULL
-            : tree[0] == '\0' ? file->kind == TL_INBOX_STRAY
-                              : !tl_inbox_is_note(file) && file->name[0] != '.')
-            add(f, file, tree, tl_json_get_chars(notices, event));
-    }
-    tl_mem_free(files.file);
-    return status;
-}
-
-struct reviewing {
-    struct tl_json *notices;
-    int32_t first_on;
-};
-
-static bool take_event(void *host, const struct tl_db_row *row)
-{
-    struct reviewing *r = host;
-    const int32_t day = (int32_t)(row->cell[2].number / 86400);
-    char event[TL_INBOX_EVENT_TEXT];
-
-    tl_cell_copy(event, sizeof event, &row->cell[0]);
-    tl_json_set(r->notices, event, tl_json_text(row->cell[1].bytes));
-    r->first_on = day < r->first_on ? day : r->first_on;
-    return true;
-}
-
-/* A file lies under the day of its event in the member's zone, which is within a day of UTC's. */
-static enum tl_status add_reviews(struct folder *f, struct tl_why *why)
-{
-    struct reviewing r = {tl_json_object(), TL_DATE_MAX};
+    char settings[TL_PATH_MAX];
+    struct tl_fields fields;
     enum tl_status status;
 
-    if (tl_db_has(f->records->db, "routine_event"))
-        tl_db_each(f->records->db,
-                   "SELECT name, words, at_s FROM routine_event WHERE job = '" JOB
-                   "' AND topic = ?",
-                   (const struct tl_cell[]){tl_cell_int(TL_ROUTINE_TO_REVIEW)}, 1,
-                   &(struct tl_db_visitor){take_event, &r});
-    status = tl_db_status(f->records->db, why);
-    for (int32_t day = tl_today() + 1; day >= r.first_on - 1 && status == TL_OK; day--) {
-        char tree[TREE_TEXT] = "done/";
-
-        tl_date_text(tree + strlen(tree), day);
-        status = add_tree(f, tree, r.notices, why);
-    }
-    tl_json_free(r.notices);
-    return status;
-}
-
-static enum tl_status top_find(struct folder *f, const char *settings, struct tl_why *why)
-{
-    struct tl_fields fields;
-    enum tl_status status = tl_fields_open(&fields, settings, why);
-
+    *folder = (struct tl_dropped_folder){.ws = ws};
+    if (!tl_workspace_routine_path(ws, settings))
+        return TL_OK;
+    status = tl_fields_open(&fields, settings, why);
     if (status != TL_OK)
         return status;
-    (void)snprintf(f->top, sizeof f->top, "%s", tl_inbox_top(&fields));
+    (void)snprintf(folder->top, sizeof folder->top, "%s", tl_inbox_top(&fields));
     status = fields.status;
     if (status != TL_OK)
         *why = fields.why;
@@ -137,236 +29,94 @@ static enum tl_status top_find(struct folder *f, const char *settings, struct tl
     return status;
 }
 
-/* Free it also after a failure. */
-static enum tl_status folder_open(struct folder *f, struct tl_workspace *ws, struct tl_why *why)
+static bool needs_relay(const struct tl_dropped_folder *folder)
 {
-    char settings[TL_PATH_MAX];
-    enum tl_status status;
-
-    *f = (struct folder){.ws = ws};
-    if (!tl_workspace_routine_path(ws, settings))
-        return TL_OK;
-    status = top_find(f, settings, why);
-    if (status == TL_OK)
-        status = tl_workspace_records(ws, &f->records, why);
-    if (status == TL_OK)
-        status = add_tree(f, TL_INBOX_FAILED, NULL, why);
-    if (status == TL_OK)
-        status = add_tree(f, "", NULL, why);
-    return status == TL_OK ? add_reviews(f, why) : status;
+    return folder->top[0] == '\0' || tl_machines_node_is_elsewhere(folder->ws);
 }
 
-/* NULL: *status says why. */
-static struct dropped *find(struct folder *f, struct tl_workspace *ws, const char *key,
-                            enum tl_status *status, struct tl_why *why)
+/* If so, it forgets that this machine's folder lacks the file. */
+static bool may_be_relayed(const struct tl_dropped_folder *folder, enum tl_status status,
+                           struct tl_why *why)
 {
-    *status = folder_open(f, ws, why);
-    if (*status != TL_OK)
-        return NULL;
-    for (size_t i = 0; i < f->count; i++)
-        if (strcmp(f->at[i].key, key) == 0)
-            return &f->at[i];
-    *status = tl_why_set(why, TL_ERR_NOT_FOUND, "this file no longer needs a person");
-    return NULL;
-}
-
-/* ---- reading ---- */
-
-/* Whoever drops files can also put a link in the place of one, or of its note. */
-static enum tl_status plain_read(const char *path, size_t max, struct tl_file_bytes *out,
-                                 struct tl_why *why)
-{
-    const int fd = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
-    char opened[40];
-    struct stat about;
-    enum tl_status status;
-
-    if (fd < 0)
-        return tl_why_errno(why, TL_ERR_IO, "cannot read '%s'", path);
-    (void)snprintf(opened, sizeof opened, "/proc/self/fd/%d", fd);
-    if (fstat(fd, &about) != 0 || !S_ISREG(about.st_mode))
-        status = tl_why_set(why, TL_ERR_USAGE, "it is not a plain file");
-    else if ((uint64_t)about.st_size > max)
-        status = tl_why_set(why, TL_ERR_LIMIT, "it is larger than %zu MiB", max >> 20);
-    else
-        status = tl_file_read(opened, max, out, why);
-    (void)close(fd);
-    return status;
-}
-
-static struct tl_json *about_of(const struct dropped *d)
-{
-    static const char *const kinds[] = {"import", "list", "bank", "results", "customers", "stray"};
-    struct tl_json *about = tl_json_object();
-
-    tl_json_set_str(about, "key", d->key);
-    tl_json_set_str(about, "name", d->file.name);
-    tl_json_set_str(about, "group", d->file.group);
-    tl_json_set_str(about, "kind", kinds[d->file.kind]);
-    tl_json_set_str(about, "state",
-                    d->notice != NULL    ? "partly"
-                    : d->tree[0] == '\0' ? "stray"
-                                         : "failed");
-    if (d->notice != NULL)
-        tl_json_set_str(about, "notice", d->notice);
-    return about;
-}
-
-/* A note has a row as "LIST: {JSON}".  NULL: the line is a sentence. */
-static struct tl_json *row_of(struct tl_bytes line)
-{
-    static const char *const same[] = {"case", "number", "name", "line"};
-    static const char *const reasons[] = {"note", "reason", "why", "text", "what"};
-    const uint8_t *colon = memchr(line.ptr, ':', line.len);
-    const size_t at = colon != NULL ? (size_t)(colon - line.ptr) + 1u : line.len;
-    char cause[80];
-    struct tl_json *noted =
-        at < line.len ? tl_json_parse(tl_bytes(colon + 1, line.len - at), cause, sizeof cause)
-                      : NULL;
-    struct tl_json *row = tl_json_is_object(noted) ? tl_json_object() : NULL;
-
-    for (size_t i = 0; row != NULL && i < sizeof same / sizeof same[0]; i++)
-        if (!tl_json_is_null(tl_json_get(noted, same[i])))
-            tl_json_set(row, same[i], tl_json_keep(tl_json_get(noted, same[i])));
-    for (size_t i = sizeof reasons / sizeof reasons[0]; row != NULL && i-- > 0;)
-        if (tl_json_get_str(noted, reasons[i])[0] != '\0')
-            tl_json_set_str(row, "reason", tl_json_get_str(noted, reasons[i]));
-    tl_json_free(noted);
-    return row;
-}
-
-static void note_add(struct tl_json *about, const struct folder *f, const struct dropped *d)
-{
-    struct tl_json *rows = tl_json_array();
-    struct tl_json *reasons = tl_json_array();
-    struct tl_file_bytes note = {NULL, 0};
-    char file[TL_PATH_MAX];
-    char path[TL_PATH_MAX + sizeof TL_INBOX_NOTE];
-
-    tl_inbox_path(file, f->top, d->tree, &d->file);
-    (void)snprintf(path, sizeof path, "%s" TL_INBOX_NOTE, file);
-    if (plain_read(path, NOTE_BYTES_MAX, &note, &(struct tl_why){0}) != TL_OK)
-        note = (struct tl_file_bytes){NULL, 0};
-    for (size_t at = 0; at < note.len;) {
-        const char *end = memchr(note.text + at, '\n', note.len - at);
-        const struct tl_bytes line =
-            tl_bytes(note.text + at, end != NULL ? (size_t)(end - note.text) - at : note.len - at);
-        struct tl_json *row = row_of(line);
-
-        if (row != NULL)
-            tl_json_add(rows, row);
-        else if (line.len > 0)
-            tl_json_add(reasons, tl_json_text(line));
-        at += line.len + 1u;
-    }
-    tl_file_bytes_free(&note);
-    tl_json_set(about, "rows", rows);
-    tl_json_set(about, "reasons", reasons);
+    if (status != TL_ERR_NOT_FOUND || !needs_relay(folder))
+        return false;
+    *why = (struct tl_why){0};
+    return true;
 }
 
 enum tl_status tl_dropped_files(struct tl_workspace *ws, struct tl_json **out, struct tl_why *why)
 {
-    struct folder f;
-    const enum tl_status status = folder_open(&f, ws, why);
+    struct tl_dropped_folder folder;
+    enum tl_status status = folder_find(&folder, ws, why);
 
-    *out = status == TL_OK ? tl_json_array() : NULL;
-    for (size_t i = 0; i < f.count && status == TL_OK; i++) {
-        struct tl_json *about = about_of(&f.at[i]);
-
-        note_add(about, &f, &f.at[i]);
-        tl_json_add(*out, about);
+    *out = NULL;
+    if (status == TL_OK)
+        status = tl_dropped_folder_files(&folder, out, why);
+    if (status == TL_OK && needs_relay(&folder))
+        status = tl_dropped_relay_files(ws, *out, why);
+    if (status != TL_OK) {
+        tl_json_free(*out);
+        *out = NULL;
     }
-    folder_free(&f);
     return status;
 }
 
 enum tl_status tl_dropped_read(struct tl_workspace *ws, const char *key, struct tl_json **about,
                                struct tl_file_bytes *content, struct tl_why *why)
 {
-    struct folder f;
-    enum tl_status status;
-    const struct dropped *d = find(&f, ws, key, &status, why);
-    char path[TL_PATH_MAX];
+    struct tl_dropped_folder folder;
+    enum tl_status status = folder_find(&folder, ws, why);
 
-    if (d != NULL) {
-        tl_inbox_path(path, f.top, d->tree, &d->file);
-        status = plain_read(path, FILE_BYTES_MAX, content, why);
-    }
-    *about = d != NULL && status == TL_OK ? about_of(d) : NULL;
-    folder_free(&f);
-    return status;
+    *about = NULL;
+    if (status == TL_OK)
+        status = tl_dropped_folder_read(&folder, key, about, content, why);
+    return may_be_relayed(&folder, status, why)
+               ? tl_dropped_relay_read(ws, key, about, content, why)
+               : status;
 }
 
-bool tl_dropped_out_of_reach(struct tl_workspace *ws, struct tl_why *why)
+bool tl_dropped_out_of_reach(struct tl_workspace *ws, const struct tl_json *files,
+                             struct tl_why *why)
 {
-    struct folder f = {.ws = ws};
+    struct tl_dropped_folder folder;
+    struct tl_records *records;
     struct tl_routine_job job;
-    char settings[TL_PATH_MAX];
 
-    if (tl_workspace_records(ws, &f.records, why) != TL_OK ||
-        tl_routine_need(f.records, why) != TL_OK)
+    for (size_t i = 0; i < tl_json_count(files); i++)
+        if (!tl_json_has_str(tl_json_at(files, i), "state", "partly"))
+            return false;
+    if (tl_workspace_records(ws, &records, why) != TL_OK ||
+        tl_routine_need(records, why) != TL_OK || folder_find(&folder, ws, why) != TL_OK)
         return false;
-    if (tl_workspace_routine_path(ws, settings))
-        return top_find(&f, settings, why) == TL_OK && !tl_inbox_holds(f.top, why) &&
-               tl_machines_files_hold(ws, f.top, why);
-    tl_routine_job_read(f.records, JOB, &job);
+    if (folder.top[0] != '\0')
+        return !tl_inbox_holds(folder.top, why) && tl_machines_files_hold(ws, folder.top, why);
+    tl_routine_job_read(records, TL_DROPPED_JOB, &job);
     (void)tl_why_set(why, TL_ERR_PARTIAL, "%s", job.text);
     return job.state != TL_ROUTINE_OK;
-}
-
-/* ---- resolving ---- */
-
-static enum tl_status set_aside(struct folder *f, struct dropped *d, const char *note,
-                                struct tl_why *why)
-{
-    char tree[TREE_TEXT] = "done/";
-    struct tl_routine_job job;
-    enum tl_status status;
-
-    tl_date_text(tree + strlen(tree), tl_today());
-    status = tl_inbox_move(f->top, &d->file, &(struct tl_inbox_move){d->tree, tree, note}, why);
-    /* The notice must not outlast its cause until the routine's next round. */
-    tl_routine_job_read(f->records, JOB, &job);
-    if (status == TL_OK && !tl_machines_files_hold(f->ws, f->top, &(struct tl_why){0}) &&
-        job.state == TL_ROUTINE_PERSON)
-        tl_routine_job_write(f->records, JOB, &(struct tl_routine_job){.at_s = job.at_s});
-    return status;
 }
 
 enum tl_status tl_dropped_close(struct tl_workspace *ws, const char *key, const char *note,
                                 struct tl_why *why)
 {
-    struct folder f;
-    enum tl_status status;
-    struct dropped *d = find(&f, ws, key, &status, why);
-    char event[TL_INBOX_EVENT_TEXT];
+    struct tl_dropped_folder folder;
+    enum tl_status status = folder_find(&folder, ws, why);
 
-    if (d != NULL && d->notice != NULL) {
-        tl_inbox_event(event, &d->file, TL_INBOX_TO_REVIEW);
-        (void)tl_db_run(f.records->db, "DELETE FROM routine_event WHERE name = ?",
-                        (const struct tl_cell[]){tl_cell_text(event)}, 1);
-    } else if (d != NULL) {
-        status = set_aside(&f, d, note, why);
-    }
     if (status == TL_OK)
-        status = tl_db_status(f.records->db, why);
-    folder_free(&f);
-    return status;
+        status = tl_dropped_folder_close(&folder, key, note, why);
+    return may_be_relayed(&folder, status, why) ? tl_dropped_relay_close(ws, key, note, why)
+                                                : status;
 }
 
 enum tl_status tl_dropped_replace(struct tl_workspace *ws, const char *key, struct tl_bytes content,
                                   struct tl_why *why)
 {
-    struct folder f;
-    enum tl_status status;
-    const struct dropped *d = find(&f, ws, key, &status, why);
+    struct tl_dropped_folder folder;
+    enum tl_status status = folder_find(&folder, ws, why);
 
-    if (d != NULL && (d->file.kind == TL_INBOX_STRAY || strcmp(d->tree, TL_INBOX_FAILED) != 0))
-        status = tl_why_set(why, TL_ERR_USAGE, "only a file that failed can be replaced");
-    else if (d != NULL && content.len == 0)
-        status = tl_why_set(why, TL_ERR_USAGE, "choose the corrected file");
-    else if (d != NULL)
-        status = tl_inbox_put(f.top, &d->file, content, why);
-    folder_free(&f);
-    return status;
+    if (status == TL_OK && content.len == 0)
+        return tl_why_set(why, TL_ERR_USAGE, "choose the corrected file");
+    if (status == TL_OK)
+        status = tl_dropped_folder_replace(&folder, key, content, why);
+    return may_be_relayed(&folder, status, why) ? tl_dropped_relay_replace(ws, key, content, why)
+                                                : status;
 }

@@ -22,6 +22,7 @@
 #include "records/messages.h"
 #include "result/emit.h"
 #include "settings/alerts.h"
+#include "uploads/dropped_relay.h"
 #include "workspace/machines.h"
 #include "workspace/outgoing_guard.h"
 #include "workspace/turns.h"
@@ -210,6 +211,14 @@ static enum tl_status load(struct routine *r, struct tl_why *why)
     return TL_OK;
 }
 
+static void list_dropped(const struct tl_round *round)
+{
+    struct tl_why why = {0};
+
+    if (tl_dropped_relay_publish(round->ws, round->plan->in, &why) != TL_OK)
+        tl_warning("cannot list the dropped files for the pages: %s", why.text);
+}
+
 /* Closing days and matching people take time, in which a file with payments may have come. */
 static bool catch_up(const struct tl_round *round, bool *closed)
 {
@@ -246,11 +255,14 @@ static void helper_jobs_do(const struct tl_round *round)
 static void jobs_do(const struct tl_round *round, struct tl_learner *learner)
 {
     bool closed = false;
+    bool caught_up;
 
     tl_job_alarm(round); /* one from the portal must not wait for the other jobs */
     tl_job_report_notices(round);
     tl_job_books(round);
-    if (catch_up(round, &closed)) {
+    caught_up = catch_up(round, &closed);
+    list_dropped(round);
+    if (caught_up) {
         tl_job_send(round, NULL);
         tl_job_alarm(round);
         if (closed && !tl_job_files_are_new(round) && !may_lack_payments(round)) {

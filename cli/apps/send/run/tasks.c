@@ -13,6 +13,7 @@
 #include "settings/backups.h"
 #include "settings/forms.h"
 #include "setup/portal.h"
+#include "uploads/dropped_relay.h"
 #include "workspace/inside.h"
 
 #include "tl/cards.h"
@@ -279,16 +280,31 @@ enum tl_status tl_originator_change(const struct tl_task *t, struct tl_why *why)
     return status == TL_OK ? TL_OK : tl_why_set(why, status, "%s", fault.text);
 }
 
+/* ---- all tasks ---- */
+
+static enum tl_status dropped_file_resolve(const struct tl_task *t, struct tl_why *why)
+{
+    return tl_dropped_relay_task(t->host->ws, t->host->round->plan->in, t->change, why);
+}
+
 enum tl_status tl_task_do(const struct tl_task *t, struct tl_why *why)
 {
     static const struct {
         const char *name;
         enum tl_status (*act)(const struct tl_task *t, struct tl_why *why);
-    } tasks[] = {{"provider-test", provider_try}, {"portal-test", portal_try},
-                 {"cards-test", cards_try},       {"bureaus-test", bureaus_try},
-                 {TL_DOCTOR_TASK, doctor_probe},  {"backup", back_up},
-                 {"state-tables", tables_decide}, {"state-approval", tables_decide},
-                 {"placing", tl_placing_task},    {"debit-sent", debit_file_delete}};
+    } tasks[] = {{"provider-test", provider_try},
+                 {"portal-test", portal_try},
+                 {"cards-test", cards_try},
+                 {"bureaus-test", bureaus_try},
+                 {TL_DOCTOR_TASK, doctor_probe},
+                 {"backup", back_up},
+                 {"state-tables", tables_decide},
+                 {"state-approval", tables_decide},
+                 {"placing", tl_placing_task},
+                 {"debit-sent", debit_file_delete},
+                 {TL_DROPPED_COPY_TASK, dropped_file_resolve},
+                 {TL_DROPPED_CLOSE_TASK, dropped_file_resolve},
+                 {TL_DROPPED_REPLACE_TASK, dropped_file_resolve}};
 
     for (size_t i = 0; i < sizeof tasks / sizeof tasks[0]; i++)
         if (strcmp(tasks[i].name, t->change->subject) == 0)

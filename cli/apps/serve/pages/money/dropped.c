@@ -75,9 +75,9 @@ void tl_money_dropped(struct tl_page *page)
         file_add(page, tl_json_at(files, i));
     if (tl_json_count(files) > 0)
         tl_page_saw(page, NULL);
-    tl_json_free(files);
-    if (tl_dropped_out_of_reach(page->ws, &why))
+    if (tl_dropped_out_of_reach(page->ws, files, &why))
         tl_json_set_str(page->data, "elsewhere", why.text);
+    tl_json_free(files);
     tl_page_show(page, "money/dropped", "Files that need you");
 }
 
@@ -95,6 +95,10 @@ void tl_money_dropped_file(struct tl_page *page)
     const enum tl_status status =
         tl_dropped_read(page->ws, tl_page_exact(page, "key"), &file, &content, &why);
 
+    if (status == TL_ERR_TIMEOUT) {
+        refuse(page, &why);
+        return;
+    }
     if (status != TL_OK) {
         (void)tl_page_fail(page, status, &why);
         return;
@@ -152,11 +156,14 @@ void tl_money_dropped_check(struct tl_page *page)
 static void leave(struct tl_page *page, enum tl_status status, const struct tl_why *why,
                   const char *notice)
 {
-    if (status != TL_OK) {
+    if (status != TL_OK && status != TL_ERR_TIMEOUT) {
         refuse(page, why);
         return;
     }
-    tl_page_notice(page, "%s", notice);
+    if (status == TL_OK)
+        tl_page_notice(page, "%s", notice);
+    else
+        tl_page_warn(page, "%s", why->text);
     tl_page_go(page, PATH);
 }
 
