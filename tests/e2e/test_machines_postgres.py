@@ -78,7 +78,8 @@ def holds(m, second):
     m.round()
     second.run("run", "--once", check=False)
     refused(second, "send", cause="has failed")
-    (m.inbox / "failed/bank/cut.csv").unlink()
+    with Server(second) as server:
+        sign_in(server, name="Second").get("/money/dropped").has("cut.csv").submit("Set aside").has("next round")
 
 
 def settings(m, second):
@@ -86,6 +87,7 @@ def settings(m, second):
     live = m.settings.read_text()
     m.edit("\nlive: true", "\nlive: false")
     m.round()
+    same(m.files("failed"), [], "failed files after one was set aside on the second machine")
     second.settings.write_text(live + "# the second machine\n")
     refused(second, "send", cause="differs")
     drop(second.inbox, "bank/good.csv", "Date,Description,Amount\n2070-06-13,Zebulon Works 7 INV-7,50.00\n")
@@ -204,7 +206,7 @@ def a_slow_form(m, one, second):
 
 
 def a_restore(m, second):
-    """The ledger loses a list and its reminders, and the database keeps them."""
+    """The ledger loses a list, its reminders and a receipt, and the database keeps them."""
     key, backup = str(m.home / "b.key"), str(m.home / "backup")
     m.node.run("reconcile", str(drop(m.home, "early.csv", invoices({9: 9}))), "--yes", source="early")
     m.tool("backup", "keygen", key)
@@ -213,6 +215,8 @@ def a_restore(m, second):
     late = ("reconcile", str(drop(m.home, "late.csv", invoices({10: 9}))), "--yes", "--source", "late")
     m.node.run(*late)
     m.round()
+    bank = ("bank", str(drop(m.home, "late-bank.csv", "Date,Description,Amount\n2070-06-15,Zebulon Works 4 INV-4,7.00\n")))
+    m.node.run(*bank)
     m.stop()
     shutil.rmtree(m.dir)
     m.tool("restore", backup, m.node.dir, "--secret", key, "--alone")
@@ -221,6 +225,11 @@ def a_restore(m, second):
     refused(second, "send", cause="yet to move")
     m.round()
     m.node.run(*late)
+    same(sorted((run["source"], run["state"]) for run in m.node.ask("import", "list") if run["source"] in ("early", "late")),
+         [("early", "recorded"), ("late", "not restored"), ("late", "recorded")], "the runs")
+    for parts in ((700, 0), (0, 700)):
+        total = m.node.ask(*bank)["totals"][0]
+        same((total["posted_minor"], total["known_minor"]), parts, "what the bank file posts, and what was known")
     m.node.run("send", "start")
     for day in (16, 28):
         m.go(day, 11)

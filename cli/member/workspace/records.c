@@ -4,6 +4,7 @@
 #include "witness.h"
 
 #include "base/tell.h"
+#include "import/runs.h"
 #include "records/lineage.h"
 #include "records/reposts.h"
 #include "records/takeover.h"
@@ -59,6 +60,8 @@ static enum tl_status take_leftovers(struct tl_workspace *ws, struct tl_why *why
         status = tl_takeover_file(&plan, file, why);
     if (status == TL_OK && leftover(ws, 1, file))
         status = tl_reposts_note(&ws->records, file, why);
+    if (status == TL_OK && leftover(ws, 1, file))
+        status = tl_runs_note_restore(&ws->records, file, why);
     if (status == TL_OK && leftover(ws, 1, file))
         status = tl_takeover_file(&plan, file, why);
     (void)close(folder);

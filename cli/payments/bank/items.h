@@ -68,6 +68,7 @@ struct tl_item {
     enum tl_item_state was;
     bool seen;          /* a file of this run has it */
     bool in_file;       /* the file at hand has it */
+    bool reposted;      /* the ledger had lost it, and this run posts it again */
     bool echoed;        /* it is a report's, and a statement of this run has it too */
     bool names_invoice; /* in this run, its debts were not chosen just by their age */
     bool released;      /* it has lost the payments that it had to another entry */

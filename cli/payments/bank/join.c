@@ -190,6 +190,7 @@ static void item_check(struct joining *j, struct tl_item *item)
         item->returned_by = tl_bank_session_item(j->b, item->chosen.other);
     if (!tl_item_is_refund(item) && !is_recorded(j, item) && item->state == TL_ITEM_POSTED) {
         tl_item_end(item, TL_ITEM_POSTING, item->chosen.reason);
+        item->reposted = true;
         j->lost++;
     }
 }

@@ -91,7 +91,7 @@ static void add_file(struct sums *s, const struct tl_bank_input *input)
 
 static int part_of(const struct tl_item *item)
 {
-    if (item->state == TL_ITEM_RECORDED || item->was == TL_ITEM_POSTED)
+    if (item->state == TL_ITEM_RECORDED || (item->was == TL_ITEM_POSTED && !item->reposted))
         return KNOWN;
     if (item->state == TL_ITEM_POSTING || item->state == TL_ITEM_POSTED)
         return POSTED;
@@ -103,13 +103,15 @@ static void add_item(struct sums *s, const struct tl_item *item)
     const struct tl_bank_line *line = &item->line;
     const int part = part_of(item);
 
-    if (!item->stored && item->seen && tl_bank_line_is_credit(line))
+    if (item->reposted && tl_bank_line_is_credit(line)) /* its file counted it there */
+        sum_of(s, line->currency)->part[KNOWN] -= line->amount_minor;
+    if ((!item->stored || item->reposted) && item->seen && tl_bank_line_is_credit(line))
         sum_of(s, line->currency)->part[part] += line->amount_minor;
     if (part != POSTED || !tl_item_is_news(item) || tl_item_is_refund(item))
         return;
     if (line->amount_minor < 0)
         sum_of(s, line->currency)->part[RETURNED] += tl_choice_sum(&item->chosen);
-    else if (item->stored)
+    else if (item->stored && !item->reposted)
         sum_of(s, line->currency)->part[FROM_INBOX] += tl_choice_sum(&item->chosen);
 }
 

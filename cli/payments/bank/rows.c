@@ -217,8 +217,8 @@ struct tl_json *tl_bank_session_row(const struct tl_bank_session *b, const struc
 
 bool tl_item_is_news(const struct tl_item *item)
 {
-    return item->state < TL_ITEM_OUT &&
-           (item->state != item->was || (!item->stored && item->state == TL_ITEM_WAITING));
+    return item->state < TL_ITEM_OUT && (item->state != item->was || item->reposted ||
+                                         (!item->stored && item->state == TL_ITEM_WAITING));
 }
 
 /* ---- the inbox ---- */

@@ -16,8 +16,9 @@ static void load_add(struct tl_page *page, const struct tl_json *run)
 {
     static const char *const kinds[] = {"reconcile", "List of open invoices", "import", "Import",
                                         NULL};
-    static const char *const tones[] = {"recorded", "good",   "unfinished", "bad", "partly undone",
-                                        "warn",     "undone", "",           NULL};
+    static const char *const tones[] = {"recorded",      "good", "unfinished", "bad",
+                                        "partly undone", "warn", "undone",     "",
+                                        "not restored",  "warn", NULL};
     struct tl_json *item = tl_money_add(page->data, "loads");
 
     tl_money_copy(item, run, "run");
