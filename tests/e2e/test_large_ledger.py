@@ -114,6 +114,20 @@ def follows_a_payment(ledger, admin):
     wait_until(lambda: admin.get("/money/inbox").text != before, 60, "the inbox to hear of the payment")
 
 
+def follows_a_decision(ledger, admin):
+    """The payer of one receipt is remembered, and its other receipt is then posted behind the answer."""
+    (ledger.home / "payer.csv").write_text("Date,Payer,Description,Amount\n" + "".join(
+        f"{today()},Quimby Holdings,TRANSFER,{amount}\n" for amount in ("442.50", "443.50")))
+    ledger.command("bank", str(ledger.home / "payer.csv"))
+
+    def waiting():
+        return {row["amount_minor"]: row["entry"] for row in ledger.node.ask("bank", "list")
+                if row["state"] == "waiting" and row["amount_minor"] in (44250, 44350)}
+    same(len(waiting()), 2, "the payer's receipts in the inbox")
+    admin.post(f"/money/entries/{waiting()[44250]}/assign", to1="INV-342")
+    wait_until(lambda: not waiting(), 60, "the payer's other receipt")
+
+
 def large_ledger(build, rng):
     """Beside a server that counts everything anew, one for a large ledger is never silently behind."""
     with tempfile.TemporaryDirectory(prefix="tally-") as folder, Ledger(build, folder, CASES) as ledger:
@@ -128,3 +142,4 @@ def large_ledger(build, rng):
             a_file_is_not_old(ledger, admin, fresh)
             shows_progress(admin, fresh)
             follows_a_payment(ledger, admin)
+            follows_a_decision(ledger, admin)

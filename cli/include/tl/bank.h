@@ -99,10 +99,14 @@ struct tl_bank_assign_request {
      * TL_ERR_CONFLICT with the field "same_as": it may hold one, and needs this or `again`. */
     const char *same_as;
     bool again;
+    bool retry_later; /* the caller will call tl_bank_retry, which takes as long again */
 };
 TL_MUST_USE enum tl_status tl_bank_assign(struct tl_workspace *ws,
                                           const struct tl_bank_assign_request *request,
                                           struct tl_sink *sink, struct tl_why *why);
+
+/* tl_bank_retry tries the inbox again, if anything is in it.  It only warns of a failure. */
+void tl_bank_retry(struct tl_workspace *ws);
 
 /* After tl_pay, it settles the entries of the inbox that the payment explains.  It only warns of a
  * failure. */

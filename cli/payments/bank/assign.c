@@ -522,6 +522,7 @@ enum tl_status tl_bank_assign(struct tl_workspace *ws, const struct tl_bank_assi
 
     tl_deciding_open(&a.d, ws, request->entry, why);
     a.d.b.told_listed = request->listed == TL_PAY_LISTED_YES;
+    a.d.retry_later = request->retry_later;
     request_check(&a);
     a.target = tl_pool_new(&a.d.b.all.debts.pool, request->target_count, sizeof *a.target);
     for (size_t i = 0; i < request->target_count && a.d.status == TL_OK; i++)

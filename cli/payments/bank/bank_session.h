@@ -171,8 +171,6 @@ bool tl_item_is_news(const struct tl_item *item);
 
 /* ---- run.c ---- */
 
-/* tl_bank_retry tries the inbox again, if anything is in it.  It only warns of a failure. */
-void tl_bank_retry(struct tl_workspace *ws);
 /* The same after a list, which first puts back in the inbox what it may have counted again. */
 void tl_bank_follow_list(struct tl_workspace *ws, int32_t list_on);
 

@@ -140,7 +140,8 @@ enum tl_status tl_deciding_end(struct tl_deciding *d, struct tl_sink *sink)
     if (status != TL_OK)
         return status;
     status = tl_settled_tell(b->ws, &b->debits, b->flagged > 0 ? TL_ERR_PARTIAL : TL_OK);
-    tl_bank_retry(b->ws);
+    if (!d->retry_later)
+        tl_bank_retry(b->ws);
     return status;
 }
 

@@ -18,6 +18,7 @@ struct tl_deciding {
     enum tl_status status;
     struct tl_bank_key key;
     struct tl_item *item; /* after tl_deciding_begin */
+    bool retry_later;
 };
 
 /* Connects and finds the entry. */

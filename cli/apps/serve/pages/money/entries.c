@@ -1,6 +1,8 @@
 /* The bank inbox, the entries that have left it, and a person's decisions about one. */
 #include "money.h"
 
+#include "web/visit.h"
+
 #include "tl/bank.h"
 
 #include <string.h>
@@ -244,12 +246,25 @@ static void decided(struct tl_page *page, enum tl_status status, struct tl_sink 
     tl_sink_free(take);
 }
 
-static void assign(struct tl_page *page, const struct tl_bank_assign_request *request)
+static void retry(struct tl_workspace *ws, const struct tl_json *args)
 {
+    (void)args;
+    tl_bank_retry(ws);
+}
+
+static void assign(struct tl_page *page, const struct tl_bank_assign_request *asked)
+{
+    struct tl_bank_assign_request request = *asked;
     struct tl_sink *sink = tl_sink_tree();
     struct tl_why why = {0};
+    enum tl_status status;
 
-    decided(page, tl_bank_assign(page->ws, request, sink, &why), sink, &why);
+    request.retry_later = page->seat != NULL && tl_page_is_large(page);
+    status = tl_bank_assign(page->ws, &request, sink, &why);
+    decided(page, status, sink, &why);
+    if (request.retry_later && (status == TL_OK || status == TL_ERR_PARTIAL))
+        tl_chores_add(page->visit->web->chores,
+                      (struct tl_errand){retry, page->seat, tl_json_object()});
 }
 
 void tl_money_match(struct tl_page *page)
