@@ -118,7 +118,7 @@ boot() {
     cp "$work"/before/*.deb "$machine/root/build/deb/"
     echo 'APT::Get::Assume-Yes "true";' >"$machine/etc/apt/apt.conf.d/99yes"
     root_mount "$machine"
-    fetched "$machine" systemd-sysv dbus man-db python3-aiosmtpd curl
+    fetched "$machine" systemd-sysv dbus man-db python3-aiosmtpd curl postgresql
     holds "what the packages depend on is fetched" root_run "$machine" sh -c 'apt-get install --download-only /root/build/deb/*.deb'
     cp -r "$work/now" "$machine/root/now"
     holds "and what the upgrade needs, and Caddy" root_run "$machine" sh -c 'apt-get install --download-only /root/now/*.deb caddy'
@@ -348,6 +348,28 @@ https() {
     holds "all four are up again" soon up 4
 }
 
+# Each unit sees only its own member's folder, so another folder can stand for another machine.
+second_machine() {
+    section "the services of a second machine"
+    on sh -c 'sed -i "s/scram-sha-256$/trust/" /etc/postgresql/*/main/pg_hba.conf && systemctl restart postgresql'
+    holds "PostgreSQL has a database" soon on createdb -h 127.0.0.1 -U postgres -E UTF8 -T template0 ledger
+    holds "the records move" on tally records move postgresql://postgres@127.0.0.1/ledger
+    on sh -c "echo 'api-listen: 127.0.0.1:7300' >>$members/acme/tallyd.conf && systemctl restart tallyd@acme"
+    holds "the node is back" soon up 4
+    on systemctl stop tally-serve@acme tally-run@acme
+    on install -d -o tallystick "$members/second" "$members/second/socket" "$members/second/records"
+    on sh -c "cd $members/acme && cp -a --parents genesis.tally *.yaml portal keys/seats keys/author-*.key ../second"
+    echo TALLY_NODE=tls+tcp://127.0.0.1:7300 >"$machine/etc/tallystick/second.env"
+    on systemctl start caddy tally-serve@second tally-portal@second tally-run@second
+    holds "its API takes the first one's token" soon secure ledger /v1/cases/API-1 -f -H "Authorization: Bearer $token"
+    holds "its portal answers" soon replies 'name="code"' pay /
+    holds "its routine makes its folders" soon on test -d "$members/second/in/bank"
+    printf 'Date,Description,Amount\n%s,Customer 60 Inc. RE-00060,110.50\n' "$(date -u +%F)" >"$machine$members/second/in/bank/b.csv"
+    holds "and takes a bank file" soon soon on sh -c 'tally bank list --csv | grep 110.50'
+    on systemctl stop tally-serve@second tally-portal@second tally-run@second
+    on rm -r "$members/second" /etc/tallystick/second.env
+}
+
 again() {
     [ "$(on systemctl show -p NRestarts --value "tallyd@ends-$1")" -gt 0 ]
 }
@@ -419,7 +441,7 @@ remove() {
     cp "$work/said" "$work/purged"
     holds "and says what stays" grep -q "keeping the ledgers and keys" "$work/purged"
     holds "ledgers and keys are there still" unchanged
-    holds "nothing else is" says "" sh -c 'ls -d /etc/tallystick /etc/caddy/tallystick /usr/bin/tally* /usr/share/tallystick \
+    holds "nothing else is" says "" sh -c 'ls -d /etc/tallystick /var/cache/tallystick /etc/caddy/tallystick /usr/bin/tally* /usr/share/tallystick \
         /etc/systemd/system/*/tally*@* 2>/dev/null'
     holds "installed once more" on sh -c 'apt install /root/build/deb/*.deb'
     on systemctl start tallyd@acme tallyd@agency-a tallyd@agency-b
@@ -488,6 +510,7 @@ routine
 serve
 portal
 https
+second_machine
 remove
 installed
 section "all $held hold"
