@@ -15,7 +15,7 @@ CTEST  = ctest --parallel $$(($(JOBS) + 3)) --output-on-failure --no-tests=error
 RELEASES = 7a17442 bba9788 d0711702
 # All files passed clang-tidy at this commit; `make lint` gives it those changed since.  Move it to a later commit whose
 # CI passed when lint grows slow.
-TIDY_PASSED = 91f1d8a7
+TIDY_PASSED = 04c5aa46
 
 .DEFAULT_GOAL := help
 .PHONY: help build check more long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres dovecot api connections stripe browser demo demo-stop deb clean

@@ -4,12 +4,12 @@ find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # Too slow for `make check`, which has a shorter test of each one's feature.  `make more` and CI run them.
 set(more better_hour trials joining pages_every_setting pages_words later_debts portal_contact portal_validation portal_links portal_autopay portal_recall plan_notices
     upgrade clients governance growth procedures followepochs censorepochs repeated turns opinions
-    portfolio reimport remittances metro2_vault report_options run_consumers run_quarter bank_quarter
+    portfolio reimport remittances metro2_vault report_options run_consumers
     powercuts bookkill prunekill list_crash send_crash debit_crash metro2 newcomer pages_successor portal_user
-    assistant_answers assistant_collector assistant_talks assistant_recall case_story meant_debts portal_card_charges
+    assistant_answers assistant_collector case_story meant_debts portal_card_charges
     failed_payments paid_twice portal_card_returns report_figures second_words send_crossings tradelines two_creditors work_between
     consent_histories joint_debtor portal_reach card_payouts rules_released payments_released rules_by_plan money_on_way
-    ten_steps phone_line push hosts guests guest_walls large_ledger state_rules send_batches)
+    phone_line push hosts guests guest_walls large_ledger state_rules send_batches)
 
 # tl_e2e([LARGE] [COST seconds] [LABELS label...] TESTS name...)
 # CTest starts tests with a higher COST first. LARGE adds e2e_NAME_large, which runs with --large in `make long`.
@@ -54,11 +54,15 @@ tl_e2e(COST 60 LABELS long more TESTS feedpast)
 file(GLOB found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.py)
 list(TRANSFORM found REPLACE "^test_(.*)\\.py$" "\\1")
 list(REMOVE_ITEM found bank_postgres webhooks_postgres send_postgres staff_postgres machines_postgres machines_month options growth lost_people)
-# These run only at the large size.  agency_day, furnisher, month_end and bank_quarter cover their features.
-list(REMOVE_ITEM found half_year quarter portal_half_year)
+# These run only at the large size.  agency_day, furnisher, month_end, and the tests of the bank and the routine cover their features.
+list(REMOVE_ITEM found half_year quarter portal_half_year bank_quarter run_quarter)
 # It walks every page on two ledgers.
 list(REMOVE_ITEM found page_work)
 tl_e2e(COST 60 LABELS long TESTS page_work)
+# Too slow for CI, which has shorter tests of their features.
+set(walks assistant_talks assistant_recall ten_steps)
+list(REMOVE_ITEM found ${walks})
+tl_e2e(COST 60 LABELS long part-walks TESTS ${walks})
 # These need other people's tools, which `make api` installs.
 set(with_tools api_nginx api_schema https)
 list(REMOVE_ITEM found ${with_tools})
@@ -77,7 +81,8 @@ tl_e2e(COST 60 LABELS long connections part-servers TESTS ${with_tryton})
 # The acceptance cases, against the imitations.
 set(with_imitations quickbooks_connection xero_connection stripe_connection)
 list(REMOVE_ITEM found ${with_imitations})
-tl_e2e(COST 60 LABELS long more connections TESTS ${with_imitations})
+tl_e2e(COST 60 LABELS long more connections TESTS quickbooks_connection)
+tl_e2e(COST 60 LABELS long connections part-walks TESTS xero_connection stripe_connection)
 # These need the vendors' specifications in TALLY_SPECS.
 list(REMOVE_ITEM found xero_spec quickbooks_schemas)
 tl_e2e(COST 10 LABELS long connections TESTS xero_spec quickbooks_schemas)

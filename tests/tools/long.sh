@@ -9,7 +9,7 @@
 #   MINUTES=N of chaos in all (default 30)
 set -u
 
-PARTS='more servers api-schema large-1 large-2 large-3 half-year portal-half-year-1 portal-half-year-2
+PARTS='more walks servers api-schema large-1 large-2 large-3 half-year portal-half-year-1 portal-half-year-2
 histories stories any-order-1 any-order-2 properties-1 properties-2 every-byte sim-1 sim-2 sim-3 chaos-1 chaos-2
 releases tidy-1 tidy-2 tidy-3 tidy-4'
 
