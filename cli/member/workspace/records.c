@@ -4,6 +4,7 @@
 #include "witness.h"
 
 #include "base/tell.h"
+#include "client/names.h"
 #include "import/runs.h"
 #include "records/lineage.h"
 #include "records/reposts.h"
@@ -41,6 +42,12 @@ static bool leftover(const struct tl_workspace *ws, size_t nth, char out[TL_PATH
            tl_file_exists(out);
 }
 
+/* Other voters give a restored node all of its blocks back. */
+static bool votes_alone(struct tl_workspace *ws)
+{
+    return (ws->client != NULL ? tl_names(ws->client) : &ws->genesis.genesis)->quorum == 1;
+}
+
 static enum tl_status take_leftovers(struct tl_workspace *ws, struct tl_why *why)
 {
     const struct tl_records_owner owner = owner_of(ws);
@@ -60,7 +67,7 @@ static enum tl_status take_leftovers(struct tl_workspace *ws, struct tl_why *why
         status = tl_takeover_file(&plan, file, why);
     if (status == TL_OK && leftover(ws, 1, file))
         status = tl_reposts_note(&ws->records, file, why);
-    if (status == TL_OK && leftover(ws, 1, file))
+    if (status == TL_OK && leftover(ws, 1, file) && tl_db_is_far(ws->records.db) && votes_alone(ws))
         status = tl_runs_note_restore(&ws->records, file, why);
     if (status == TL_OK && leftover(ws, 1, file))
         status = tl_takeover_file(&plan, file, why);

@@ -242,7 +242,8 @@ static int32_t adopting_from(const struct tl_poll *p, int32_t connected_on)
     if (tl_db_has(records->db, "run"))
         last_on = tl_db_number(records->db,
                                "SELECT min(day) FROM (SELECT max(list_on) AS day FROM run WHERE"
-                               " kind = '" TL_RUN_RECONCILE "' AND list_on > ? GROUP BY source) d",
+                               " kind = '" TL_RUN_RECONCILE "' AND " TL_RUN_STANDS
+                               " AND list_on > ? GROUP BY source) d",
                                (const struct tl_cell[]){tl_cell_int(connected_on - 366)}, 1,
                                TL_DATE_NONE);
     return last_on != TL_DATE_NONE && last_on <= connected_on ? (int32_t)last_on - TL_LAG_DAYS

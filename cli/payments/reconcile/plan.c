@@ -121,6 +121,10 @@ static int32_t saved_on(const struct tl_reconcile *r)
 
 #define OF_SOURCE                                                                                  \
     " FROM run WHERE kind = '" TL_RUN_RECONCILE "' AND " TL_RUN_STANDS " AND source = ?"
+/* A list that a restore took off the ledger is no newer for that. */
+#define SEEN_OF_SOURCE                                                                             \
+    " FROM run WHERE kind = '" TL_RUN_RECONCILE "' AND (" TL_RUN_STANDS                            \
+    " OR state = '" TL_RUN_NOT_RESTORED "') AND source = ?"
 
 int64_t tl_list_last_run(const struct tl_reconcile *r)
 {
@@ -153,17 +157,18 @@ static bool is_next_list(const struct tl_reconcile *r, int32_t before)
                                     tl_cell_text(slash != NULL ? slash + 1 : r->run.path)};
 
     return r->request->uploaded_as == NULL && saved_on(r) > before &&
-           run_day(r, "SELECT list_on" OF_SOURCE " AND file_hash <> ?" NEWEST, 2) <= before &&
+           run_day(r, "SELECT list_on" SEEN_OF_SOURCE " AND file_hash <> ?" NEWEST, 2) <= before &&
            tl_utf8_ok(cells[2].bytes) &&
            tl_db_number(r->records->db,
-                        "SELECT count(*)" OF_SOURCE " AND file_hash = ? AND file = ?", cells, 3,
-                        0) == 0;
+                        "SELECT count(*)" SEEN_OF_SOURCE " AND file_hash = ? AND file = ?", cells,
+                        3, 0) == 0;
 }
 
 /* False: nothing tells the day. */
 static bool day_choose(struct tl_reconcile *r)
 {
-    const int32_t before = run_day(r, "SELECT list_on" OF_SOURCE " AND file_hash = ?" NEWEST, 2);
+    const int32_t before =
+        run_day(r, "SELECT list_on" SEEN_OF_SOURCE " AND file_hash = ?" NEWEST, 2);
 
     if (r->request->as_of.given) {
         r->as_of = r->request->as_of.days;
