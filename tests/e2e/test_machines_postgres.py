@@ -1,6 +1,7 @@
 """Two machines share a member through PostgreSQL: the move, restarts, holds, turns, forms, uploads, a node that is down, a restore."""
 import concurrent.futures
 import contextlib
+import os
 import shutil
 import signal
 import subprocess
@@ -224,7 +225,9 @@ def a_restore(m, second):
     wait_until(lambda: second.run("members", check=False).returncode == 0, 60, "the restored node")
     refused(second, "send", cause="yet to move")
     m.round()
-    m.node.run(*late)
+    m.go(16, 9)
+    os.utime(late[1], (m.now.timestamp(),) * 2)
+    has(m.node.run(*late).stderr, "keeps that day")
     same(sorted((run["source"], run["state"]) for run in m.node.ask("import", "list") if run["source"] in ("early", "late")),
          [("early", "recorded"), ("late", "not restored"), ("late", "recorded")], "the runs")
     for parts in ((700, 0), (0, 700)):
@@ -245,6 +248,8 @@ def a_silent_routine(m, second):
     for ending in ("", "# now its own\n"):
         second.settings.write_text(m.settings.read_text() + ending)
         expect("differs" not in second.run("run", "--once", check=False).stderr, "the second routine does not take over")
+    same(m.database.psql("SELECT DATE '1970-01-01' + period::int FROM tallystick_records.routine_job WHERE job = 'bureau disputes'")[0][0],
+         str(m.now.date()), "the day of its last look at the disputes' deadlines")
 
 
 def machines_postgres(build, _):

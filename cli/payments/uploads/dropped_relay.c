@@ -134,7 +134,7 @@ static enum tl_status fetch(struct tl_workspace *ws, const char *key, struct tl_
                ? TL_OK
                : tl_why_set(why, TL_ERR_TIMEOUT,
                             "the daily routine hands the file over in its next round; try again "
-                            "in a minute");
+                            "in a few minutes");
 }
 
 enum tl_status tl_dropped_relay_read(struct tl_workspace *ws, const char *key,

@@ -460,6 +460,7 @@ static enum tl_status with_records(struct routine *r,
                                    struct tl_why *why)
 {
     struct tl_workspace_config config = r->call->ws->config;
+    const char *data_dir = config.data_dir;
     struct tl_workspace *ws;
     enum tl_status status;
 
@@ -478,6 +479,9 @@ static enum tl_status with_records(struct routine *r,
         status = tl_changes_need(r->round.records, why);
     r->ws = r->round.ws = ws;
     r->shared = status == TL_OK && tl_db_is_far(r->round.records->db);
+    if (r->shared && tl_machines_node_is_elsewhere(ws) &&
+        data_dir != NULL) /* for its reporting database */
+        ws->config.data_dir = tl_mem_copy(data_dir, strlen(data_dir));
     r->round.helps = r->shared && !tl_machines_may_lead(ws, r->config);
     if (status == TL_OK)
         status = act(r, why);
