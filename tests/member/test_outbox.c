@@ -97,8 +97,8 @@ static void a_message_is_the_same_from_each_of_its_debts(void **state)
     for (int n = 1; n <= 5; n++) {
         const struct tl_json *shown = tally("outbox show INV-%d", n);
 
-        same(fields(shown, "version debts"),
-             fields(find(tally("outbox"), "to", text(shown, "to")), "version debts"));
+        same(fields(shown, "id version"),
+             fields(find(tally("outbox"), "to", text(shown, "to")), "id version"));
     }
     tally("outbox skip INV-1");
     same(list(pass(0, ""), "to"), "ap5");

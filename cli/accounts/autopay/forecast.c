@@ -573,8 +573,8 @@ int64_t tl_authorization_most(const struct tl_authorization *given, const struct
     return f->autopay_varies ? INT64_MAX : f->autopay_minor;
 }
 
-void tl_debits_forecast(struct tl_debiting *d, const struct tl_id *only,
-                        const struct tl_next_debit_visitor *visitor)
+void tl_debits_forecast_of(struct tl_debiting *d, const struct tl_id *only,
+                           struct tl_json **in_doubt, const struct tl_next_debit_visitor *visitor)
 {
     struct authorities all = {.count = 0};
     char hex[2u * TL_ID_BYTES + 1u];
@@ -585,7 +585,6 @@ void tl_debits_forecast(struct tl_debiting *d, const struct tl_id *only,
     f = tl_mem_new(1, sizeof *f);
     f->d = d;
     f->visitor = visitor;
-    f->in_doubt = tl_debits_in_doubt(d);
     for (uint32_t scheme = 0; scheme < TL_SCHEMES; scheme++)
         tl_originator_load(&f->originator[scheme], d->db, (enum tl_scheme)scheme);
     if (only != NULL)
@@ -595,6 +594,9 @@ void tl_debits_forecast(struct tl_debiting *d, const struct tl_id *only,
     else
         tl_db_each(d->book->db, AUTHORITIES("c.ended = 0 AND c.party <> 0"), NULL, 0,
                    &(struct tl_db_visitor){take_authority, &all});
+    if (all.count > 0 && *in_doubt == NULL)
+        *in_doubt = tl_debits_in_doubt(d);
+    f->in_doubt = *in_doubt;
     for (size_t i = 0; i < all.count && tl_debiting_ok(d); i++) {
         f->authority = all.item[i];
         if (f->authority.by_card)
@@ -604,6 +606,13 @@ void tl_debits_forecast(struct tl_debiting *d, const struct tl_id *only,
         tl_debit_case_free(&f->debt);
     }
     tl_mem_free(all.item);
-    tl_json_free(f->in_doubt);
     tl_mem_free(f);
+}
+
+void tl_debits_forecast(struct tl_debiting *d, const struct tl_next_debit_visitor *visitor)
+{
+    struct tl_json *in_doubt = NULL;
+
+    tl_debits_forecast_of(d, NULL, &in_doubt, visitor);
+    tl_json_free(in_doubt);
 }

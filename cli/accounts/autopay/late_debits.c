@@ -49,7 +49,7 @@ void tl_late_debits_tell(struct tl_workspace *ws)
     if (d.status != TL_OK || !tl_debits_in_use(d.db))
         return;
     tl_debiting_book(&d);
-    tl_debits_forecast(&d, NULL, &(struct tl_next_debit_visitor){take_coming, &late});
+    tl_debits_forecast(&d, &(struct tl_next_debit_visitor){take_coming, &late});
     if (tl_debiting_ok(&d))
         add_unsettled(&late, &d);
     if (!tl_debiting_ok(&d) || tl_late_payments_tell(ws, TL_LATE_DEBIT, NULL, &late, &why) != TL_OK)

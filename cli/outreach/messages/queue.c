@@ -303,6 +303,7 @@ static enum tl_status add_debit_notices(struct loading *l, struct tl_why *why)
 
     add_notices(l, &o.due, TL_KIND_DEBIT_NOTICE);
     tl_due_free(&o.due);
+    tl_json_free(o.in_doubt);
     return status;
 }
 

@@ -338,7 +338,7 @@ static struct forecast forecast_of(const struct survey *s, struct tl_records *re
         cells[2] = tl_cell_text(tl_json_chars(tl_json_at(related, i)));
         tl_db_few(book->db, COMING(" AND x.case_id = ?"), cells, 3, &visitor);
     }
-    if (related != NULL && f.count > 1)
+    if (f.count > 1) /* so that a message has the same first debt in the list and alone */
         qsort(f.step, f.count, sizeof *f.step, by_day);
     tl_json_free(related);
     return f;

@@ -44,7 +44,7 @@ enum tl_status tl_outgoing_debit_notices(struct tl_outgoing *o, const struct tl_
     struct adding a = {.list = &o->due, .client = o->client};
 
     tl_debiting_join(&a.d, o->ws, o->book, why);
-    tl_debits_forecast(&a.d, only, &(struct tl_next_debit_visitor){add, &a});
+    tl_debits_forecast_of(&a.d, only, &o->in_doubt, &(struct tl_next_debit_visitor){add, &a});
     (void)tl_debiting_ok(&a.d);
     return a.d.status;
 }

@@ -175,6 +175,7 @@ void tl_outgoing_clear(struct tl_outgoing *o)
     tl_shelf_free(o->recipients);
     tl_stash_free(&o->packed);
     tl_json_free(o->references);
+    tl_json_free(o->in_doubt);
     tl_mem_free(o->step);
     tl_mem_free(o->first);
     tl_mem_free(o->place);
@@ -183,7 +184,7 @@ void tl_outgoing_clear(struct tl_outgoing *o)
     tl_due_free(&o->due);
     tl_json_free(o->skipped);
     o->recipients = NULL;
-    o->references = NULL;
+    o->references = o->in_doubt = NULL;
     o->step = NULL;
     o->first = NULL;
     o->place = NULL;

@@ -116,6 +116,7 @@ struct tl_outgoing {
     size_t rows;
     struct tl_shelf *recipients; /* the tl_addressee of each step */
     struct tl_stash packed;      /* rows */
+    struct tl_json *in_doubt;    /* for tl_debits_forecast_of */
     struct tl_json *references;  /* of the packed rows that are claimed, in order */
     struct tl_hold_gaps gaps;
     struct tl_spacing spacing;

@@ -246,7 +246,7 @@ static void find_doubt(struct collecting *c)
 static void make_files(struct collecting *c)
 {
     find_doubt(c);
-    tl_debits_forecast(&c->d, NULL, &(struct tl_next_debit_visitor){visit, c});
+    tl_debits_forecast(&c->d, &(struct tl_next_debit_visitor){visit, c});
     for (uint32_t i = 0; i < TL_SCHEMES; i++)
         make_file(c, &c->of[i]);
     if (c->notices > 0)
