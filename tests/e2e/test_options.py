@@ -140,10 +140,7 @@ class Block:
 
     def faults(self, bench, takes_value):
         for row in self.rows:
-            if row["kind"] == "@@":
-                fault = not_passed_by(row["text"], self.command, row["option"])
-            else:
-                fault = row["kind"] != "??" and self.fault(bench, row, takes_value[row["option"]])
+            fault = row["kind"] not in ("@@", "??") and self.fault(bench, row, takes_value[row["option"]])
             if fault:
                 yield f"{row['words']} {fault}"
         # A difference proves nothing if the result changes by itself.
@@ -186,6 +183,7 @@ def not_passed_by(test, command, option):
     """None if the source of that test, with any helpers named after it, has the command's last word, and the option as an argument."""
     source = "".join((HERE / name).read_text() for name in test.split())
     if test.endswith(".c"):  # tests/member writes whole command lines
+        source = re.sub(r'"\n +"', "", source)
         return None if re.search(rf'"{command} [^"]*--{option}[ "]', source) else f"is not passed by {test}"
     passed = re.search(rf"\"--{option}\"|\b{option.replace('-', '_')}=", source)
     return None if passed and f'"{command.split()[-1]}"' in source else f"is not passed by {test}"
@@ -253,7 +251,8 @@ def options(build, rng):
         bench = Bench(consortium.start())
         prepare(consortium, bench, preparation)
         contradictions(consortium["creditor"])
-        faults = []
+        faults = [f"## {block.command} {row['words']} {fault}" for block in blocks for row in block.rows
+                  if row["kind"] == "@@" and (fault := not_passed_by(row["text"], block.command, row["option"]))]
         for block in blocks:
             if is_chosen(block.command):
                 try:

@@ -138,7 +138,9 @@ static void a_manager_starts_and_stops_one(void **state)
     wait_days(10);
     has(picks("--min-balance 100"), "1 picked", "1 left out: another balance",
         "1 left out: disputed", "1 left out: time-barred", "1 left out: nobody has given");
-    has(picks("--max-balance 99.99 --currency USD"), "1 picked", "4 left out: another balance");
+    has(list(tally("campaign start 50 --dry-run --max-balance 99.99 --currency USD"),
+             "debts outcome"),
+        "1 picked", "4 left out: another balance");
     same(picks("--min-days 11"), "5 left out: another age");
     same(picks("--history paid_before"), "5 left out: another history of payments");
     none(tally("campaign list"));

@@ -39,4 +39,5 @@ const struct tl_cmd tl_cmd_invoice_change = {
     .more = "What you leave out stays, and an empty text is removed.",
     .example = "tally invoice change INV-1001 --po-number 7731 --pdf INV-1001.pdf",
     .operation = &tl_op_invoice_change,
+    .options = (const struct tl_opt[]){TL_OPT_TO, TL_OPT_END},
     .words = "case"};

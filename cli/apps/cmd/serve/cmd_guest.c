@@ -4,6 +4,8 @@
 #include "tl/hosting.h"
 
 static const struct tl_hint hints[] = {{"guest", "see: tally guest list"}, {NULL, NULL}};
+/* Guests are in the member's records, so no other node or reporting database can be meant. */
+static const struct tl_opt no_options[] = {TL_OPT_END};
 
 const struct tl_cmd tl_cmd_guest_invite = {
     .name = "guest invite",
@@ -14,6 +16,7 @@ const struct tl_cmd tl_cmd_guest_invite = {
             "sees all debts, including guests' debts.",
     .example = "tally guest invite 'Lakeside Dental' creditor --commission 25",
     .operation = &tl_op_host_invite,
+    .options = no_options,
     .words = "name kind"};
 
 const struct tl_cmd tl_cmd_guest_list = {.name = "guest list",
@@ -21,6 +24,7 @@ const struct tl_cmd tl_cmd_guest_list = {.name = "guest list",
                                          .summary = "list your guests and their terms",
                                          .example = "tally guest list",
                                          .operation = &tl_op_host_list,
+                                         .options = no_options,
                                          .words = "search",
                                          .without = "offset limit"};
 
@@ -32,6 +36,7 @@ const struct tl_cmd tl_cmd_guest_terms = {
     .example = "tally guest terms 'Lakeside Dental' --commission 22.5",
     .hints = hints,
     .operation = &tl_op_host_change,
+    .options = no_options,
     .words = "guest"};
 
 const struct tl_cmd tl_cmd_guest_link = {
@@ -43,6 +48,7 @@ const struct tl_cmd tl_cmd_guest_link = {
     .example = "tally guest link 'Lakeside Dental'",
     .hints = hints,
     .operation = &tl_op_host_link,
+    .options = no_options,
     .words = "guest login"};
 
 const struct tl_cmd tl_cmd_guest_end = {
