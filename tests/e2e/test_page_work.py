@@ -25,7 +25,8 @@ def work_of(build, cases):
                 request.send()
                 request.steps = collections.Counter()
                 for steps, _, sql in (line.partition("\t") for line in notes.read_text().splitlines()):
-                    request.steps[sql] += int(steps)
+                    # A look for a table reads the whole schema.  Only its repeats can grow with the debts.
+                    request.steps[sql] += 3 if "sqlite_master" in sql else int(steps)
             return found
 
 
@@ -33,6 +34,7 @@ def page_work(build, rng):
     """Every request takes about the same work with 5,000 debts as with 2,000."""
     pairs = paired(work_of(build, SMALL), work_of(build, LARGE))
     expect(sum(bool(small.steps) for small, _ in pairs.values()) > 300, "the meter counts nothing")
+    # By statement, because the same route can lead to a busier customer or message on the other ledger.
     grown = [f"{name}: {(large.steps - small.steps).most_common(1)[0]}" for name, (small, large) in pairs.items()
-             if large.steps.total() - small.steps.total() > STEPS_FOR_A_DEBT * (LARGE - SMALL)]
+             if max((large.steps - small.steps).values(), default=0) > STEPS_FOR_A_DEBT * (LARGE - SMALL)]
     expect(not grown, "these read more for more debts; use an index, tl_page_figures or TL_PAGE_LONG:\n" + "\n".join(grown))

@@ -68,6 +68,7 @@ class Heard:
     level: int  # 0: no reminder
     late: set
     named: set
+    beside: set  # late, and listed beside a demand, which carries their reminders
 
 
 class Customer:
@@ -173,7 +174,8 @@ class Quarter:
         expect(not customer.within(self.today, 1), "it is the second of the day")
         expect(customer.within(self.today, 7) < WEEKLY_CAP, "it is above the weekly cap")
         heard = Heard(self.today, next((level for phrase, level in LEVELS.items() if phrase in flat), 0),
-                      {number for number, (due_on, _) in words.asked.items() if due_on < self.today}, {*words.asked, *words.coming, *words.others})
+                      {number for number, (due_on, _) in words.asked.items() if due_on < self.today}, {*words.asked, *words.coming, *words.others},
+                      set(words.others))
         self.check_tone(customer, heard)
         customer.heard.append(heard)
         return words
@@ -306,12 +308,15 @@ class Quarter:
         silent = {number for number, due_on in self.due_on.items()
                   if due_on + FIRST_REMINDER <= self.today and min(self.amounts[number]) >= 500 and number not in self.moved
                   and not self.owner(number).bounce_unread
-                  and not any(number in heard.late for heard in self.owner(number).heard)} - {row["number"] for row in waiting}
+                  and not any(number in heard.late | heard.beside for heard in self.owner(number).heard)}
+        silent -= {row["number"] for row in waiting}
         if self.listed_on == START:  # the first list does not say which receipts of the days before it are in it
             silent -= {number for (day, _, _), shares in self.truth.receipts.items() if day < str(START) for number in shares}
         if silent:
             coming = [row for row in self.m.ask("work", "next") if row["number"] in silent]
             paused = {row["number"] for row in coming if row.get("waits_for") == "bank_inbox"}
+            returns = [entry for entry in self.m.ask("bank", "inbox") if entry["amount_minor"] < 0]  # these staff decide none
+            paused |= set(re.findall(r"INV-\d+", str(returns)))
             self.counts["invoice days paused by the bank inbox"] += len(silent & paused)
             same(silent - paused, set(), f"{self.m.now}: late invoices that no message named (next: {coming})")
 
