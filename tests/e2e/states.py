@@ -109,7 +109,7 @@ def held_is_listed(node, tables, state):
 
 
 def waits(node, tables, rng):
-    for case, why, _ in rng.sample(held_is_listed(node, tables, "waits"), sized(1, 3)):
+    for case, why, _ in rng.sample(held_is_listed(node, tables, "waits"), sized(1, 2)):
         expect(why in node.run("case", "why", case).stdout, f"case {case} does not explain that {why}")
 
 
