@@ -191,41 +191,6 @@ enum tl_status tl_run_mark(struct tl_records *records, int64_t number, const cha
     return tl_db_status(records->db, why);
 }
 
-static bool take_unfinished(void *db, const struct tl_db_row *row)
-{
-    (void)tl_db_run(
-        db, "UPDATE run SET state = '" TL_RUN_UNFINISHED "' WHERE number = ? AND " TL_RUN_STANDS,
-        row->cell, 1);
-    return true;
-}
-
-enum tl_status tl_runs_note_restore(struct tl_records *records, const char *path,
-                                    struct tl_why *why)
-{
-    struct tl_cell last = tl_cell_int(0);
-    struct tl_db *backup;
-    enum tl_status status;
-
-    if (!tl_db_has(records->db, "run"))
-        return tl_db_status(records->db, why);
-    status = tl_db_open(&backup, path, why);
-    if (status != TL_OK)
-        return status;
-    if (tl_db_has(backup, "run")) {
-        last.number = tl_db_number(backup, "SELECT coalesce(max(number), 0) FROM run", NULL, 0, 0);
-        tl_db_each(backup, "SELECT number FROM run WHERE state = '" TL_RUN_UNFINISHED "'", NULL, 0,
-                   &(struct tl_db_visitor){take_unfinished, records->db});
-    }
-    status = tl_db_status(backup, why);
-    tl_db_close(backup);
-    if (status == TL_OK)
-        (void)tl_db_run(records->db,
-                        "UPDATE run SET state = '" TL_RUN_NOT_RESTORED
-                        "' WHERE number > ? AND " TL_RUN_STANDS,
-                        &last, 1);
-    return status == TL_OK ? tl_db_status(records->db, why) : status;
-}
-
 bool tl_runs_have_listed(struct tl_records *records, const struct tl_cell *case_id)
 {
     return tl_db_has(records->db, "list_case") && tl_db_has(records->db, "run") &&

@@ -7,19 +7,10 @@
 #define TL_IMPORT_RUNS_H
 
 #include "batch.h"
-#include "records/records.h"
+#include "records/run_states.h"
 
 #define TL_RUN_IMPORT    "import"
 #define TL_RUN_RECONCILE "reconcile"
-
-#define TL_RUN_UNFINISHED    "unfinished"
-#define TL_RUN_RECORDED      "recorded"
-#define TL_RUN_PARTLY_UNDONE "partly undone"
-#define TL_RUN_UNDONE        "undone"
-#define TL_RUN_NOT_RESTORED  "not restored"
-
-/* For a WHERE clause: no undo has begun, and no restore went back before it. */
-#define TL_RUN_STANDS "state IN ('" TL_RUN_UNFINISHED "', '" TL_RUN_RECORDED "')"
 
 struct tl_import_run {
     struct tl_records *records;
@@ -48,10 +39,5 @@ bool tl_runs_have_listed(struct tl_records *records, const struct tl_cell *case_
 int64_t tl_runs_unfinished(struct tl_records *records);
 TL_MUST_USE enum tl_status tl_run_mark(struct tl_records *records, int64_t number,
                                        const char *state, struct tl_why *why);
-
-/* A server keeps its runs through a restore, but the ledger may have lost their entries.  This
- * marks those that are newer than the backup, whose records are the file at `path`. */
-TL_MUST_USE enum tl_status tl_runs_note_restore(struct tl_records *records, const char *path,
-                                                struct tl_why *why);
 
 #endif

@@ -5,9 +5,9 @@
 
 #include "base/tell.h"
 #include "client/names.h"
-#include "import/runs.h"
 #include "records/lineage.h"
 #include "records/reposts.h"
+#include "records/run_states.h"
 #include "records/takeover.h"
 #include "records/waiting_stops.h"
 

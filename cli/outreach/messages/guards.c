@@ -192,6 +192,8 @@ void tl_guards_check(struct tl_pass *p)
     char text[TL_DAY_LIMIT_TEXT];
     const bool early = day_is_not_over(p, text);
 
+    if (tl_queue_only(p) != NULL) /* it sends nothing, and these read all of a month's messages */
+        return;
     p->today = (uint64_t)tl_db_number(
         p->records->db,
         "SELECT count(*) FROM message WHERE day = ? AND step <> '" TL_STEP_COPY "' AND state <> "

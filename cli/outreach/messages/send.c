@@ -141,8 +141,7 @@ static enum tl_status prepare(struct tl_pass *p, struct tl_why *why)
     if (p->request->accept_volume)
         tl_sender_set(p->records, "volume_accepted", p->day, "");
     tl_trial_load(p);
-    if (tl_queue_only(p) == NULL)
-        tl_guards_check(p);
+    tl_guards_check(p);
     return tl_db_status(p->records->db, why);
 }
 
