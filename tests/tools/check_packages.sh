@@ -365,7 +365,7 @@ second_machine() {
     holds "its portal answers" soon replies 'name="code"' pay /
     holds "its routine makes its folders" soon on test -d "$members/second/in/bank"
     printf 'Date,Description,Amount\n%s,Customer 60 Inc. RE-00060,110.50\n' "$(date -u +%F)" >"$machine$members/second/in/bank/b.csv"
-    holds "and takes a bank file" soon soon on sh -c 'tally bank list --csv | grep 110.50'
+    holds "and takes a bank file" soon soon on sh -c 'tally bank list --csv | grep ,11050,posted,RE-00060,'
     on systemctl stop tally-serve@second tally-portal@second tally-run@second
     on rm -r "$members/second" /etc/tallystick/second.env
 }
