@@ -128,6 +128,16 @@ def turns(m, second):
     same([len(reminders(m, n)) for n in range(1, 9)], [1] * 7 + [2], "reminders after the opt-outs")
 
 
+def a_late_file(m, second):
+    """It comes after the round's last look at the folder, and still holds the other machine."""
+    late = m.inbox / "bank/late.csv"
+    with m.fault("send", f"echo Date,Description,Amount >{late}"):
+        m.round()
+    refused(second, "send", cause="on the machine")
+    late.unlink()
+    m.round()
+
+
 def repeats(m, servers):
     token = servers[0].client().token
 
@@ -266,6 +276,7 @@ def machines_postgres(build, _):
         holds(m, second)
         settings(m, second)
         turns(m, second)
+        a_late_file(m, second)
         with Server(m.node) as one:
             a_slow_form(m, one, second)
             with Server(second) as other:

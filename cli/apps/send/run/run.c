@@ -51,6 +51,7 @@ struct loaded {
 
 struct routine {
     uint32_t room_s; /* until email that waits for the server's limit may go, or 0 */
+    bool held;       /* by a file of this machine, when the last round ended */
     bool shared;     /* the records are on a server */
     pid_t follower;  /* joining.h */
     struct tl_learner learner;
@@ -409,6 +410,13 @@ static enum tl_status turn_take(struct routine *r, struct tl_turns *turns, struc
                : status;
 }
 
+/* Other machines learn of such a file only in this one's next round. */
+static bool has_shared_hold(const struct routine *r)
+{
+    return r->shared && r->loaded != NULL &&
+           tl_inbox_holds(r->loaded->plan.in, &(struct tl_why){0});
+}
+
 static enum tl_status round_do(struct routine *r, struct tl_why *why)
 {
     struct tl_round *round = &r->round;
@@ -422,6 +430,9 @@ static enum tl_status round_do(struct routine *r, struct tl_why *why)
     tl_turns_free(turns);
     if (status != TL_OK)
         return status;
+    r->held = has_shared_hold(r);
+    if (r->held) /* it may have come after this round's last look */
+        (void)tl_machines_files_hold(r->ws, r->loaded->plan.in, &(struct tl_why){0});
     r->room_s = tl_allowance_pause_s(round->records);
     tl_round_pulse(round, round->once ? ONCE_WITHIN_S : pause_s(r));
     status = tl_db_status(round->records->db, why);
@@ -491,20 +502,12 @@ static enum tl_status with_records(struct routine *r,
     return status;
 }
 
-/* Other machines learn of such a file only in this one's next round. */
-static bool has_shared_hold(const struct routine *r)
-{
-    return r->shared && r->loaded != NULL &&
-           tl_inbox_holds(r->loaded->plan.in, &(struct tl_why){0});
-}
-
 static void rest(struct routine *r)
 {
     const uint64_t until_ms = tl_clock_mono_ms() + (uint64_t)pause_s(r) * 1000u;
-    const bool held = has_shared_hold(r);
 
     while (!tl_stop_asked() && tl_clock_mono_ms() < until_ms && !bell_has_rung(r) &&
-           !tl_follower_has_ended(&r->follower) && (held || !has_shared_hold(r)))
+           !tl_follower_has_ended(&r->follower) && (r->held || !has_shared_hold(r)))
         tl_stop_wait(BELL_EVERY_MS);
 }
 
@@ -515,8 +518,10 @@ static enum tl_status loop(struct routine *r, struct tl_why *why)
     while (!tl_stop_asked()) {
         struct tl_why failure = {0};
 
-        if (with_records(r, round_do, &failure) != TL_OK)
+        if (with_records(r, round_do, &failure) != TL_OK) {
             tl_warning("%s", failure.text);
+            r->held = has_shared_hold(r);
+        }
         rest(r);
     }
     return with_records(r, stop_note, why);
