@@ -1,5 +1,5 @@
 /* related.h -- the debts that may share a message with one, and their due steps, in a time that
- * does not grow with the ledger.  Failures stay in the databases' handles. */
+ * does not grow with the ledger.  Failures stay in the databases' handles.  One thread. */
 #ifndef TL_MESSAGES_RELATED_H
 #define TL_MESSAGES_RELATED_H
 

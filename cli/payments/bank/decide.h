@@ -30,7 +30,7 @@ size_t tl_deciding_find(struct tl_deciding *d, const char *entry, struct tl_bank
 void tl_deciding_begin(struct tl_deciding *d, bool waiting);
 void tl_deciding_fail(struct tl_deciding *d, enum tl_status status, const char *field,
                       const char *format, ...) TL_PRINTF(4, 5);
-/* Records the decision, reports it, tries the inbox again, and frees all. */
+/* Records the decision, reports it, tries the inbox again unless `retry_later`, and frees all. */
 enum tl_status tl_deciding_end(struct tl_deciding *d, struct tl_sink *sink);
 
 /* Fails with the question whether a list has shown the payment. */

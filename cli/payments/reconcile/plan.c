@@ -121,7 +121,7 @@ static int32_t saved_on(const struct tl_reconcile *r)
 
 #define OF_SOURCE                                                                                  \
     " FROM run WHERE kind = '" TL_RUN_RECONCILE "' AND " TL_RUN_STANDS " AND source = ?"
-/* A list that a restore took off the ledger is no newer for that. */
+/* A list keeps its day when it is loaded again after a restore. */
 #define SEEN_OF_SOURCE                                                                             \
     " FROM run WHERE kind = '" TL_RUN_RECONCILE "' AND (" TL_RUN_STANDS                            \
     " OR state = '" TL_RUN_NOT_RESTORED "') AND source = ?"

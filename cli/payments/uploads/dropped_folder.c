@@ -152,7 +152,7 @@ static struct dropped *find(struct folder *f, const struct tl_dropped_folder *fo
 
 /* ---- reading ---- */
 
-/* Whoever drops files can also put a link in the place of one, or of its note. */
+/* A user who drops files can also replace one, or its note, with a link. */
 static enum tl_status plain_read(const char *path, size_t max, struct tl_file_bytes *out,
                                  struct tl_why *why)
 {

@@ -9,7 +9,7 @@
 
 struct tl_dropped_folder {
     struct tl_workspace *ws;
-    char top[TL_PATH_MAX]; /* empty: there is none, and so no file */
+    char top[TL_PATH_MAX]; /* empty without a folder */
 };
 
 TL_MUST_USE enum tl_status tl_dropped_folder_files(const struct tl_dropped_folder *folder,
