@@ -15,10 +15,10 @@ CTEST  = ctest --parallel $$(($(JOBS) + 3)) --output-on-failure --no-tests=error
 RELEASES = 7a17442 bba9788 d0711702
 # All files passed clang-tidy at this commit; `make lint` gives it those changed since.  Move it to a later commit whose
 # CI passed when lint grows slow.
-TIDY_PASSED = 04c5aa46
+TIDY_PASSED = 550b4da2
 
 .DEFAULT_GOAL := help
-.PHONY: help build check more long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres dovecot api connections stripe browser demo demo-stop deb clean
+.PHONY: help build check ahead more long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres dovecot api connections stripe browser demo demo-stop deb clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1|\2/p' Makefile | column -t -s '|' 2>/dev/null \
@@ -71,10 +71,17 @@ asan: ## build all with the second compiler, clang; unit tests under AddressSani
 	  $(CTEST) --label-exclude 'slow|long' --tests-regex '$(SANITIZED)'
 
 THREADED = $(addprefix test_,mailbox mempool net guests resolve cluster signer api_request host_files host_store store_behind host_tls host_yaml db)
+THREADED_PROGRAMS = node_tests test_resolve cli_tests library_user queue_user tally tallyd
 tsan: ## the threaded tests under ThreadSanitizer
-	$(call built,tsan,,,node_tests test_resolve cli_tests library_user queue_user tally tallyd)
+	$(call built,tsan,,,$(THREADED_PROGRAMS))
 	cd build/tsan && TSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/tsan.supp atexit_sleep_ms=0" \
 	  $(CTEST) --tests-regex '^($(subst $() ,|,$(THREADED))|e2e_library|e2e_shared_envelopes)$$'
+
+# What more, asan and tsan compile outside build/dev.  CI does this while its other tests wait for their servers.
+ahead:
+	for release in $(RELEASES); do $(call released,$$release) || exit; done
+	$(call built,asan,fuzz)
+	$(call built,tsan,,,$(THREADED_PROGRAMS))
 
 valgrind: ## the unit tests under valgrind; ONLY=REGEX those alone
 	$(call built,release,valgrind)
