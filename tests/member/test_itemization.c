@@ -195,6 +195,29 @@ static void an_imported_balance_is_not_dated_back(void **state)
     same(itemized("I2"), format("statement %s 35000 0 0 5000 0", ago(30)));
 }
 
+/* A list works out the ledger's itemization before it has read what the vault states. */
+static void a_list_of_letters_prefers_what_is_stated(void **state)
+{
+    const char *schedule = read_file(TL_TEST_EXAMPLES "/schedules/invoices.yaml");
+    const char *rest;
+
+    (void)state;
+    sending_start(schedule);
+    rest = format("1 Elm St,Waco,TX,76701,%s,%s", ago(40), ago(10));
+    write_file("list.csv", format("Invoice,Customer,Street,City,State,ZIP,Invoice Date,Due Date,"
+                                  "Original Amount,Balance\n1,Ann Able,%s,500.00,300.00\n"
+                                  "2,Bo Burns,%s,500.00,300.00\n3,Cy Cole,%s,,300.00\n",
+                                  rest, rest, rest));
+    tally("reconcile list.csv --yes --class commercial --currency USD --as-of %s", today());
+    tally("itemize 2 statement %s 450.00 --payments 150", ago(20));
+    tally("vault put 3 --add --field opening_balance=unknown");
+    morning(10, 10);
+    same(sorted(at(tally("work --for letters"), "letters"),
+                "number itemised_on itemised paid credits"),
+         format("1 %s 500.00 0.00 200.00; 2 %s 450.00 150.00 0.00; 3  300.00 0.00 0.00", ago(50),
+                ago(30)));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {MEMBER_TEST(a_bill_starts_from_its_last_line),
@@ -202,7 +225,8 @@ int main(void)
                                        MEMBER_TEST(a_judgment_states_the_balance),
                                        MEMBER_TEST(a_list_brings_the_charge_off),
                                        MEMBER_TEST(a_list_must_show_the_original_amount),
-                                       MEMBER_TEST(an_imported_balance_is_not_dated_back)};
+                                       MEMBER_TEST(an_imported_balance_is_not_dated_back),
+                                       MEMBER_TEST(a_list_of_letters_prefers_what_is_stated)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

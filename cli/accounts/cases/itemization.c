@@ -125,6 +125,8 @@ static void load(struct account *a, const struct tl_stated_itemization *stated)
 {
     const struct tl_case *c = a->c;
     const struct tl_cell id = tl_cell_case(a->hex, &c->id);
+    struct tl_list facets = c->facets;
+    struct tl_facet facet;
 
     tl_db_few(a->book->db,
               "SELECT kind, day, amount_minor FROM posting WHERE case_id = ? ORDER BY day, leaf",
@@ -136,13 +138,9 @@ static void load(struct account *a, const struct tl_stated_itemization *stated)
                     : c->came_on != TL_DATE_NONE ? c->came_on
                                                  : TL_DATE_MAX;
     a->told_on = TL_DATE_NONE;
-    if (c->facets.count > 0) {
-        struct tl_facets *facets = tl_mem_new(1, sizeof *facets);
-
-        tl_facets_read(facets, c->facets);
-        a->told_on = facets->f.itemised_on;
-        a->told_by = facets->f.itemised_by;
-        tl_mem_free(facets);
+    if (tl_list_next(&facets, &tl_facet_record, &facet)) {
+        a->told_on = facet.itemised_on;
+        a->told_by = facet.itemised_by;
     }
 }
 

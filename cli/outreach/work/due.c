@@ -33,6 +33,10 @@ struct loading {
     bool credits;   /* only cases that hold some */
     bool capped;    /* only those with contacts that a state's limit counts */
     bool beside;    /* only those without an agreement, that the consumer has been told of */
+    bool itemizes;
+    /* The party that has_role looked up last.  Nearly all debts of a list have one holder. */
+    uint32_t party;
+    struct tl_party_name named;
 };
 
 static char *copy(const struct tl_cell *cell)
@@ -142,11 +146,13 @@ static void take_cap(const struct loading *l, struct tl_due *due, const struct t
     }
 }
 
-static bool has_role(const struct loading *l, uint32_t place, uint16_t roles)
+static bool has_role(struct loading *l, uint32_t party, uint16_t roles)
 {
-    struct tl_party_name member;
-
-    return tl_party_name(l->book->names, place, &member) && (member.roles & roles) != 0;
+    if ((l->named.id[0] == '\0' || l->party != party) &&
+        !tl_party_name(l->book->names, party, &l->named))
+        return false;
+    l->party = party;
+    return (l->named.roles & roles) != 0;
 }
 
 static bool rule_is(const struct tl_cell *cell, const char *rule)
@@ -201,7 +207,7 @@ static bool names_hospital(struct tl_bytes product)
     return false;
 }
 
-static void take_parties(const struct loading *l, struct tl_due *due, const struct tl_case *c,
+static void take_parties(struct loading *l, struct tl_due *due, const struct tl_case *c,
                          const struct tl_cell *rule)
 {
     const bool of_engine = rule->kind == TL_CELL_TEXT && rule->bytes.len > 7 &&
@@ -310,6 +316,9 @@ static bool take_case(struct loading *l, struct tl_due *due, const struct tl_db_
     take_law(l, due, &c, &row->cell[2]);
     take_cap(l, due, &c);
     take_policy(l, due, &c);
+    due->itemized_by_ledger = l->itemizes;
+    if (l->itemizes)
+        due->itemized = tl_itemize(l->book, &c, NULL);
     return true;
 }
 
@@ -423,8 +432,11 @@ void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way
     char sql[8192];
 
     TL_CHECK(snprintf(sql, sizeof sql, STEPS, tl_book_work) < (int)sizeof sql);
-    load(&(struct loading){.list = list, .book = book, .kinds = tl_ways[way].kinds & wanted}, sql,
-         tl_ways[way].in_book, NULL);
+    load(&(struct loading){.list = list,
+                           .book = book,
+                           .kinds = tl_ways[way].kinds & wanted,
+                           .itemizes = way == TL_WAY_LETTERS},
+         sql, tl_ways[way].in_book, NULL);
 }
 
 void tl_due_load_case(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,

@@ -20,18 +20,30 @@ static bool take_record(void *host, const struct tl_db_row *row)
     return false;
 }
 
+static bool states_any(const struct tl_stated_itemization *stated)
+{
+    for (size_t i = 0; i < TL_STATED_PARTS; i++)
+        if (stated->part[i][0] != '\0')
+            return true;
+    return false;
+}
+
 static struct tl_itemization itemization_of(struct tl_outgoing *o, size_t step)
 {
+    const struct tl_stated_itemization *stated = &tl_outgoing_to(o, step)->person.itemization;
+    const struct tl_due *due = tl_outgoing_due(o, step);
     struct tl_itemization found = {.state = TL_ITEMIZATION_UNKNOWN};
     struct itemizing it = {.record = NULL};
     char hex[2u * TL_ID_BYTES + 1u];
     struct tl_case c;
 
+    if (due->itemized_by_ledger && !states_any(stated))
+        return due->itemized;
     tl_db_few(o->book->db, "SELECT record FROM case_now WHERE case_id = ? AND record IS NOT NULL",
-              (const struct tl_cell[]){tl_cell_case(hex, &tl_outgoing_due(o, step)->case_id)}, 1,
+              (const struct tl_cell[]){tl_cell_case(hex, &due->case_id)}, 1,
               &(struct tl_db_visitor){take_record, &it});
     if (it.record != NULL && tl_case_decode(&c, tl_bytes(it.record, it.len)) == TL_OK)
-        found = tl_itemize(o->book, &c, &tl_outgoing_to(o, step)->person.itemization);
+        found = tl_itemize(o->book, &c, stated);
     tl_mem_free(it.record);
     return found;
 }
@@ -47,6 +59,7 @@ bool tl_outgoing_itemize(struct tl_outgoing *o, const struct tl_outgoing_row *ro
         char reason[TL_PERMISSION_REASON];
 
         due->itemized = found;
+        due->itemized_by_ledger = false;
         if (found.state == TL_ITEMIZATION_KNOWN || !due->validation || !due->consumer ||
             !due->collector || strncmp(due->area, "US", 2) != 0)
             continue;
