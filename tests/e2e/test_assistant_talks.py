@@ -1,5 +1,6 @@
 """Consumers negotiate by text, by email and on the portal, and each agreement is on the ledger once."""
 import re
+import time
 
 import paging
 import portaling
@@ -15,9 +16,14 @@ TEXTING = (1, 2, 3)
 
 
 class Talks(Desk):
+    def go(self, *moment):
+        super().go(*moment)
+        self.set_at = time.monotonic()
+
     def later(self):
-        self.minute += 1
-        self.go(0, 10, self.minute)
+        """To the next full minute of the member's clock, which has run on since it was set."""
+        self.minute += 1 + int(time.monotonic() - self.set_at) // 60
+        self.go(0, *divmod(10 * 60 + self.minute, 60))
 
     def texts(self, said):
         """Each customer texts one or several messages; gives the texts that one pass then sends."""
