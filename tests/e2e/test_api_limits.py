@@ -1,4 +1,5 @@
 """The server refuses what is past a limit or not for it, and slow clients do not keep others out."""
+import base64
 import concurrent.futures
 import contextlib
 import signal
@@ -51,6 +52,9 @@ def mistakes(api):
             ("malformed", "GET", "/v1/cases/%4", None, {}),
             ("malformed", "GET", "/v1/cases?sort=owed&sort=days", None, {}),
             ("malformed", "GET", "/v1/cases", b"{}", {}),
+            ("malformed", "POST", "/v1/payments", b"1, 2", {}),
+            ("invalid", "POST", "/v1/payments", b"0", {}),
+            ("invalid", "POST", "/v1/entries", b'"INV-1"', {}),
             ("invalid", "POST", "/v1/payments", [PAYMENT], {}),
             ("invalid", "POST", "/v1/payments?date=2026-01-01", PAYMENT, {}),
             ("invalid", "POST", "/v1/payments", PAYMENT | {"é" * 30 + "x": 1, "x" + "é" * 30: 1}, {}),
@@ -73,6 +77,23 @@ def mistakes(api):
     api.send("POST", "/v1/payments", b'\xef\xbb\xbf{"case": "INV-1", "amount_minor": 1, "ref": null}\r\n' + b" " * 1000000,
              headers={"Content-Type": "application/json; charset=utf-8"}, status=201)
     same(api.send("HEAD", "/v1/cases/INV-1", status=200).raw, b"", "the body of a HEAD")
+
+
+def unreadable_files(api):
+    """They are the client's mistake, and no fault of the server, after which a client would try again."""
+    for method, path, name, more in (("POST", "/v1/scrub-answers", "file", {"purpose": "scrub"}), ("POST", "/v1/learning", "history", {}),
+                                     ("POST", "/v1/brand", "logo", {}), ("PATCH", "/v1/invoices/INV-1", "pdf", {})):
+        for content in (b"Fruit,Color\napple,red\n", b"PK\3\4 cut short", b"\x89PNG\r\n\x1a\n cut short", b'a,"b\n'):
+            reply = api.send(method, path, {name: base64.b64encode(content).decode(), **more})
+            expect(reply.problem == "invalid" and reply.json.get("field") in (name, "columns"), f"{path} with {content}: {reply.raw}")
+
+
+def queries_fit_the_url(api):
+    def longest(schema):
+        return max([schema.get("maxLength", 0), *map(longest, schema.get("anyOf", []))])
+    same([path for path, methods in api.get("/v1/openapi.json")["paths"].items()
+          if sum(longest(one["schema"]) for one in methods.get("get", {}).get("parameters", []) if "schema" in one) > 4096],
+         [], "routes whose texts need a body")
 
 
 def crowds(api):
@@ -160,6 +181,8 @@ def api_limits(build, _):
             api = server.client()
             hosts(api)
             mistakes(api)
+            unreadable_files(api)
+            queries_fit_the_url(api)
             crowds(api)
         deadlines_and_rates(m)
         without_the_node(m)

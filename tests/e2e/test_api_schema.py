@@ -39,6 +39,11 @@ expected-statuses = ["2xx", "403", "404", "409", "410", "422"]
 [checks.negative_data_rejection]
 expected-statuses = ["400", "401", "403", "404", "410", "415", "422", "431"]
 
+# A list of entries gets a result for each, also for one that is not valid.
+[[operations]]
+include-name = "POST /v1/entries"
+checks.negative_data_rejection.expected-statuses = ["207", "400", "401", "403", "404", "410", "415", "422", "431"]
+
 [dictionaries.cases]
 values = ["INV-2", "INV-3", "A/1"]
 [dictionaries.customers]
@@ -80,6 +85,6 @@ def api_schema(build, rng):
         said = tool(m, "schemathesis", "run", "openapi.json", "--url", server.url, "-H", f"Authorization: Bearer {api.token}",
                     "--checks", "all", "--phases", sized("fuzzing", "examples,coverage,fuzzing"), "--max-examples", sized("12", "200"),
                     "--seed", str(rng.randrange(1 << 30)), "--request-timeout", "120", "--suppress-health-check", "all",
-                    "--generation-database", "none", "--no-shrink")
+                    "--generation-database", "none", "--no-shrink", "--warnings", "off")
         print(said[said.rindex("SUMMARY"):])
         same(server.log.read_text(), "", "the server's log")

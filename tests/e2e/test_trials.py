@@ -41,7 +41,7 @@ def timing(acme):
     acme.open |= older
     acme.list_on(0, 9)
     api = acme.server.client()
-    same(api.get("/v1/experiment-plan", varies="timing", value="12,20")["customers"], len(acme.customers), "the plan's customers")
+    same(api.post("/v1/experiment-plans", 200, varies="timing", value="12,20")["customers"], len(acme.customers), "the plan's customers")
     with acme.routine():
         started = api.post("/v1/experiments", varies="timing", value="12,20")
     api.post("/v1/experiment-adoptions", None, experiment=1)

@@ -261,6 +261,8 @@ enum tl_status tl_scrub_file_read(struct tl_workspace *ws, const struct tl_scrub
         status =
             tl_table_read(path, &wants, &(struct tl_csv_sink){take_row, take_bad, &r}, NULL, why);
         drop_path(why, path);
+        if (status != TL_OK && why->field == NULL)
+            why->field = "file";
     }
     if (status == TL_OK && !r.headed)
         status = tl_why_field(why, TL_ERR_ENCODING, "file", "the file has no rows");

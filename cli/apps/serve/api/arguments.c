@@ -2,6 +2,7 @@
 #include "listings.h"
 #include "steps.h"
 
+#include "base/mem.h"
 #include "tokens/guest_tokens.h"
 
 #include <string.h>
@@ -69,6 +70,24 @@ static bool is_json(const char *type)
            strchr("; \t", type[strlen(json)]) != NULL;
 }
 
+/* tl_json_parse takes only objects and arrays, but a lone number or string is JSON too. */
+static bool is_lone_value(struct tl_bytes text)
+{
+    char *listed = tl_mem_new(text.len + 2u, 1);
+    struct tl_json *list;
+    char cause[240];
+    bool lone;
+
+    listed[0] = '[';
+    (void)memcpy(listed + 1, text.ptr, text.len);
+    listed[text.len + 1u] = ']';
+    list = tl_json_parse(tl_bytes(listed, text.len + 2u), cause, sizeof cause);
+    lone = list != NULL && tl_json_count(list) == 1;
+    tl_json_free(list);
+    tl_mem_free(listed);
+    return lone;
+}
+
 static bool read_body(struct tl_api_request *r)
 {
     static const char mark[] = "\xef\xbb\xbf"; /* some Windows tools put it first */
@@ -91,10 +110,11 @@ static bool read_body(struct tl_api_request *r)
     r->body = tl_json_parse(text, cause, sizeof cause);
     if (r->body == NULL && strstr(cause, TL_JSON_HAS_NUL) != NULL)
         return tl_api_refuse(r, TL_PROBLEM_INVALID, "%s", cause);
-    if (r->body == NULL)
+    if (r->body == NULL && !is_lone_value(text))
         return tl_api_refuse(r, TL_PROBLEM_MALFORMED, "the body is not valid JSON in UTF-8: %s",
                              cause);
-    return (r->route->flags & TL_ROUTE_OWN_BODY) != 0 || tl_json_is_object(r->body) ||
+    return (r->body != NULL &&
+            ((r->route->flags & TL_ROUTE_OWN_BODY) != 0 || tl_json_is_object(r->body))) ||
            tl_api_refuse(r, TL_PROBLEM_INVALID, "the body must be a JSON object");
 }
 

@@ -67,7 +67,7 @@ static const struct tl_route routes[] = {
     ROUTE(GET, "/v1/days-off", customers, tl_op_days_off, 0),
     ROUTE(POST, "/v1/days-off", customers, tl_op_days_off_set, 0),
     ROUTE(GET, "/v1/experiments", customers, tl_op_experiments, 0),
-    ROUTE(GET, "/v1/experiment-plan", customers, tl_op_experiment_plan, 0),
+    ROUTE(POST, "/v1/experiment-plans", customers, tl_op_experiment_plan, 0),
     ROUTE(POST, "/v1/experiments", customers, tl_op_experiment_start, 0),
     ROUTE(POST, "/v1/experiment-stops", customers, tl_op_experiment_stop, 0),
     ROUTE(POST, "/v1/experiment-adoptions", customers, tl_op_experiment_adopt, 0),

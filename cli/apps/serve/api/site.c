@@ -21,7 +21,9 @@ static bool is_sound(struct tl_api_request *r)
                              "the Host header must name localhost, or one of the server's `hosts`");
     switch (r->ask->flaw) {
     case TL_HTTP_BODY_TOO_LARGE:
-        return tl_api_refuse(r, TL_PROBLEM_TOO_LARGE, "a body can have %u bytes", TL_HTTP_BODY_MAX);
+        return tl_api_refuse(r, TL_PROBLEM_TOO_LARGE,
+                             "a body can have %u bytes; give a larger file to its page or command",
+                             TL_HTTP_BODY_MAX);
     case TL_HTTP_HEADERS_TOO_LARGE:
         return tl_api_refuse(r, TL_PROBLEM_HEADERS, "the URL and headers can have %u bytes",
                              TL_HTTP_HEADERS_MAX);

@@ -106,7 +106,7 @@ struct tl_json *tl_problem_new(enum tl_problem problem, const char *detail)
     return body;
 }
 
-static enum tl_problem problem_for(enum tl_status status)
+static enum tl_problem problem_for(enum tl_status status, const char *field)
 {
     static const struct {
         enum tl_status status;
@@ -124,6 +124,9 @@ static enum tl_problem problem_for(enum tl_status status)
         {TL_ERR_TIMEOUT, TL_PROBLEM_UNAVAILABLE},  {TL_ERR_UNREACHABLE, TL_PROBLEM_UNAVAILABLE},
         {TL_ERR_NO_QUORUM, TL_PROBLEM_UNAVAILABLE}};
 
+    /* Data that cannot be read is the server's fault, unless it came in a parameter. */
+    if (field != NULL && (status == TL_ERR_ENCODING || status == TL_ERR_CORRUPT))
+        return TL_PROBLEM_INVALID;
     for (size_t i = 0; i < sizeof table / sizeof table[0]; i++)
         if (table[i].status == status)
             return table[i].problem;
@@ -164,10 +167,10 @@ struct tl_json *tl_problem_of(enum tl_status status, const struct tl_why *why,
 {
     char room[TL_WHY_MAX];
     struct tl_json *rules = tl_result_rules(result);
-    struct tl_json *body =
-        tl_problem_new(problem_for(status), why->text[0] != '\0' ? why->text
-                                            : result != NULL     ? reason_in(room, result, rules)
-                                                                 : tl_status_text(status));
+    struct tl_json *body = tl_problem_new(problem_for(status, why->field),
+                                          why->text[0] != '\0' ? why->text
+                                          : result != NULL     ? reason_in(room, result, rules)
+                                                               : tl_status_text(status));
 
     if (why->field != NULL)
         tl_json_set_str(body, "field", why->field);
