@@ -181,6 +181,8 @@ class Books(base.Books):
         def kind(name):
             return self.find("ir.sequence.type", [["name", "=", name]])[0]["id"]
 
+        if self.find("account.fiscalyear", [["name", "=", str(year)]]):
+            return
         strict = self.new("ir.sequence.strict", name="Invoices", sequence_type=kind("Invoice"), company=self.company, prefix="T-")
         fiscal = self.new(
             "account.fiscalyear", name=str(year), company=self.company, start_date=datetime.date(year, 1, 1), end_date=datetime.date(year, 12, 31),
@@ -220,6 +222,7 @@ class Books(base.Books):
                             contact_mechanisms=[["create", [{"type": "email", "value": email}] if email else []]]))
 
     def add_invoice(self, customer, number, amount, issued, due, currency="USD", po=None):
+        self.open_year(issued.year)
         shared = {"company": self.company, "currency": self.currencies[currency]}
         invoice = self.new(
             "account.invoice", type="out", party=int(customer), number=number, reference=po, account=self.accounts["receivable"], **shared,
