@@ -81,8 +81,8 @@ struct tl_due {
     int64_t days_past_due;
     bool late;           /* on the first open day, which is one more than days_past_due counts */
     struct tl_sums sums; /* since the debt was made */
-    struct tl_itemization itemized; /* of a letter, once its row is filled */
-    bool itemized_by_ledger;        /* that is already set, as if the creditor had stated none */
+    struct tl_itemization itemized; /* of a letter; final once its row is filled */
+    bool itemized_by_ledger;        /* until then: it is set, but ignores a stated one */
     uint8_t growth;                 /* bits of enum tl_growth (growth.h) */
     /* What may be asked for: past due, or about to be in a reminder before the due date, and not
      * disputed.  A notice states the whole debt. */
@@ -158,7 +158,7 @@ struct tl_due_list {
 const struct tl_due *tl_due_at(const struct tl_due_list *list, size_t index);
 struct tl_due *tl_due_edit(struct tl_due_list *list, size_t index);
 /* tl_due_load adds what is due for a way, in the order of `tally work`; `wanted` are bits of kinds.
- */
+ * It also gives letters the itemization that the ledger alone leads to. */
 void tl_due_load(struct tl_due_list *list, struct tl_casebook *book, enum tl_way way,
                  uint32_t wanted);
 /* tl_due_load_case does so for one case. */
