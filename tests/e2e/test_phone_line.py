@@ -7,7 +7,7 @@ import urllib.parse
 import paging
 import provider
 import telephone
-from consortium import expect
+from consortium import READY_SECONDS, expect, wait_until
 from mailserver import MailServer
 from portaling import Portal
 from receivables import same
@@ -112,6 +112,7 @@ def opt_outs(line):
     has(line.call(phone(99)).press("1", BIRTH), "cannot do that right now")
     has(line.call(phone(4), repeats=True).press("9"), "no longer call or text")
     line.acme.node.start()
+    wait_until(line.acme.node.status, READY_SECONDS, "the node to answer")
     has(line.call("Anonymous").press("9", "123", phone(2)[2:]), "no longer call or text")
 
 

@@ -8,7 +8,7 @@ import sqlite3
 import urllib.parse
 
 import paging
-from consortium import expect
+from consortium import READY_SECONDS, expect, wait_until
 from portaling import Portal, answer
 from sending import invoice, recipients, sender, text_of
 from serving import Server
@@ -74,6 +74,7 @@ def opt_out(acme, portal, secret):
     done = paging.Visitor(portal).send("POST", f"/stop/{secret[2]}", body, headers={"Content-Type": kind, "Sec-Fetch-Site": "cross-site"})
     expect(done.path == f"/stop/{secret[2]}" and "no more emails" in done.text, done.text)
     acme.node.start()
+    wait_until(acme.node.status, READY_SECONDS, "the node to answer")
     paging.Visitor(portal).post("/stop/" + "X" * 16, 404)
 
 
