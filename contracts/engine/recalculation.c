@@ -6,6 +6,7 @@
  * stands.  Otherwise the entry has its plain effect, and an ALERT says so. */
 #include "balance/balance.h"
 #include "engine.h"
+#include "entries/entries.h"
 #include "lifecycle/lifecycle.h"
 #include "timeline.h"
 
@@ -262,15 +263,22 @@ void tl_recalculation_begin(struct run *r, struct work *w, const struct tl_entry
     plan->refusals = w->c.denials + w->c.duplicates;
     plan->reversals = w->c.reversals;
     plan->paid_minor = w->c.paid_minor;
+    plan->stood =
+        e->type == TL_ENTRY_PROTECTION_ENDED && tl_protection_stands(w, &b->protection_end);
     plan->step = step_of(r, w, e, b, plan);
     w->provisional = plan->step == RECALCULATION_RERUN;
 }
 
 /* ---- after it ------------------------------------------------------------ */
 
-static bool had_effect(const struct work *w, const struct tl_entry *e,
-                       const struct recalculation *plan)
+/* An end can be accepted and lift nothing: it answers another owner's report, or another member's
+ * report keeps the hold.  As a row it would lift, in a rerun, a protection that it did not mean. */
+static bool had_effect(const struct run *r, const struct work *w, const struct tl_entry *e,
+                       const union tl_body *b, const struct recalculation *plan)
 {
+    if (e->type == TL_ENTRY_PROTECTION_ENDED && tl_run_has(r, FIX_REPORT_SOURCE) &&
+        (!plan->stood || tl_protection_stands(w, &b->protection_end)))
+        return false;
     return w->c.denials + w->c.duplicates == plan->refusals &&
            (e->type != TL_ENTRY_PAYMENT_REVERSAL || w->c.reversals != plan->reversals);
 }
@@ -360,7 +368,7 @@ void tl_recalculation_end(struct run *r, struct work *w, const struct tl_entry *
                           const union tl_body *b, struct recalculation *plan)
 {
     w->provisional = false;
-    if (plan->step == RECALCULATION_NONE || !had_effect(w, e, plan) || r->status != TL_OK)
+    if (plan->step == RECALCULATION_NONE || !had_effect(r, w, e, b, plan) || r->status != TL_OK)
         return;
     if (plan->step == RECALCULATION_KEEP || plan->step == RECALCULATION_RERUN)
         timeline_change(r, w, e, b, plan);

@@ -116,6 +116,7 @@ struct recalculation {
     uint32_t refusals; /* denials and duplicates before the entry */
     uint32_t reversals;
     int64_t paid_minor;  /* before the entry */
+    bool stood;          /* of a PROTECTION_ENDED: the case had the protection */
     const char *inexact; /* why the result may depend on the order of entry; NULL: it does not */
     struct rerun rerun;
 };

@@ -133,6 +133,8 @@ bool tl_person_entry(uint16_t type);
 bool tl_about_person(uint16_t type);
 void tl_apply_about_person(struct run *r, struct work *w, const struct tl_entry *e,
                            const union tl_body *b);
+/* Whether the case has anything that this end would lift. */
+bool tl_protection_stands(const struct work *w, const struct tl_body_protection_end *b);
 /* Whether it names a state of the debt's country. */
 bool tl_move_is_domestic(const struct work *w, struct tl_bytes to);
 

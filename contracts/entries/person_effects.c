@@ -40,6 +40,14 @@ static bool is_on_record(const struct work *w, const struct tl_body_protection_e
     TL_UNREACHABLE();
 }
 
+bool tl_protection_stands(const struct work *w, const struct tl_body_protection_end *b)
+{
+    const uint16_t closed = w->facets.debtor[debtor_of(w, b->debtor)].d.closed;
+
+    return b->protection == TL_PROTECTION_OPT_OUT ? (closed & tl_channels_refused(b->channel)) != 0
+                                                  : is_on_record(w, b);
+}
+
 static void lift(struct work *w, const struct tl_entry *e, const struct tl_body_protection_end *b)
 {
     struct tl_debtor *d = &tl_work_debtor(w, b->debtor)->d;

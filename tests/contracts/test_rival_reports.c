@@ -430,6 +430,25 @@ static void a_late_payment_is_recalculated_across_the_hold(void **state)
     assert_int_equal(owed(1), owed(2));
 }
 
+/* The agency calls the rival's report an error.  A true petition of an earlier day comes later. */
+static void an_answer_to_a_rival_ends_no_petition_that_comes_late(void **state)
+{
+    const int32_t filed_on = p.today;
+    const int64_t owed_then = owed(1);
+
+    (void)state;
+    morning(2);
+    files(BUYER, RIVALS, p.today);
+    morning(2);
+    ends(NORTH, 1, TL_PROTECTION_BANKRUPTCY, TL_GROUND_DISPROVED);
+    assert_int_equal(waiting(1), 0);
+    morning(10);
+    files(CITY, 2, p.today);
+    files(CITY, 1, filed_on);
+    assert_true(held(1, TL_HOLD_BANKRUPTCY_STAY));
+    assert_int_equal(owed(1), owed_then);
+}
+
 static void the_owners_reports_of_rules_15_go_on_protecting(void **state)
 {
     (void)state;
@@ -643,6 +662,7 @@ int main(int argc, char **argv)
         TEST(a_flood_takes_only_the_rivals_room),
         TEST(a_rival_cannot_fill_a_debts_history),
         TEST(a_late_payment_is_recalculated_across_the_hold),
+        TEST(an_answer_to_a_rival_ends_no_petition_that_comes_late),
         TEST_BY_15(the_owners_reports_of_rules_15_go_on_protecting),
         TEST_BY_15(others_reports_of_rules_15_go_on_protecting),
         TEST_BY_15(the_owner_ends_its_former_agencys_report_of_rules_15),
