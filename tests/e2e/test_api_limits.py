@@ -8,7 +8,7 @@ import time
 
 from consortium import expect, wait_until
 from receivables import same
-from serving import Creditor, Server
+from serving import Client, Creditor, Server, today
 
 PAYMENT = {"case": "INV-1", "amount_minor": 100}
 
@@ -86,6 +86,21 @@ def unreadable_files(api):
         for content in (b"Fruit,Color\napple,red\n", b"PK\3\4 cut short", b"\x89PNG\r\n\x1a\n cut short", b'a,"b\n'):
             reply = api.send(method, path, {name: base64.b64encode(content).decode(), **more})
             expect(reply.problem == "invalid" and reply.json.get("field") in (name, "columns"), f"{path} with {content}: {reply.raw}")
+
+
+def large_files(api):
+    """A file may be as large as its schema says.  Nothing else makes a body large, and no stranger's is read."""
+    path, content = "/v1/cases/INV-1/documents", b"%PDF-1.4\n" + bytes(range(256)) * (20 << 12)
+    document = {"name": "scan.pdf", "kind": "contract", "file": base64.b64encode(content[:20 << 20]).decode()}
+    first, again = (api.send("POST", path, document, key="scan", status=201) for _ in range(2))
+    same(again.raw, first.raw, "the answer to a repeat")
+    expect(api.send("GET", f"{path}/1?purpose=test", status=200).raw == content[:20 << 20], "the document came back changed")
+    pdf = base64.b64encode(content[:2 << 20]).decode()
+    api.post("/v1/invoices", number="INV-2", amount_minor=100, due_on=today(30), customer="K2", pdf=pdf)
+    for client, body in ((Client(api.server, None), {"file": pdf}), (api.server.client("reader", "read"), {"file": pdf}),
+                         (api, {"name": '\\"', "file": [[]] * 400000})):
+        same(client.send("POST", path, body).problem, "too-large", f"the problem of {body!s:.40}")
+    same(api.send("POST", "/v1/payments", PAYMENT | {"ref": pdf}).problem, "too-large", "the problem at a route without a file")
 
 
 def queries_fit_the_url(api):
@@ -182,6 +197,7 @@ def api_limits(build, _):
             hosts(api)
             mistakes(api)
             unreadable_files(api)
+            large_files(api)
             queries_fit_the_url(api)
             crowds(api)
         deadlines_and_rates(m)

@@ -87,7 +87,10 @@ def requests(proxy):
     invoice = json.dumps({"number": NUMBER, "amount_minor": 500, "due_on": today(30), "customer": "K1"}).encode()
     proxy.ask("/v1/invoices", invoice.ljust(1 << 20), 201)
     same(json.loads(proxy.ask(f"/v1/cases/{segment(NUMBER)}"))["owed_minor"], 500, "a number with a slash")
-    proxy.ask("/v1/invoices", b"", 413, **{"Content-Length": str((1 << 20) + 1)})
+    scan = {"name": "scan.pdf", "kind": "contract", "file": "AAAA" * (1 << 20)}
+    proxy.ask(f"/v1/cases/{segment(NUMBER)}/documents", json.dumps(scan).encode(), 201)
+    proxy.ask("/v1/payments", b" " * ((1 << 20) + 1), 413)
+    proxy.ask("/v1/invoices", b"", 413, **{"Content-Length": str((65 << 20) + 1)})
     proxy.ask("/v1/cases", status=421, Host="other.example.com")
     proxy.ask("/v1/cases", status=401, Authorization="Bearer none")
     proxy.ask("/readyz", status=404)

@@ -56,9 +56,10 @@ static void serve(void *host, const struct tl_http_ask *ask, struct tl_http_answ
 
 static bool admits_upload(void *host, const struct tl_http_ask *ask)
 {
-    const struct server *s = host;
+    struct server *s = host;
 
-    return !is_for_api(ask) && tl_web_admits_upload(site_for(s, ask), ask);
+    return is_for_api(ask) ? tl_api_admits_upload(&s->api, ask)
+                           : tl_web_admits_upload(site_for(s, ask), ask);
 }
 
 static enum tl_status read_settings(struct tl_serve_settings *settings, const struct tl_call *call,

@@ -88,6 +88,22 @@ static bool is_lone_value(struct tl_bytes text)
     return lone;
 }
 
+/* A parsed value takes many times the room of its text, so only strings may make a body large. */
+static bool has_too_many_values(struct tl_bytes text)
+{
+    bool in_string = false;
+    size_t outside = 0;
+
+    for (size_t i = 0; i < text.len && outside <= TL_HTTP_BODY_MAX; i++) {
+        if (text.ptr[i] == '"')
+            in_string = !in_string;
+        else if (in_string && text.ptr[i] == '\\')
+            i++;
+        outside += !in_string;
+    }
+    return outside > TL_HTTP_BODY_MAX;
+}
+
 static bool read_body(struct tl_api_request *r)
 {
     static const char mark[] = "\xef\xbb\xbf"; /* some Windows tools put it first */
@@ -107,6 +123,9 @@ static bool read_body(struct tl_api_request *r)
                              "the body");
     if (text.len >= strlen(mark) && memcmp(text.ptr, mark, strlen(mark)) == 0)
         text = tl_bytes(text.ptr + strlen(mark), text.len - strlen(mark));
+    if (text.len > TL_HTTP_BODY_MAX && has_too_many_values(text))
+        return tl_api_refuse(r, TL_PROBLEM_TOO_LARGE, "besides a file, a body can have %u bytes",
+                             TL_HTTP_BODY_MAX);
     r->body = tl_json_parse(text, cause, sizeof cause);
     if (r->body == NULL && strstr(cause, TL_JSON_HAS_NUL) != NULL)
         return tl_api_refuse(r, TL_PROBLEM_INVALID, "%s", cause);

@@ -22,8 +22,9 @@ static bool is_sound(struct tl_api_request *r)
     switch (r->ask->flaw) {
     case TL_HTTP_BODY_TOO_LARGE:
         return tl_api_refuse(r, TL_PROBLEM_TOO_LARGE,
-                             "a body can have %u bytes; give a larger file to its page or command",
-                             TL_HTTP_BODY_MAX);
+                             "a body can have %u bytes, or %u with a file, a Content-Length and a "
+                             "token that has the route's rights",
+                             TL_HTTP_BODY_MAX, TL_HTTP_UPLOAD_MAX);
     case TL_HTTP_HEADERS_TOO_LARGE:
         return tl_api_refuse(r, TL_PROBLEM_HEADERS, "the URL and headers can have %u bytes",
                              TL_HTTP_HEADERS_MAX);
@@ -107,15 +108,30 @@ static void answer_request(struct tl_api_request *r)
     log_read(r);
 }
 
+static struct tl_api_request request_new(struct tl_api *api, const struct tl_http_ask *ask,
+                                         struct tl_http_answer *answer)
+{
+    return (struct tl_api_request){.api = api,
+                                   .ask = ask,
+                                   .answer = answer,
+                                   .args = tl_json_object(),
+                                   .page = tl_json_object(),
+                                   .warnings = tl_json_array()};
+}
+
+static void request_free(struct tl_api_request *r)
+{
+    tl_http_target_free(&r->target);
+    tl_json_free(r->body);
+    tl_json_free(r->args);
+    tl_json_free(r->page);
+    tl_json_free(r->warnings);
+}
+
 void tl_api_serve(void *host, const struct tl_http_ask *ask, struct tl_http_answer *answer)
 {
     const uint64_t began_us = tl_clock_mono_us();
-    struct tl_api_request r = {.api = host,
-                               .ask = ask,
-                               .answer = answer,
-                               .args = tl_json_object(),
-                               .page = tl_json_object(),
-                               .warnings = tl_json_array()};
+    struct tl_api_request r = request_new(host, ask, answer);
 
     answer_request(&r);
     tl_gauges_count(&r, tl_clock_mono_us() - began_us);
@@ -124,9 +140,25 @@ void tl_api_serve(void *host, const struct tl_http_ask *ask, struct tl_http_answ
     if (answer->code == 500)
         tl_warning("%s %s failed with status 500, for token '%s'", r.route->method, r.route->path,
                    r.token.name);
-    tl_http_target_free(&r.target);
-    tl_json_free(r.body);
-    tl_json_free(r.args);
-    tl_json_free(r.page);
-    tl_json_free(r.warnings);
+    request_free(&r);
+}
+
+static bool takes_a_file(const struct tl_route *route)
+{
+    for (const struct tl_param *p = route->operation->params; p != NULL && p->name != NULL; p++)
+        if (p->is_file)
+            return true;
+    return false;
+}
+
+bool tl_api_admits_upload(struct tl_api *api, const struct tl_http_ask *ask)
+{
+    struct tl_http_answer unsent = {.code = 0};
+    struct tl_api_request r = request_new(api, ask, &unsent);
+    const bool admitted = is_sound(&r) && tl_api_route(&r) && takes_a_file(r.route) &&
+                          tl_api_token_is_valid(&r) && is_on_its_side(&r) && has_rights(&r);
+
+    tl_mem_free(unsent.body);
+    request_free(&r);
+    return admitted;
 }
