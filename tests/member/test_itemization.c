@@ -8,6 +8,8 @@
 #include "workspace/find_case.h"
 #include "workspace/inside.h"
 
+#include "tl/debtor.h"
+
 static bool take_case(void *host, const struct tl_db_row *row)
 {
     *(struct tl_bytes *)host =
@@ -165,7 +167,7 @@ static void a_list_must_show_the_original_amount(void **state)
     same(itemized("3"), format("transaction %s 45000 0 0 15000 0", ago(90)));
 }
 
-static void import_bill(const char *number, const char *amount_column)
+static void import_bill(const char *number, const char *debt_class, const char *amount_column)
 {
     write_file(
         "bill.yaml",
@@ -173,10 +175,10 @@ static void import_bill(const char *number, const char *amount_column)
                "date: {column: day, format: \"%%Y-%%m-%%d\"}\nref: \"{number}\"\n"
                "event: {column: event}\nmoney: major\ncalendar: none\n"
                "vault: {name: {column: name}}\nevents:\n  open:\n    - entry: AGREEMENT\n"
-               "      body: {debt_class: consumer, currency: 840, policy: us-commercial-plain,\n"
+               "      body: {debt_class: %s, currency: 840, policy: us-commercial-plain,\n"
                "        jurisdiction: US-TX, opened_on: {column: day}, due_on: {column: day},\n"
                "        principal_minor: {column: %s}}\n",
-               amount_column));
+               debt_class, amount_column));
     write_file("bill.csv", format("number,event,name,day,%s\n%s,open,Ann Able,%s,300.00\n",
                                   amount_column, number, ago(90)));
     tally("import bill.csv --map bill.yaml");
@@ -186,13 +188,15 @@ static void an_imported_balance_is_not_dated_back(void **state)
 {
     (void)state;
     sending_start(PLAIN_POLICY);
-    import_bill("I1", "original_balance");
+    import_bill("I1", "consumer", "original_balance");
     same(itemized("I1"), format("transaction %s 30000 0 0 0 0", ago(90)));
-    import_bill("I2", "current_balance");
+    import_bill("I2", "consumer", "current_balance");
     has(itemized("I2"), "no itemization date");
     tally("itemize I2 statement %s 350.00 --payments 50", ago(30));
-    import_bill("I2", "current_balance");
+    import_bill("I2", "consumer", "current_balance");
     same(itemized("I2"), format("statement %s 35000 0 0 5000 0", ago(30)));
+    import_bill("I3", "commercial", "current_balance");
+    has(itemized("I3"), "no itemization date");
 }
 
 /* A list works out the ledger's itemization before it has read what the vault states. */
@@ -210,12 +214,55 @@ static void a_list_of_letters_prefers_what_is_stated(void **state)
                                   rest, rest, rest));
     tally("reconcile list.csv --yes --class commercial --currency USD --as-of %s", today());
     tally("itemize 2 statement %s 450.00 --payments 150", ago(20));
-    tally("vault put 3 --add --field opening_balance=unknown");
     morning(10, 10);
     same(sorted(at(tally("work --for letters"), "letters"),
                 "number itemised_on itemised paid credits"),
          format("1 %s 500.00 0.00 200.00; 2 %s 450.00 150.00 0.00; 3  300.00 0.00 0.00", ago(50),
                 ago(30)));
+}
+
+/* The date and first amount that the debtor's page has, in a session. */
+static const char *on_the_portal(const char *number)
+{
+    struct tl_workspace *ws = member_workspace();
+    struct tl_debtor_link link = {.way = TL_WAY_LETTERS};
+    char code[TL_DEBTOR_SECRET_TEXT];
+    char session[TL_DEBTOR_SESSION];
+    struct tl_debtor_visitor who;
+    struct tl_why why = {0};
+    struct tl_json *debts;
+    const char *seen;
+
+    assert_int_equal(
+        tl_workspace_case(ws, &(struct tl_case_name){.name = number}, &link.case_id, &why), TL_OK);
+    assert_int_equal(tl_debtor_link_new(ws, &link, code, &why), TL_OK);
+    assert_int_equal(tl_debtor_sign_in(ws,
+                                       &(struct tl_debtor_answer){.secret = code, .fact = "76701"},
+                                       session, &why),
+                     TL_OK);
+    assert_int_equal(tl_debtor_session(ws, session, &who, &why), TL_OK);
+    assert_int_equal(tl_debtor_debts(ws, &who, &debts, &why), TL_OK);
+    seen = sorted(debts, "number itemized_on itemized_minor");
+    tl_json_free(debts);
+    return seen;
+}
+
+static void the_portal_dates_no_balance_back(void **state)
+{
+    const char *rest;
+
+    (void)state;
+    sending_start(PLAIN_POLICY);
+    rest = format("K1,Ann Able,1 Elm St,Waco,TX,76701,%s,%s", ago(40), ago(10));
+    write_file("list.csv", format("Invoice,Customer Number,Customer,Street,City,State,ZIP,"
+                                  "Invoice Date,Due Date,Original Amount,Balance\n"
+                                  "1,%s,500.00,300.00\n2,%s,,300.00\n3,%s,,300.00\n",
+                                  rest, rest, rest));
+    tally(
+        "reconcile list.csv --yes --class consumer --jurisdiction US-TX --currency USD --as-of %s",
+        today());
+    tally("itemize 3 transaction %s 450.00 --payments 150", ago(40));
+    same(on_the_portal("2"), format("1 %s 50000; 2 - 30000; 3 - 30000", ago(40)));
 }
 
 int main(void)
@@ -226,7 +273,8 @@ int main(void)
                                        MEMBER_TEST(a_list_brings_the_charge_off),
                                        MEMBER_TEST(a_list_must_show_the_original_amount),
                                        MEMBER_TEST(an_imported_balance_is_not_dated_back),
-                                       MEMBER_TEST(a_list_of_letters_prefers_what_is_stated)};
+                                       MEMBER_TEST(a_list_of_letters_prefers_what_is_stated),
+                                       MEMBER_TEST(the_portal_dates_no_balance_back)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

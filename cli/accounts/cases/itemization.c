@@ -295,6 +295,14 @@ static struct tl_itemization brought_up_to_date(const struct account *a,
     return stated;
 }
 
+bool tl_itemization_is_stated(const struct tl_stated_itemization *stated)
+{
+    for (size_t i = 0; i < TL_STATED_PARTS; i++)
+        if (stated->part[i][0] != '\0')
+            return true;
+    return false;
+}
+
 bool tl_stated_amount(const char *text, uint16_t currency, int64_t *out)
 {
     const struct tl_currency *unit = tl_currency_numbered(currency);

@@ -49,6 +49,8 @@ bool tl_itemize_charge_off(struct tl_itemization *out, struct tl_casebook *book,
                            bool bought);
 /* Why it is not known. */
 const char *tl_itemization_lack(enum tl_itemization_state state);
+/* The vault has some part, or says that the opening balance is not known. */
+bool tl_itemization_is_stated(const struct tl_stated_itemization *stated);
 /* Reads an amount as a creditor writes it; an empty text is zero. */
 TL_MUST_USE bool tl_stated_amount(const char *text, uint16_t currency, int64_t *out);
 

@@ -661,8 +661,7 @@ static void mark_opening(struct work *w, const struct tl_map_entry *agreement)
 {
     struct tl_map_result *result = w->result;
 
-    if (w->map->vaults == 0 || result->agreement.debt_class != TL_DEBT_CONSUMER ||
-        result->texts + w->map->vaults >= TL_MAP_TEXTS_MAX)
+    if (w->map->vaults == 0 || result->texts + w->map->vaults >= TL_MAP_TEXTS_MAX)
         return;
     for (uint32_t i = 0; i < w->map->vaults; i++)
         if (tl_bytes_eq(w->map->vault[i].name, tl_bytes_str(TL_FIELD_OPENING)))

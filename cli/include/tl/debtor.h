@@ -22,6 +22,9 @@ struct tl_debtor_visitor {
     char area[9];     /* of the address, such as US-CA; empty: not known */
     /* The debts that may be shown together, beginning with `case_id`. */
     struct tl_id debt[TL_DEBTOR_DEBTS_MAX];
+    /* Not 0: by the vault, the debt in that place may have opened with another amount than the
+     * ledger's. */
+    uint8_t opening_doubted[TL_DEBTOR_DEBTS_MAX];
     uint32_t debts;
     bool has_more; /* the customer has open debts beyond the limit */
 };

@@ -9,6 +9,7 @@
 #include "client/names.h"
 #include "client/requests.h"
 #include "db/db_json.h"
+#include "mapping/opening_mark.h"
 #include "records/labels.h"
 #include "records/wording.h"
 #include "report/report.h"
@@ -34,6 +35,7 @@ struct telling {
     const char *name;        /* the visitor's */
     const char *area;        /* likewise */
     struct tl_due_list list; /* its last is the debt that is being told */
+    bool opening_doubted;    /* of that debt */
     struct tl_json *rows;
 };
 
@@ -121,7 +123,8 @@ static const char *quiet_of(const struct tl_due *due, uint32_t holds, bool dispu
 static void set_itemization(const struct telling *t, struct tl_json *row, const struct tl_case *c,
                             const struct tl_due *due)
 {
-    const struct tl_itemization found = tl_itemize(t->book, c, NULL);
+    static const struct tl_stated_itemization doubt = {.part[TL_STATED_TYPE] = TL_OPENING_UNKNOWN};
+    const struct tl_itemization found = tl_itemize(t->book, c, t->opening_doubted ? &doubt : NULL);
     const bool known = found.state == TL_ITEMIZATION_KNOWN;
     struct tl_sums sums = found.sums;
 
@@ -344,11 +347,13 @@ enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_v
     t.wording = tl_wording_as_sent(t.records);
     tl_json_set(t.wording, "states", tl_states_read(t.records, t.book, ws->key.member));
     t.list.outlook = tl_outlook_new(ws->client);
-    for (uint32_t i = 0; i < who->debts; i++)
+    for (uint32_t i = 0; i < who->debts; i++) {
+        t.opening_doubted = who->opening_doubted[i] != 0;
         tl_db_few(t.book->db,
                   "SELECT record, party FROM case_now WHERE case_id = ? AND record IS NOT NULL",
                   (const struct tl_cell[]){tl_cell_case(hex, &who->debt[i])}, 1,
                   &(struct tl_db_visitor){take_debt, &t});
+    }
     status = tl_casebook_status(t.book, why);
     if (status == TL_OK)
         status = tl_db_status(t.records->db, why);

@@ -30,6 +30,7 @@ struct finding {
     struct tl_hash called;                /* the guide's */
     struct tl_json *parent;               /* the name of the guide's business */
     bool other_name[TL_DEBTOR_DEBTS_MAX]; /* it is a business's, and not called as the guide */
+    bool opening_doubted[TL_DEBTOR_DEBTS_MAX];
 };
 
 static bool is_listed(const struct finding *f, const struct tl_id *id)
@@ -169,6 +170,7 @@ static void take_person(struct finding *f, size_t place, const struct tl_work_pe
     const char *language = tl_work_person_language(person);
 
     f->identity[place] = person->identity;
+    f->opening_doubted[place] = tl_itemization_is_stated(&person->itemization);
     f->mark_count += tl_person_marks(f->marks + f->mark_count, person, &debt);
     if (due->business) {
         mark_business(f, place, person);
@@ -230,6 +232,7 @@ static bool is_theirs(struct finding *f, size_t place)
 
 static void show(struct finding *f, size_t place)
 {
+    f->who->opening_doubted[f->who->debts] = f->opening_doubted[place];
     f->who->debt[f->who->debts++] = f->list.item[place].case_id;
     if (f->other_name[place] && f->parent != NULL)
         (void)snprintf(f->who->name, sizeof f->who->name, "%s", tl_json_chars(f->parent));

@@ -136,6 +136,7 @@ static struct tl_json *tree_of(const struct tl_debtor_visitor *who)
     tl_json_set_str(tree, "language", who->language);
     tl_json_set_str(tree, "area", who->area);
     tl_json_set(tree, "debts", tl_json_hex(tl_bytes(who->debt, who->debts * sizeof *who->debt)));
+    tl_json_set(tree, "doubted", tl_json_hex(tl_bytes(who->opening_doubted, who->debts)));
     tl_json_set(tree, "more", tl_json_bool(who->has_more));
     return tree;
 }
@@ -150,6 +151,9 @@ static bool read_tree(struct tl_debtor_visitor *who, const struct tl_json *tree)
                   tl_json_get_str(tree, "debts")) ||
         !tl_json_number(tl_json_get(tree, "debtor"), &debtor))
         return false;
+    /* A session from before an upgrade has none. */
+    if (!tl_unhex(who->opening_doubted, debts, tl_json_get_str(tree, "doubted")))
+        (void)memset(who->opening_doubted, 0, debts);
     who->debts = (uint32_t)debts;
     who->case_id = who->debt[0];
     who->debtor = (uint8_t)debtor;

@@ -20,14 +20,6 @@ static bool take_record(void *host, const struct tl_db_row *row)
     return false;
 }
 
-static bool states_any(const struct tl_stated_itemization *stated)
-{
-    for (size_t i = 0; i < TL_STATED_PARTS; i++)
-        if (stated->part[i][0] != '\0')
-            return true;
-    return false;
-}
-
 static struct tl_itemization itemization_of(struct tl_outgoing *o, size_t step)
 {
     const struct tl_stated_itemization *stated = &tl_outgoing_to(o, step)->person.itemization;
@@ -37,7 +29,7 @@ static struct tl_itemization itemization_of(struct tl_outgoing *o, size_t step)
     char hex[2u * TL_ID_BYTES + 1u];
     struct tl_case c;
 
-    if (due->itemized_by_ledger && !states_any(stated))
+    if (due->itemized_by_ledger && !tl_itemization_is_stated(stated))
         return due->itemized;
     tl_db_few(o->book->db, "SELECT record FROM case_now WHERE case_id = ? AND record IS NOT NULL",
               (const struct tl_cell[]){tl_cell_case(hex, &due->case_id)}, 1,

@@ -75,8 +75,8 @@ static bool lacks_opening(const struct tl_reconcile *r, const struct tl_list_deb
 {
     const struct tl_open_item *item = debt->item;
 
-    return r->has_records && !r->single && r->debt_class == TL_DEBT_CONSUMER && !debt->exists &&
-           item != NULL && item->kind == TL_OPEN_INVOICE &&
+    return r->has_records && !r->single && !debt->exists && item != NULL &&
+           item->kind == TL_OPEN_INVOICE &&
            (item->original_minor < item->open_minor || item->issued_on == TL_DATE_NONE);
 }
 
