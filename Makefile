@@ -49,7 +49,7 @@ more: ## the longer end-to-end tests that CI adds to check, with upgrades from e
 
 long: ## all that takes too long for check, in parts of under 30 minutes; PART=NAME runs one
 	$(call built,release,postgres dovecot api browser tryton openssh)
-	$(if $(filter more releases,$(or $(PART),more)),for release in $(RELEASES); do $(call released,$$release) || exit; done)
+	$(if $(filter more releases-%,$(or $(PART),more)),for release in $(RELEASES); do $(call released,$$release) || exit; done)
 	CTEST="$(CTEST)" RELEASES="$(RELEASES)" tests/tools/long.sh build/release $(PART)
 
 long-parts: ## list the parts of make long

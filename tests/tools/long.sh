@@ -11,7 +11,7 @@ set -u
 
 PARTS='more walks servers api-schema large-1 large-2 large-3 half-year portal-half-year-1 portal-half-year-2
 histories stories any-order-1 any-order-2 properties-1 properties-2 every-byte sim-1 sim-2 sim-3 chaos-1 chaos-2
-releases tidy-1 tidy-2 tidy-3 tidy-4'
+releases-1 releases-2 tidy-1 tidy-2 tidy-3 tidy-4'
 
 if [ "${1:-}" = --list ]; then
     echo "$PARTS" | tr ' ' '\n'
@@ -46,8 +46,7 @@ simulate() {
 }
 
 replay_releases() {
-    tests/tools/check_same_root.sh all || return
-    for release in ${RELEASES:?}; do
+    for release in $1; do
         tests/tools/replay_release.sh "$release" "$build" && tests/tools/replay_exports.sh "$release" "$build" || return
     done
 }
@@ -59,7 +58,8 @@ run_part() {
     every-byte) TALLY_EVERY_BYTE=1 TMPDIR=${TMPDIR:-/tmp} tests --tests-regex '^(test|replay)_' --label-exclude long ;;
     sim-?) simulate "${1#sim-}" ;;
     chaos-?) TALLY_CHAOS_SECONDS=$((60 * ${MINUTES:-30} / $(count_of chaos))) tests/e2e/run.py --build "$build" chaos ;;
-    releases) replay_releases ;;
+    releases-1) tests/tools/check_same_root.sh all && replay_releases "${RELEASES% *}" ;;
+    releases-2) replay_releases "${RELEASES##* }" ;; # the newest has the most ledgers
     tidy-?) make lint TIDY=all TIDY_SHARE="${1#tidy-}/$(count_of tidy)" ;;
     *) tests --label-regex "^part-$1\$" ;;
     esac
