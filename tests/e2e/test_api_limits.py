@@ -97,9 +97,15 @@ def large_files(api):
     expect(api.send("GET", f"{path}/1?purpose=test", status=200).raw == content[:20 << 20], "the document came back changed")
     pdf = base64.b64encode(content[:2 << 20]).decode()
     api.post("/v1/invoices", number="INV-2", amount_minor=100, due_on=today(30), customer="K2", pdf=pdf)
-    for client, body in ((Client(api.server, None), {"file": pdf}), (api.server.client("reader", "read"), {"file": pdf}),
-                         (api, {"name": '\\"', "file": [[]] * 400000})):
-        same(client.send("POST", path, body).problem, "too-large", f"the problem of {body!s:.40}")
+    for client, body, problem, says in (
+            (Client(api.server, None), {"file": pdf}, "unauthorized", "Bearer"),
+            (api.server.client("reader", "read"), {"file": pdf}, "forbidden", "submit"),
+            (api, {"name": '\\"', "file": [[]] * 400000}, "too-large", "besides a file"),
+            (api, document | {"file": "A" * (28 << 20)}, "invalid", "larger than its limit"),
+            (api, document | {"file": "A" * (65 << 20)}, "too-large", "the file is too large"),
+            (api, document | {"file": "AAAA\nAAAA"}, "invalid", "on one line")):
+        reply = client.send("POST", path, body)
+        expect(reply.problem == problem and says in reply.json["detail"], f"not {problem}: {reply.raw}")
     same(api.send("POST", "/v1/payments", PAYMENT | {"ref": pdf}).problem, "too-large", "the problem at a route without a file")
 
 

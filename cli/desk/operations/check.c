@@ -41,11 +41,17 @@ static enum tl_status check_text(const struct checking *c, const struct tl_param
 
     for (const unsigned char *at = (const unsigned char *)text; at != NULL && *at != '\0'; at++) {
         if ((*at < ' ' || *at == 0x7f) && !(lines && strchr("\t\n\r", *at) != NULL))
-            return must_be(c, param, "text without control characters");
+            return must_be(c, param,
+                           param->is_file ? "base64 on one line, as from base64 -w0"
+                                          : "text without control characters");
         characters += (*at & 0xc0u) != 0x80u;
     }
     if ((characters >= 1 || (text != NULL && param->may_be_empty)) && characters <= max)
         return TL_OK;
+    if (param->is_file && characters > max && max >= 1 << 20)
+        return tl_why_field(c->why, TL_ERR_USAGE, c->top,
+                            "\"%s\" is larger than its limit; split the file or make it smaller",
+                            c->top);
     (void)snprintf(what, sizeof what, "text%s of %d to %" PRId64 " characters",
                    c->typed ? "" : " in quotes,", !param->may_be_empty, max);
     return must_be(c, param, what);

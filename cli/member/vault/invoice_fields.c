@@ -156,7 +156,8 @@ enum tl_status tl_invoice_pdf_write(struct tl_workspace *ws, const struct tl_id 
 enum tl_status tl_invoice_pdf_check(struct tl_bytes pdf, struct tl_why *why)
 {
     if (pdf.len > TL_DOCUMENT_BYTES_MAX)
-        return tl_why_field(why, TL_ERR_USAGE, "pdf", "the PDF is larger than 20 MiB");
+        return tl_why_field(why, TL_ERR_USAGE, "pdf",
+                            "the PDF is larger than 20 MiB; save it at a lower resolution");
     for (size_t at = 0; at < PDF_MARK_WITHIN && at + strlen(PDF_MARK) <= pdf.len; at++)
         if (memcmp(pdf.ptr + at, PDF_MARK, strlen(PDF_MARK)) == 0)
             return TL_OK;

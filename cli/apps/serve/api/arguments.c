@@ -124,7 +124,8 @@ static bool read_body(struct tl_api_request *r)
     if (text.len >= strlen(mark) && memcmp(text.ptr, mark, strlen(mark)) == 0)
         text = tl_bytes(text.ptr + strlen(mark), text.len - strlen(mark));
     if (text.len > TL_HTTP_BODY_MAX && has_too_many_values(text))
-        return tl_api_refuse(r, TL_PROBLEM_TOO_LARGE, "besides a file, a body can have %u bytes",
+        return tl_api_refuse(r, TL_PROBLEM_TOO_LARGE,
+                             "a body is JSON of at most %u bytes, besides a file in base64",
                              TL_HTTP_BODY_MAX);
     r->body = tl_json_parse(text, cause, sizeof cause);
     if (r->body == NULL && strstr(cause, TL_JSON_HAS_NUL) != NULL)

@@ -4,6 +4,7 @@
 #include "steps.h"
 #include "veil.h"
 
+#include "base/mem.h"
 #include "call/say.h"
 #include "health/health.h"
 #include "tokens/guest_tokens.h"
@@ -20,11 +21,6 @@ static bool is_sound(struct tl_api_request *r)
         return tl_api_refuse(r, TL_PROBLEM_MISDIRECTED,
                              "the Host header must name localhost, or one of the server's `hosts`");
     switch (r->ask->flaw) {
-    case TL_HTTP_BODY_TOO_LARGE:
-        return tl_api_refuse(r, TL_PROBLEM_TOO_LARGE,
-                             "a body can have %u bytes, or %u with a file, a Content-Length and a "
-                             "token that has the route's rights",
-                             TL_HTTP_BODY_MAX, TL_HTTP_UPLOAD_MAX);
     case TL_HTTP_HEADERS_TOO_LARGE:
         return tl_api_refuse(r, TL_PROBLEM_HEADERS, "the URL and headers can have %u bytes",
                              TL_HTTP_HEADERS_MAX);
@@ -34,6 +30,7 @@ static bool is_sound(struct tl_api_request *r)
     case TL_HTTP_CROWDED:
         return tl_api_refuse(r, TL_PROBLEM_UNAVAILABLE,
                              "the server is stopping, or has too many requests at once; try again");
+    case TL_HTTP_BODY_TOO_LARGE: /* the route decides what to say */
     case TL_HTTP_SOUND:
         break;
     }
@@ -80,6 +77,37 @@ static bool has_rights(struct tl_api_request *r)
            tl_api_refuse(r, TL_PROBLEM_FORBIDDEN, "the token lacks the right: %s", words);
 }
 
+/* NULL: the route takes no file. */
+static const struct tl_param *file_of(const struct tl_route *route)
+{
+    for (const struct tl_param *p = route->operation->params; p != NULL && p->name != NULL; p++)
+        if (p->is_file)
+            return p;
+    return NULL;
+}
+
+static bool may_upload(struct tl_api_request *r)
+{
+    return tl_api_token_is_valid(r) && is_on_its_side(r) && has_rights(r);
+}
+
+static bool has_whole_body(struct tl_api_request *r)
+{
+    if (r->ask->flaw != TL_HTTP_BODY_TOO_LARGE)
+        return true;
+    if (file_of(r->route) == NULL)
+        return tl_api_refuse(r, TL_PROBLEM_TOO_LARGE, "a body can have %u bytes", TL_HTTP_BODY_MAX);
+    if (!may_upload(r))
+        return false;
+    if (r->ask->header(r->ask, "Content-Length") == NULL)
+        return tl_api_refuse(r, TL_PROBLEM_TOO_LARGE,
+                             "a body in chunks can have %u bytes; send a Content-Length instead",
+                             TL_HTTP_BODY_MAX);
+    return tl_api_refuse(r, TL_PROBLEM_TOO_LARGE,
+                         "the file is too large: it can have %lld characters in base64",
+                         (long long)file_of(r->route)->max);
+}
+
 /* Personal data leaves only after its read is on disk.  Refused requests are logged too. */
 static void log_read(struct tl_api_request *r)
 {
@@ -98,7 +126,7 @@ static void log_read(struct tl_api_request *r)
 
 static void answer_request(struct tl_api_request *r)
 {
-    if (!is_sound(r) || !tl_api_route(r))
+    if (!is_sound(r) || !tl_api_route(r) || !has_whole_body(r))
         return;
     if (((r->route->flags & TL_ROUTE_OPEN) == 0 && !has_token(r)) || !tl_api_arguments(r))
         return;
@@ -143,20 +171,12 @@ void tl_api_serve(void *host, const struct tl_http_ask *ask, struct tl_http_answ
     request_free(&r);
 }
 
-static bool takes_a_file(const struct tl_route *route)
-{
-    for (const struct tl_param *p = route->operation->params; p != NULL && p->name != NULL; p++)
-        if (p->is_file)
-            return true;
-    return false;
-}
-
 bool tl_api_admits_upload(struct tl_api *api, const struct tl_http_ask *ask)
 {
     struct tl_http_answer unsent = {.code = 0};
     struct tl_api_request r = request_new(api, ask, &unsent);
-    const bool admitted = is_sound(&r) && tl_api_route(&r) && takes_a_file(r.route) &&
-                          tl_api_token_is_valid(&r) && is_on_its_side(&r) && has_rights(&r);
+    const bool admitted =
+        is_sound(&r) && tl_api_route(&r) && file_of(r.route) != NULL && may_upload(&r);
 
     tl_mem_free(unsent.body);
     request_free(&r);
