@@ -221,7 +221,7 @@ static void a_list_of_letters_prefers_what_is_stated(void **state)
                 ago(30)));
 }
 
-/* The date and first amount that the debtor's page has, in a session. */
+/* The date and amount with which the debtor's pages begin each debt's sums and history. */
 static const char *on_the_portal(const char *number)
 {
     struct tl_workspace *ws = member_workspace();
@@ -242,7 +242,15 @@ static const char *on_the_portal(const char *number)
                      TL_OK);
     assert_int_equal(tl_debtor_session(ws, session, &who, &why), TL_OK);
     assert_int_equal(tl_debtor_debts(ws, &who, &debts, &why), TL_OK);
-    seen = sorted(debts, "number itemized_on itemized_minor");
+    for (size_t i = 0; i < count(debts); i++) {
+        struct tl_json *debt = (struct tl_json *)tl_json_at(debts, i);
+        struct tl_json *lines;
+
+        assert_int_equal(tl_debtor_postings(ws, debt, &lines, &why), TL_OK);
+        tl_json_set(debt, "first_on", tl_json_keep(tl_json_get(tl_json_at(lines, 0), "date")));
+        tl_json_free(lines);
+    }
+    seen = sorted(debts, "number itemized_on itemized_minor first_on");
     tl_json_free(debts);
     return seen;
 }
@@ -262,19 +270,40 @@ static void the_portal_dates_no_balance_back(void **state)
         "reconcile list.csv --yes --class consumer --jurisdiction US-TX --currency USD --as-of %s",
         today());
     tally("itemize 3 transaction %s 450.00 --payments 150", ago(40));
-    same(on_the_portal("2"), format("1 %s 50000; 2 - 30000; 3 - 30000", ago(40)));
+    same(on_the_portal("2"), format("1 %s 50000 %s; 2 - 30000 -; 3 - 30000 -", ago(40), ago(40)));
+}
+
+static void a_statement_warns_of_days_before_the_first_list(void **state)
+{
+    const char *warning;
+
+    (void)state;
+    sending_start(PLAIN_POLICY);
+    write_file("list.csv", format("Invoice,Customer Number,Customer,Invoice Date,Due Date,"
+                                  "Original Amount,Balance\n1,K1,Able LLC,%s,%s,500.00,300.00\n",
+                                  ago(40), ago(10)));
+    tally("reconcile list.csv --yes --class commercial --currency USD --as-of %s", today());
+    warning = format("first listed on %s", today());
+    tally("customer statement K1 --until %s", ago(20));
+    has(said(), warning);
+    tally("customer statement K1 --since %s", ago(20));
+    has(said(), warning);
+    tally("customer statement K1");
+    assert_null(strstr(said(), "first listed"));
 }
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {MEMBER_TEST(a_bill_starts_from_its_last_line),
-                                       MEMBER_TEST(an_old_card_needs_its_figures),
-                                       MEMBER_TEST(a_judgment_states_the_balance),
-                                       MEMBER_TEST(a_list_brings_the_charge_off),
-                                       MEMBER_TEST(a_list_must_show_the_original_amount),
-                                       MEMBER_TEST(an_imported_balance_is_not_dated_back),
-                                       MEMBER_TEST(a_list_of_letters_prefers_what_is_stated),
-                                       MEMBER_TEST(the_portal_dates_no_balance_back)};
+    const struct CMUnitTest tests[] = {
+        MEMBER_TEST(a_bill_starts_from_its_last_line),
+        MEMBER_TEST(an_old_card_needs_its_figures),
+        MEMBER_TEST(a_judgment_states_the_balance),
+        MEMBER_TEST(a_list_brings_the_charge_off),
+        MEMBER_TEST(a_list_must_show_the_original_amount),
+        MEMBER_TEST(an_imported_balance_is_not_dated_back),
+        MEMBER_TEST(a_list_of_letters_prefers_what_is_stated),
+        MEMBER_TEST(the_portal_dates_no_balance_back),
+        MEMBER_TEST(a_statement_warns_of_days_before_the_first_list)};
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -274,6 +274,34 @@ static void warn_of_holds(const struct statement *s)
                     tl_hold_word(hold));
 }
 
+static bool is_before_its_list(const struct tl_case *c, int32_t day)
+{
+    return c->list_rows.count > 0 && c->came_on != TL_DATE_NONE && c->opened_on <= day &&
+           day < c->came_on;
+}
+
+/* A list does not say when an invoice was partly paid. */
+static void warn_of_unknown_balances(const struct statement *s)
+{
+    int32_t known_from = TL_DATE_NONE;
+    char day[11];
+
+    for (size_t i = 0; i < s->customer->count; i++) {
+        const struct tl_case *c = &s->customer->item[i].c;
+
+        if ((is_before_its_list(c, s->since - 1) || is_before_its_list(c, s->until)) &&
+            (known_from == TL_DATE_NONE || c->came_on > known_from))
+            known_from = c->came_on;
+    }
+    if (known_from == TL_DATE_NONE)
+        return;
+    tl_date_text(day, known_from);
+    tl_warn(tl_client_listener(s->book->client), NULL,
+            "an invoice was first listed on %s, so the balance of an earlier day may be wrong: "
+            "start and end the statement after that day",
+            day);
+}
+
 /* That of the oldest open debt; a payment with it goes on to the customer's others. */
 static void set_reference(struct tl_json *top, const struct tl_customer *customer)
 {
@@ -334,6 +362,7 @@ static enum tl_status send(struct statement *s, const struct tl_customer_stateme
             request->reader.purpose != NULL ? request->reader.purpose : "statement", why);
     if (status == TL_OK) {
         warn_of_holds(s);
+        warn_of_unknown_balances(s);
         return tl_emit(sink, &s->shape.shape, s->take, why);
     }
     for (size_t i = 0; i < SECTIONS; i++)

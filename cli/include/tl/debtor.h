@@ -57,6 +57,7 @@ TL_MUST_USE enum tl_status tl_debtor_find(struct tl_workspace *ws, struct tl_deb
  *                  credits_minor = owed_minor - credit_minor.  Payments are net of refunds.
  *                  These are absent if a paid debt has left the member, and the date also if the
  *                  balance of no reference date is known.
+ *   opening_doubted   the ledger's first amount may be a later balance
  *   may_prompt     it is open, and payments and offers may be suggested
  *   quiet          if it is open and they may not, why: bankruptcy, death, identity_theft,
  *                  attorney, cease, dispute, time_barred or hold
@@ -74,7 +75,8 @@ TL_MUST_USE enum tl_status tl_debtor_debts(struct tl_workspace *ws,
                                            const struct tl_debtor_visitor *who,
                                            struct tl_json **out, struct tl_why *why);
 /* tl_debtor_postings gives the caller an array of {date, kind, amount_minor, balance_minor}, oldest
- * first, for one of those debts.  The last balance is owed_minor less credit_minor. */
+ * first, for one of those debts.  The last balance is owed_minor less credit_minor.  A doubted
+ * first amount has the kind "opening" and no date. */
 TL_MUST_USE enum tl_status tl_debtor_postings(struct tl_workspace *ws, const struct tl_json *debt,
                                               struct tl_json **out, struct tl_why *why);
 

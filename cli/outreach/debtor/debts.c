@@ -141,6 +141,7 @@ static void set_itemization(const struct telling *t, struct tl_json *row, const 
         sums.credits_minor = rise < 0 ? -rise : 0;
         set_amount(row, "raised_minor", rise);
     }
+    set_flag(row, "opening_doubted", t->opening_doubted);
     if (known)
         tl_report_set_date(row, "itemized_on", found.on);
     tl_json_set_int(row, "itemized_minor", sums.itemised_minor);
@@ -370,6 +371,7 @@ enum tl_status tl_debtor_debts(struct tl_workspace *ws, const struct tl_debtor_v
 struct statement {
     struct tl_json *lines;
     int64_t balance;
+    bool opening_doubted; /* until the opening's line is added */
 };
 
 static struct tl_json *add_line(struct statement *s, const char *kind, int64_t amount)
@@ -386,12 +388,18 @@ static struct tl_json *add_line(struct statement *s, const char *kind, int64_t a
 
 static bool take_posting(void *host, const struct tl_db_row *row)
 {
+    struct statement *s = host;
     char kind[32];
     char date[11];
 
     tl_cell_copy(kind, sizeof kind, &row->cell[0]);
     tl_cell_copy(date, sizeof date, &row->cell[1]);
-    tl_json_set_str(add_line(host, kind, row->cell[2].number), "date", date);
+    if (s->opening_doubted && strcmp(kind, "invoice") == 0) {
+        s->opening_doubted = false;
+        (void)add_line(s, "opening", row->cell[2].number);
+    } else {
+        tl_json_set_str(add_line(s, kind, row->cell[2].number), "date", date);
+    }
     return true;
 }
 
@@ -450,7 +458,8 @@ static enum tl_status add_lines(struct statement *s, struct tl_workspace *ws,
 enum tl_status tl_debtor_postings(struct tl_workspace *ws, const struct tl_json *debt,
                                   struct tl_json **out, struct tl_why *why)
 {
-    struct statement s = {.lines = tl_json_array()};
+    struct statement s = {.lines = tl_json_array(),
+                          .opening_doubted = tl_json_get_bool(debt, "opening_doubted")};
     struct tl_casebook *book;
     int64_t owed;
     int64_t credit = 0;

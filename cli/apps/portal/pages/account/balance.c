@@ -145,6 +145,7 @@ static const char *posting_words(struct tl_page *page, const char *kind, bool lo
     /* In each language: what raises the balance, and what lowers it. */
     static const char *const words[][5] = {
         {"invoice", "Original amount", "Credit", "Monto original", "Crédito"},
+        {"opening", "Amount on our records", "Credit", "Monto en nuestros registros", "Crédito"},
         {"payment", "Payment reversed", "Payment", "Pago anulado", "Pago"},
         {"refunded_payment", "Payment reversed", "Payment", "Pago anulado", "Pago"},
         {"returned_payment", "Returned payment", "Payment", "Pago devuelto", "Pago"},
@@ -176,13 +177,14 @@ static const char *posting_words(struct tl_page *page, const char *kind, bool lo
 static struct tl_json *line_words(struct tl_page *page, const struct tl_json *line,
                                   const struct tl_json *currency)
 {
+    const struct tl_json *date = tl_json_get(line, "date");
     struct tl_json *words = tl_json_object();
     int64_t amount = 0;
 
     (void)tl_json_number(tl_json_get(line, "amount_minor"), &amount);
     tl_json_set_str(words, "what",
                     posting_words(page, tl_json_chars(tl_json_get(line, "kind")), amount < 0));
-    tl_json_set(words, "date", tl_portal_date(page, tl_json_get(line, "date")));
+    tl_json_set(words, "date", date != NULL ? tl_portal_date(page, date) : tl_json_str(""));
     tl_json_set(words, "amount", tl_say_amount(tl_json_get(line, "amount_minor"), currency));
     tl_json_set(words, "balance", tl_say_amount(tl_json_get(line, "balance_minor"), currency));
     return words;
