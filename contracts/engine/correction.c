@@ -30,11 +30,22 @@ static uint32_t money_holds(const struct work *w, uint32_t manual)
     return holds;
 }
 
-bool tl_cases_agree(const struct work *a, const struct work *b, int32_t today)
+/* Two cases that were canceled or written off owe the same, whatever they were charged. */
+static bool same_charges(const struct tl_case *x, const struct tl_case *y, int32_t today)
 {
+    return x->fee_charged_minor == y->fee_charged_minor &&
+           x->interest_charged_minor + tl_case_pending(x, today) ==
+               y->interest_charged_minor + tl_case_pending(y, today);
+}
+
+bool tl_cases_agree(const struct run *r, const struct work *a, const struct work *b)
+{
+    const int32_t today = r->clock.closed_on + 1;
     const struct tl_case *x = &a->c;
     const struct tl_case *y = &b->c;
 
+    if (tl_run_has(r, FIX_SAME_CHARGES) && !same_charges(x, y, today))
+        return false;
     return same_course(a, b) && x->principal_minor == y->principal_minor &&
            x->interest_minor + tl_case_pending(x, today) ==
                y->interest_minor + tl_case_pending(y, today) &&

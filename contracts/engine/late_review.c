@@ -52,8 +52,7 @@ static void voided_recover(struct run *r, struct work *w, const struct timeline 
 
     if (w->c.stage != TL_STAGE_DISCHARGED || w->c.voided_by_fact ||
         !tl_rerun(r, w, t, t->count, &all) || !all.w->c.voided_by_fact ||
-        !tl_cases_agree(w, all.w, r->clock.closed_on + 1) ||
-        all.w->c.adjusted_minor != w->c.adjusted_minor)
+        !tl_cases_agree(r, w, all.w) || all.w->c.adjusted_minor != w->c.adjusted_minor)
         return;
     TL_CHECK(all.w->c.voided.raw.len <= sizeof w->voided);
     w->c.voided = all.w->c.voided;

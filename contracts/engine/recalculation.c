@@ -134,13 +134,11 @@ static bool place_find(const struct run *r, const struct work *w, const struct t
  * no letter goes out against them.  It then lacks the fees that those timers bring in a rerun. */
 static bool rerun_agrees(struct run *r, const struct work *w, struct recalculation *plan)
 {
-    const int32_t today = r->clock.closed_on + 1;
-
     if (!tl_rerun(r, w, &plan->t, plan->t.count, &plan->rerun))
         return false;
-    return tl_cases_agree(w, plan->rerun.w, today) ||
+    return tl_cases_agree(r, w, plan->rerun.w) ||
            (r->relaying && tl_rerun_untimed(r, w, &plan->t, &plan->rerun) &&
-            tl_cases_agree(w, plan->rerun.w, today));
+            tl_cases_agree(r, w, plan->rerun.w));
 }
 
 /* Whether a rerun without the entry gives the case as it stands. */

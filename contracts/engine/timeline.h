@@ -66,8 +66,8 @@ bool tl_rerun_untimed(struct run *r, const struct work *w, const struct timeline
                       struct rerun *out);
 
 /* correction.c */
-/* Whether two cases owe the same on that day, and bear interest and fees alike. */
-bool tl_cases_agree(const struct work *a, const struct work *b, int32_t today);
+/* Whether two cases owe the same today, and bear interest and fees alike. */
+bool tl_cases_agree(const struct run *r, const struct work *a, const struct work *b);
 /* Whether the rerun differs from the case only in what tl_correct_to takes over. */
 bool tl_correctable(const struct work *w, const struct rerun *to);
 /* Takes over the rerun's result, and posts and records each difference.  Of `dates` it takes over

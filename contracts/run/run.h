@@ -339,6 +339,7 @@ enum fix {
     FIX_OWN_FEE,        /* no list has to show the waiver of a fee that none has had */
     FIX_AFTER_JUDGMENT, /* a loss can be sued and goes on afterward; lists keep its interest */
     FIX_GUESTS,         /* members host guests, and sign for them */
+    FIX_SAME_CHARGES,   /* a rerun that charged more does not agree, even if all was canceled */
     FIXES
 };
 

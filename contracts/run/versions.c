@@ -68,6 +68,7 @@ static const uint32_t fix_since[FIXES] = {
     [FIX_WORK_BOUND] = 16,      [FIX_STARTED] = 16,
     [FIX_OTHER_POLICY] = 16,    [FIX_OWN_FEE] = 16,
     [FIX_AFTER_JUDGMENT] = 16,  [FIX_GUESTS] = 16,
+    [FIX_SAME_CHARGES] = 16,
 };
 
 bool tl_rules_include(uint32_t rules, enum fix fix)

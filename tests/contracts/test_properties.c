@@ -665,6 +665,7 @@ static void word_of_no_weight(uint64_t seed)
 static void a_word_of_no_weight_changes_nothing(void **state)
 {
     (void)state;
+    word_of_no_weight(223); /* a debt that was canceled before a fee that only a rerun assesses */
     for_all(word_of_no_weight);
 }
 
