@@ -107,6 +107,16 @@ static void *work(void *host)
     return NULL;
 }
 
+void tl_chores_step(struct tl_chores *chores)
+{
+    tl_monitor_enter(&chores->monitor);
+    while (chores->errands > 0)
+        run_errand(chores);
+    tl_monitor_leave(&chores->monitor);
+    while (run_all(chores))
+        continue;
+}
+
 struct tl_chores *tl_chores_new(const struct tl_workspace_config *config,
                                 const struct tl_chore *list, uint32_t large_from)
 {

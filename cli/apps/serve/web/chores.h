@@ -11,6 +11,9 @@ struct tl_chores *tl_chores_new(const struct tl_workspace_config *config,
                                 const struct tl_chore *list, uint32_t large_from);
 /* It first does the errands that wait. */
 void tl_chores_free(struct tl_chores *chores);
+/* Does the waiting errands and all due chores now, on the caller's thread.  Only for a simulation,
+ * which keeps the chores' own thread from running. */
+void tl_chores_step(struct tl_chores *chores);
 /* Somebody uses the pages. */
 void tl_chores_wake(struct tl_chores *chores);
 /* For chores that must run although nobody comes. */
