@@ -1,0 +1,111 @@
+/* Does the work of the web servers' threads inside the request, and leaves out their delays.
+ *
+ * The real code keeps figures and the node's health by the machine's clock, so what a page shows
+ * would depend on the machine's speed. */
+#include "replace.h"
+
+#include "base/mem.h"
+#include "threads/monitor.h"
+#include "web/visit.h"
+#include "workspace/inside.h"
+
+#include "tl/check.h"
+
+#include <sodium.h>
+#include <stdlib.h>
+
+static void *end_at_once(void *host)
+{
+    return host;
+}
+
+/* Its owner still has a thread to join.  Only a ledger of 10,000 debts would have page jobs. */
+REPLACE(pthread_t, tl_thread_start, (void *(*run)(void *host), void *host))
+{
+    (void)run;
+    return __real_tl_thread_start(end_at_once, host);
+}
+
+/* ---- figures ---- */
+
+REPLACE(const struct tl_json *, tl_page_figures,
+        (struct tl_page * page, const struct tl_figures_kind *kind, struct tl_json *take_args))
+{
+    const struct tl_json *args =
+        tl_visit_lend(page->visit, take_args != NULL ? take_args : tl_json_object());
+    struct tl_json *figures = NULL;
+    struct tl_casebook *book;
+    struct tl_why why = {0};
+    enum tl_status status = tl_workspace_book(page->ws, &book, &why);
+
+    if (status == TL_OK)
+        status = kind->count(page->ws, args, &figures, &why);
+    if (status != TL_OK)
+        tl_page_error_of(page, status, &why);
+    if (status == TL_OK && !tl_json_is_null(figures))
+        return tl_visit_lend(page->visit, figures);
+    tl_json_free(figures);
+    return NULL;
+}
+
+REPLACE(const struct tl_json *, tl_page_figures_shared,
+        (struct tl_page * page, const struct tl_figures_kind *kind))
+{
+    return __wrap_tl_page_figures(page, kind, NULL);
+}
+
+/* ---- the node's health ---- */
+
+typedef void health_look(struct tl_workspace *ws, FILE *to);
+
+struct inline_probe {
+    struct tl_workspace *ws;
+    health_look *look;
+};
+
+REPLACE(void *, tl_probe_new, (const struct tl_workspace_config *config, health_look *look))
+{
+    struct inline_probe *probe = tl_mem_new(1, sizeof *probe);
+
+    *probe = (struct inline_probe){tl_workspace_new(config), look};
+    return probe;
+}
+
+REPLACE(void, tl_probe_free, (struct inline_probe * probe))
+{
+    tl_workspace_free(probe->ws);
+    tl_mem_free(probe);
+}
+
+REPLACE(char *, tl_probe_ask, (struct inline_probe * probe))
+{
+    char *written = NULL;
+    size_t len = 0;
+    FILE *to = open_memstream(&written, &len);
+    char *copy;
+
+    TL_CHECK(to != NULL);
+    probe->look(probe->ws, to);
+    TL_CHECK(fclose(to) == 0);
+    copy = tl_mem_copy(written, len);
+    free(written);
+    return copy;
+}
+
+/* ---- delays against guessing ---- */
+
+REPLACE(void, tl_portal_slow, (struct tl_page * page))
+{
+    (void)page;
+}
+
+/* A hash names its own cost, so checking the password becomes cheap too. */
+REPLACE(int, crypto_pwhash_str_alg,
+        (char *hash, const char *password, unsigned long long len, unsigned long long passes,
+         size_t memory_bytes, int algorithm))
+{
+    (void)passes;
+    (void)memory_bytes;
+    return __real_crypto_pwhash_str_alg(hash, password, len, crypto_pwhash_OPSLIMIT_MIN,
+                                        crypto_pwhash_MEMLIMIT_MIN, algorithm);
+}
