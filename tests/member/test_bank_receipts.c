@@ -1,6 +1,10 @@
 /* Each receipt posts once, in whatever shape the bank reports it and whatever the lists show. */
 #include "receivables.h"
 
+#include "db/sqlite_start.h"
+
+#include <sqlite3.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 
 #define INVOICES                                                                                   \
@@ -476,6 +480,63 @@ static void an_erasure_reaches_the_register(void **state)
     none(at(find(inbox(), "text", "BIRCH TOOLS"), "candidates"));
 }
 
+/* ---- cost ---- */
+
+static _Atomic int64_t sql_steps;
+
+static int count_step(void *host)
+{
+    (void)host;
+    sql_steps++;
+    return 0;
+}
+
+static int meter(sqlite3 *db, char **error, const sqlite3_api_routines *api)
+{
+    (void)error;
+    (void)api;
+    sqlite3_progress_handler(db, 1, count_step, NULL);
+    return SQLITE_OK;
+}
+
+/* Loads a statement for each of those days ago, and gives the steps that SQLite took. */
+static int64_t steps_of_statements(int oldest, int newest)
+{
+    const int64_t before = sql_steps;
+    const char *file = "";
+
+    for (int days = oldest; days >= newest; days--) {
+        const char *day = short_day(ago(days));
+
+        append(file,
+               ":20:S%d\n:25:12345678\n:60F:C%sUSD%d,00\n:61:%sD1,00NTRFNONREF\n:86:RENT\n"
+               ":62F:C%sUSD%d,00\n-\n",
+               days, day, days + 1, day, day, days);
+    }
+    bank_file(file);
+    return sql_steps - before;
+}
+
+static void a_year_of_daily_statements_does_not_slow_the_next(void **state)
+{
+    int64_t early;
+    int64_t late;
+
+    (void)state;
+    tl_sqlite_start();
+    same_number(sqlite3_auto_extension((void (*)(void))meter), SQLITE_OK);
+    start(PLAIN_POLICY, INVOICES);
+    steps_of_statements(100, 5);
+    early = steps_of_statements(4, 4);
+    steps_of_statements(365, 101);
+    late = steps_of_statements(3, 3);
+    lacks(said(), "entries are missing");
+    expect(late < early * 5 / 4, "%" PRId64 " steps, then %" PRId64, early, late);
+    steps_of_statements(1, 1);
+    sqlite3_reset_auto_extension();
+    has(said(), format("entries are missing between %s and %s", ago(3), ago(1)));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -485,6 +546,7 @@ int main(void)
         MEMBER_TEST(a_receipt_in_another_shape_posts_once),
         MEMBER_TEST(money_in_the_inbox_pauses_reminders),
         MEMBER_TEST(an_erasure_reaches_the_register),
+        MEMBER_TEST(a_year_of_daily_statements_does_not_slow_the_next),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -2,6 +2,7 @@
  *
  * Case ids are random, so each new row goes to another page of such an index.  Once the indexes
  * outgrow the cache, that is a read and a write for each row; sorting them afterward is neither. */
+#include "introduces.h"
 #include "posting.h"
 #include "schema.h"
 
@@ -17,6 +18,7 @@ static const struct index {
     const char *on;
 } indexes[] = {
     {"leaf_of_case", "leaf (case_id, leaf)"},
+    {"leaf_introduces", "leaf (leaf, case_id, type, date, void, ref) WHERE " TL_BOOK_INTRODUCES},
     {"case_pending_task", "case_pending (task, case_id)"},
     {"action_of_case", "action (case_id, kind)"},
     {"posting_loss", "posting (case_id, day) WHERE " TL_POSTING_IS_LOSS},
@@ -61,12 +63,24 @@ void tl_book_indexes_drop(struct tl_db *db)
     }
 }
 
+static bool take_index(void *host, const struct tl_db_row *row)
+{
+    size_t *missing = host;
+
+    for (size_t i = 0; i < INDEXES; i++)
+        *missing -= tl_bytes_eq(row->cell[0].bytes, tl_bytes_str(indexes[i].name));
+    return true;
+}
+
+/* Every update asks, and tl_db_has would read the whole schema for each index. */
 size_t tl_book_indexes_missing(struct tl_db *db)
 {
-    size_t missing = 0;
+    size_t missing = INDEXES;
 
-    for (size_t i = 0; i < INDEXES && !tl_db_is_far(db); i++)
-        missing += !tl_db_has(db, indexes[i].name);
+    if (tl_db_is_far(db))
+        return 0;
+    tl_db_each(db, "SELECT name FROM sqlite_master WHERE type = 'index'", NULL, 0,
+               &(struct tl_db_visitor){take_index, &missing});
     return missing;
 }
 

@@ -57,6 +57,11 @@ static const struct tl_records_part spent = {"bank_spent", spent_steps, 1};
 static const char *const failed_steps[] = {"CREATE TABLE bank_failed (id TEXT PRIMARY KEY);"};
 static const struct tl_records_part failed = {"bank_failed", failed_steps, 1};
 
+/* Finds the statement before another.  As a part of its own, it locks no older release out. */
+static const char *const end_steps[] = {
+    "CREATE INDEX bank_period_end ON bank_period (account, currency, to_on, from_on);"};
+static const struct tl_records_part ends = {"bank_period_end", end_steps, 1};
+
 enum tl_status tl_register_need(struct tl_records *records, struct tl_why *why)
 {
     enum tl_status status = tl_records_need(records, &part, why);
@@ -65,6 +70,8 @@ enum tl_status tl_register_need(struct tl_records *records, struct tl_why *why)
         status = tl_records_need(records, &spent, why);
     if (status == TL_OK)
         status = tl_records_need(records, &failed, why);
+    if (status == TL_OK)
+        status = tl_records_need(records, &ends, why);
     return status == TL_OK ? tl_sightings_need(records, why) : status;
 }
 

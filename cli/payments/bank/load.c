@@ -2,6 +2,7 @@
 #include "bank_session.h"
 
 #include "book/former.h"
+#include "book/introduces.h"
 #include "book/table.h"
 #include "import/runs.h"
 #include "records/labels.h"
@@ -87,6 +88,8 @@ static void drop_old_falls(struct tl_bank_debt *debt, int32_t from_on)
 /* Where the books state each payment, no other decrease is money that a credit could be. */
 static void drop_stated_falls(struct tl_bank_session *b)
 {
+    if (!tl_db_has(b->records->db, "books_mirror"))
+        return;
     for (size_t i = 0; i < b->all.debts.count; i++) {
         struct tl_bank_debt *debt = &b->all.debts.debt[i];
         bool fell = false;
@@ -208,22 +211,26 @@ static void take_parents(struct tl_bank_session *b)
     tl_json_free(payers);
 }
 
-void tl_bank_session_load_debts(struct tl_bank_session *b)
+void tl_bank_session_load_cases(struct tl_bank_session *b)
 {
-    struct tl_bank_debts *d = &b->all.debts;
-
     tl_db_each(b->book->db,
                "SELECT c.case_id, c.record, n.number, n.customer, c.party, c.currency, CASE "
                "WHEN " TL_BOOK_WAS_PLACED " THEN 1 ELSE 0 END FROM case_now c LEFT JOIN name n"
                " ON n.case_id = c.case_id",
                NULL, 0, &(struct tl_db_visitor){take_case, b});
-    tl_bank_debts_sort(d);
+    tl_bank_debts_sort(&b->all.debts);
+}
+
+void tl_bank_session_load_debts(struct tl_bank_session *b)
+{
+    struct tl_bank_debts *d = &b->all.debts;
+
+    tl_bank_session_load_cases(b);
     take_parents(b);
     drop_stated_falls(b);
     tl_db_each(b->book->db,
-               "SELECT case_id, type, date, leaf FROM leaf WHERE void = 0 AND (type IN"
-               " ('VAULT_PUT', 'TAKEN_OVER') OR (type = 'AGREEMENT' AND ref LIKE 'list/%'))"
-               " ORDER BY leaf",
+               "SELECT case_id, type, date, leaf FROM leaf WHERE " TL_BOOK_INTRODUCES
+               " AND void = 0 AND (type <> 'AGREEMENT' OR ref LIKE 'list/%') ORDER BY leaf",
                NULL, 0, &(struct tl_db_visitor){take_leaf, d});
     tl_paid_before_since(b->records->db, b->from_on, &(struct tl_db_visitor){take_paid_before, d});
     d->first_list_on = d->last_list_on = d->complete_on = TL_DATE_NONE;

@@ -175,16 +175,16 @@ static bool warn_of_gap(void *host, const struct tl_db_row *row)
 #define SAME_ACCOUNT " FROM bank_period q WHERE q.account = p.account AND q.currency = p.currency"
 
 /* A statement joins if an earlier one overlaps it, or closes with the balance that it opens with.
- */
+ * Without MATERIALIZED, SQLite works out `reach` again for each row that it is compared with. */
 void tl_bank_session_warn_of_gaps(struct tl_bank_session *b)
 {
     const struct tl_cell days = tl_cell_int(GAP_DAYS);
 
     tl_db_each(b->records->db,
-               "SELECT DISTINCT account, from_on, reach FROM (SELECT p.*, (SELECT "
-               "max(q.to_on)" SAME_ACCOUNT
-               " AND q.from_on < p.from_on) AS reach FROM bank_period p WHERE"
-               " p.balanced <> 0 AND p.to_on + ? >= (SELECT max(to_on) FROM bank_period)) p WHERE"
+               "WITH p AS MATERIALIZED (SELECT p.*, (SELECT q.to_on" SAME_ACCOUNT
+               " AND q.from_on < p.from_on ORDER BY q.to_on DESC LIMIT 1) AS reach FROM"
+               " bank_period p WHERE p.to_on + ? >= (SELECT max(to_on) FROM bank_period) AND"
+               " p.balanced <> 0) SELECT DISTINCT account, from_on, reach FROM p WHERE"
                " reach < from_on AND EXISTS (SELECT 1" SAME_ACCOUNT " AND q.to_on = p.reach AND"
                " q.balanced <> 0) AND NOT EXISTS (SELECT 1" SAME_ACCOUNT " AND q.to_on >= p.reach"
                " AND q.balanced <> 0 AND q.closing_minor IN (SELECT r.opening_minor FROM"

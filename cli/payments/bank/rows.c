@@ -350,7 +350,7 @@ static enum tl_status list(struct tl_workspace *ws, const struct tl_bank_list_re
     enum tl_status status = tl_bank_session_connect(&b, ws, why);
 
     if (status == TL_OK) {
-        tl_bank_session_load_debts(&b);
+        tl_bank_session_load_cases(&b);
         if (days == NULL)
             tl_bank_session_load_items(&b, TL_DATE_MAX, TL_DATE_MIN, true);
         else

@@ -80,7 +80,8 @@ void tl_bank_session_load_returns(struct tl_bank_session *b)
         b->book->db,
         "SELECT t.case_id, t.payment, t.paid, e.date FROM (SELECT case_id, payment,"
         " max(amount_minor) AS paid, max(leaf) AS latest FROM payment WHERE paid_day >= ? AND"
-        " received_by = ? GROUP BY case_id, payment HAVING sum(amount_minor) <= 0 AND"
+        " received_by = ? AND case_id IN (SELECT case_id FROM payment WHERE amount_minor < 0)"
+        " GROUP BY case_id, payment HAVING sum(amount_minor) <= 0 AND"
         " min(amount_minor) < 0) t JOIN leaf a ON a.leaf = t.latest JOIN leaf e ON e.leaf ="
         " coalesce(a.cause, a.leaf)",
         cells, 2, &(struct tl_db_visitor){take_reversal, &b->all});
