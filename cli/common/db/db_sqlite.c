@@ -21,7 +21,7 @@
 #define BUSY_MS 60000
 
 /* Compiled statements that are kept; the one unused for longest gives way. */
-#define STATEMENTS_MAX 128u
+#define STATEMENTS_MAX 256u
 
 struct statement {
     const char *sql; /* known by its address */
@@ -117,9 +117,17 @@ static struct statement *place_for(struct sqlite *lite, const char *sql)
     for (struct statement *at = lite->statement; at < lite->statement + STATEMENTS_MAX; at++)
         if (at->sql == sql && sqlite3_stmt_busy(at->compiled) == 0 && strcmp(at->text, sql) == 0)
             return at;
-    for (struct statement *at = lite->statement; at < lite->statement + STATEMENTS_MAX; at++)
-        if (sqlite3_stmt_busy(at->compiled) == 0 && (oldest == NULL || at->used < oldest->used))
+    for (struct statement *at = lite->statement; at < lite->statement + STATEMENTS_MAX; at++) {
+        if (sqlite3_stmt_busy(at->compiled) != 0)
+            continue;
+        /* A text that is put together on the stack has another address for each caller. */
+        if (at->text != NULL && strcmp(at->text, sql) == 0) {
+            at->sql = sql;
+            return at;
+        }
+        if (oldest == NULL || at->used < oldest->used)
             oldest = at;
+    }
     TL_CHECK(oldest != NULL); /* visitors nest a few deep */
     evict(oldest);
     return oldest;
