@@ -1,19 +1,23 @@
-# Tests of a whole member in one process: see member.h.
-tl_suites(member_tests LABELS member LINK tl_send tl_node PkgConfig::GMIME Threads::Threads
-    HELPERS member.c node_thread.c transport.c command.c rows.c receivables.c debiting.c debit_files.c
-            placing.c sending.c story.c telling.c clerk.c fake_books.c hosting.c ../node/scratch.c)
-target_include_directories(member_tests PRIVATE ${CMAKE_SOURCE_DIR}/tests/node)
+# A whole member in one process: see member.h.  tests/world uses it too.
+add_library(tl_test_member OBJECT member.c node_thread.c transport.c command.c rows.c placing.c sending.c
+    debit_files.c ../node/scratch.c)
+target_link_libraries(tl_test_member PRIVATE tl_flags
+    PUBLIC tl_test_support tl_send tl_node PkgConfig::GMIME PkgConfig::CMOCKA Threads::Threads)
+target_include_directories(tl_test_member PUBLIC . ${CMAKE_SOURCE_DIR}/tests/node)
 set_property(SOURCE node_thread.c PROPERTY INCLUDE_DIRECTORIES ${CMAKE_SOURCE_DIR}/node)
-target_compile_definitions(member_tests PRIVATE TL_TEST_EXAMPLES="${CMAKE_SOURCE_DIR}/docs/examples")
-
+target_compile_definitions(tl_test_member PUBLIC TL_TEST_EXAMPLES="${CMAKE_SOURCE_DIR}/docs/examples")
 set(replaced
     tl_clock_wall_ms time  # member.c
-    tl_connector_named  # fake_books.c
-    tl_call_open tl_call_close  # command.c
+    tl_call_open tl_call_close tl_child_run  # command.c
     nng_dialer_start nng_ctx_send nng_ctx_recv tl_api_answer  # transport.c
+    tl_clock_mono_ms tl_clock_sleep_ms
     tl_request_seal tl_sign tl_sig_verify tl_sign_selftest)
 list(TRANSFORM replaced PREPEND "LINKER:--wrap=")
-target_link_options(member_tests PRIVATE ${replaced})
+target_link_options(tl_test_member INTERFACE ${replaced})
+
+tl_suites(member_tests LABELS member LINK tl_test_member
+    HELPERS receivables.c debiting.c story.c telling.c clerk.c fake_books.c hosting.c)
+target_link_options(member_tests PRIVATE LINKER:--wrap=tl_connector_named)  # fake_books.c
 
 # 10,000 histories for `make long`.  A seed is a firm with 20 of them.
 foreach(seed 1 251)

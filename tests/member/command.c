@@ -7,6 +7,8 @@
 #include "dispatch.h"
 #include "referral/referral.h"
 #include "replace.h"
+#include "run/child.h"
+#include "run/run.h"
 
 #include "tl/clock.h"
 
@@ -32,6 +34,7 @@ static struct {
     struct capture out;
     struct capture err;
     const char *input;
+    int code;
 } last;
 
 void print_last_commands(void)
@@ -49,6 +52,11 @@ void forget_commands(void)
     memset(&last, 0, sizeof last);
 }
 
+int last_exit_code(void)
+{
+    return last.code;
+}
+
 void type_in(const char *input)
 {
     last.input = input;
@@ -64,6 +72,8 @@ const char *output(void)
     return format("%s%s", last.err.text, last.out.text);
 }
 
+bool always_borrow;
+
 /* Opening a workspace takes longer than most commands, so they borrow the member's, as the server's
  * requests do.  Some keep their own, which shows that results are stored and not only remembered.
  */
@@ -76,7 +86,7 @@ static bool borrows(const struct tl_call *call)
         for (size_t k = 0; k < sizeof connection / sizeof connection[0]; k++)
             if (strcmp(call->args.opt[i]->name, connection[k]) == 0)
                 return false;
-    return last.lines % OWN_WORKSPACE_EVERY != 0 || tl_workspace_guest(member_workspace()) != 0;
+    return always_borrow || last.lines % OWN_WORKSPACE_EVERY != 0 || tl_workspace_guest(member_workspace()) != 0;
 }
 
 REPLACE(enum tl_status, tl_call_open, (struct tl_call * call))
@@ -134,16 +144,46 @@ static void on_abort(int number)
     (void)!write(STDERR_FILENO, last.err.text, last.err.len);
 }
 
+static const struct tl_program_act acts[] = {{"run", tl_run_act},
+                                             {"send", tl_send_act},
+                                             {"send preview", tl_send_preview_act},
+                                             {"send check", tl_send_check_act},
+                                             {"send templates", tl_send_templates_act},
+                                             {"suit refer", tl_suit_refer_act},
+                                             {"suit packet", tl_suit_packet_act},
+                                             {NULL, NULL}};
+
+/* The routine's jobs are calls too. */
+REPLACE(void, tl_child_run, (struct tl_child * child, const struct tl_child_plan *plan))
+{
+    struct tl_rows rows = {.visitor = plan->visitor};
+    struct capture out = {0};
+    struct capture err = {0};
+    FILE *const routine[] = {stdout, stderr};
+    char *words[WORDS_MAX] = {0};
+    int argc = 0;
+
+    for (; plan->argv[argc] != NULL; argc++) {
+        assert_true(argc < WORDS_MAX - 1);
+        words[argc] = (char *)(uintptr_t)format("%s", plan->argv[argc]);
+    }
+    stdout = capture(&out);
+    stderr = capture(&err);
+    clock_tick();
+    *child = (struct tl_child){.end = TL_CHILD_EXITED, .code = tl_dispatch(argc, words, acts)};
+    assert_true(fclose(stdout) == 0 && fclose(stderr) == 0);
+    stdout = routine[0];
+    stderr = routine[1];
+    (void)snprintf(child->warnings, sizeof child->warnings, "%s", err.text);
+    tl_rows_feed(&rows, tl_bytes(out.text, out.len));
+    child->result = tl_rows_end(&rows);
+    free(out.text);
+    free(err.text);
+}
+
 /* Only the streams are replaced, so the node's log and a sanitizer still reach the descriptor. */
 static int dispatch(int argc, char **argv)
 {
-    static const struct tl_program_act acts[] = {{"send", tl_send_act},
-                                                 {"send preview", tl_send_preview_act},
-                                                 {"send check", tl_send_check_act},
-                                                 {"send templates", tl_send_templates_act},
-                                                 {"suit refer", tl_suit_refer_act},
-                                                 {"suit packet", tl_suit_packet_act},
-                                                 {NULL, NULL}};
     const char *input = last.input != NULL ? last.input : "";
     FILE *const real[] = {stdin, stdout, stderr};
     FILE *const ours[] = {fmemopen(NULL, strlen(input) + 1u, "w+"), capture(&last.out),
@@ -173,13 +213,13 @@ static const char *run(int code, const char *line)
     const char *whole = format("tally %s", line);
     char *copy = tl_mem_copy(whole, strlen(whole));
     char *words[WORDS_MAX];
-    int ended;
 
     (void)snprintf(last.line[last.lines++ % LINES_KEPT], LINE_BYTES, "%s", line);
     clock_tick();
-    ended = dispatch(split(copy, words), words);
+    last.code = dispatch(split(copy, words), words);
     tl_mem_free(copy);
-    expect(code == ANY_EXIT || ended == code, "the command exits with %d, not %d", ended, code);
+    expect(code == ANY_EXIT || last.code == code, "the command exits with %d, not %d", last.code,
+           code);
     return format("%s", last.out.text);
 }
 

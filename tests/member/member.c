@@ -7,6 +7,7 @@
 #include "node_thread.h"
 #include "replace.h"
 #include "scratch.h"
+#include "transport.h"
 
 #include "tl/entry.h"
 #include "tl/logline.h"
@@ -132,9 +133,27 @@ static void make_keys(const char *name, const char *roles)
     succeeds(tl_memberdir_create(&plan, &why), &why);
 }
 
-static void start_ledger(const struct member_plan *plan)
+static const char *const names[] = {MEMBER, "agency"};
+
+static void start_node(void)
 {
-    static const char *const names[] = {MEMBER, "agency"};
+    struct tl_why why = {0};
+
+    succeeds(node_thread_start(&member.node[member.nodes], in_folder(names[member.nodes]), &why),
+             &why);
+    node_thread_accept_time(member.node[member.nodes++], wall_ms);
+}
+
+static void start_nodes(const struct member_plan *plan)
+{
+    start_node();
+    if (plan->with_agency)
+        start_node();
+    node_thread_take_requests(member.node[0]);
+}
+
+static void make_ledger(const struct member_plan *plan)
+{
     const size_t members = plan->with_agency ? 2 : 1;
     struct tl_genesis_plan genesis;
     struct tl_why why = {0};
@@ -147,13 +166,8 @@ static void start_ledger(const struct member_plan *plan)
     genesis.state_bits = 10; /* a node starts sooner with a small tree */
     genesis.first_date = date_of(plan->first_day != NULL ? plan->first_day : FIRST_DAY) - 1;
     succeeds(tl_genesis_make(&genesis, names, members, GENESIS, &why), &why);
-    for (size_t i = 0; i < members; i++) {
-        if (i > 0)
-            assert_int_equal(link(GENESIS, format("%s/genesis.tally", names[i])), 0);
-        succeeds(node_thread_start(&member.node[i], in_folder(names[i]), &why), &why);
-        member.nodes++;
-    }
-    node_thread_take_requests(member.node[0]);
+    if (plan->with_agency)
+        assert_int_equal(link(GENESIS, "agency/genesis.tally"), 0);
 }
 
 void member_ask_agency(bool agency)
@@ -179,23 +193,61 @@ static void set_environment(const char *zone)
     tzset();
 }
 
-void member_start(struct member_plan plan)
+static void enter_folder(const struct member_plan *plan)
 {
-    assert_null(member.folder);
-    assert_int_equal(scratch_setup(&member.folder), 0);
     assert_int_equal(chdir(member.folder), 0);
     assert_non_null(freopen("/dev/null", "r", stdin)); /* no command asks at the terminal */
     /* Or malloc learns to reuse each client's large buffers, and has to clear them. */
     (void)mallopt(M_MMAP_THRESHOLD, LARGE_BYTES);
     (void)signal(SIGPIPE, SIG_IGN);
-    set_environment(plan.zone != NULL ? plan.zone : "UTC");
+    set_environment(plan->zone != NULL ? plan->zone : "UTC");
     tl_vault_box_start();
     tl_log_open(TL_LOG_BROKEN, NULL);
+}
+
+void member_start(struct member_plan plan)
+{
+    assert_null(member.folder);
+    assert_int_equal(scratch_setup(&member.folder), 0);
+    enter_folder(&plan);
     wall_ms = 0;
     go(FIRST_DAY, 6);
-    start_ledger(&plan);
+    make_ledger(&plan);
+    start_nodes(&plan);
     if (plan.policy != NULL)
         tally("policy publish %s", write_file("policy.yaml", plan.policy));
+}
+
+const char *member_folder(void)
+{
+    return member.folder;
+}
+
+void member_close(void)
+{
+    tl_workspace_free(member.ws);
+    member.ws = NULL;
+    for (size_t i = 0; i < member.nodes; i++)
+        node_thread_stop(member.node[i]);
+    member.nodes = 0;
+}
+
+void member_reopen(const char *folder, struct member_plan plan)
+{
+    if (member.folder == NULL)
+        member.folder = strdup(folder);
+    assert_true(member.folder != NULL && member.nodes == 0);
+    enter_folder(&plan);
+    start_nodes(&plan);
+}
+
+void member_stall(bool stalled)
+{
+    if (stalled)
+        node_thread_stop(member.node[--member.nodes]);
+    else
+        start_node();
+    transport_stall(stalled);
 }
 
 struct tl_workspace *member_workspace(void)
@@ -241,9 +293,7 @@ const struct tl_json *perform(const struct tl_operation *operation, const char *
 int member_teardown(void **state)
 {
     (void)state;
-    tl_workspace_free(member.ws);
-    for (size_t i = 0; i < member.nodes; i++)
-        node_thread_stop(member.node[i]);
+    member_close();
     if (member.folder != NULL && getenv("TALLY_KEEP") != NULL)
         print_message("kept: %s\n", (const char *)member.folder);
     else if (member.folder != NULL)

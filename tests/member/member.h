@@ -40,6 +40,16 @@ struct member_plan {
 void member_start(struct member_plan plan);
 /* Sends the next requests to the agency's node, or to the member's again.  See placing.h. */
 void member_ask_agency(bool agency);
+/* The folder in which the test runs. */
+const char *member_folder(void);
+/* Closes the workspace and stops the nodes, as before a restore.  The files stay. */
+void member_close(void);
+/* Starts the nodes from the files in that folder, also those of a process that has crashed.  The
+ * clock must be set. */
+void member_reopen(const char *folder, struct member_plan plan);
+/* Stops the agency's node, so that no entry becomes final, or starts it again.  Meanwhile a command
+ * that waits for an entry times out at once. */
+void member_stall(bool stalled);
 /* Stops the nodes and removes the folder, unless TALLY_KEEP is set. */
 int member_teardown(void **state);
 #define MEMBER_TEST(function) cmocka_unit_test_teardown(function, member_teardown)
@@ -72,11 +82,14 @@ const struct tl_json *tally_exits(int code, const char *pattern, ...) PRINTF(2);
 #define tally(...) tally_exits(0, __VA_ARGS__)
 /* Runs the command as it is written, and gives its standard output. */
 const char *tally_prints(int code, const char *pattern, ...) PRINTF(2);
+int last_exit_code(void);
 /* The next command's standard input. */
 void type_in(const char *input);
 /* The last command's standard error; the same and its standard output. */
 const char *said(void);
 const char *output(void);
+/* Set it to let every command use the member's workspace, and not only most. */
+extern bool always_borrow;
 /* Repeats a command until it prints the word, for what the node does in the background. */
 void await(const char *word, const char *line);
 void print_last_commands(void);

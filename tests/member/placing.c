@@ -14,7 +14,7 @@ static void catch_up(int64_t height, const char *key)
     }
 }
 
-const struct tl_json *agency(const char *pattern, ...)
+const struct tl_json *agency_exits(int code, const char *pattern, ...)
 {
     int64_t height = number(tally_exits(ANY_EXIT, "status"), "height");
     const char *printed;
@@ -26,7 +26,7 @@ const struct tl_json *agency(const char *pattern, ...)
     va_end(args);
     member_ask_agency(true);
     catch_up(height, KEY);
-    printed = tally_prints(0, "%s --json" KEY, line);
+    printed = tally_prints(code, "%s --json" KEY, line);
     height = strcmp(line, "work") != 0 ? number(tally_exits(ANY_EXIT, "status" KEY), "height") : 0;
     member_ask_agency(false);
     if (height > 0)

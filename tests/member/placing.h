@@ -5,7 +5,8 @@
 #include "member.h"
 
 /* As tally(), at the agency.  Its node has caught up before, and the member's after. */
-const struct tl_json *agency(const char *pattern, ...) PRINTF(1);
+const struct tl_json *agency_exits(int code, const char *pattern, ...) PRINTF(2);
+#define agency(...) agency_exits(0, __VA_ARGS__)
 
 /* The agency is the policy's only one, and accepts whatever it is offered. */
 void placing_start(const char *policy_file);

@@ -9,6 +9,8 @@
 
 #include "tl/api_socket.h"
 #include "tl/check.h"
+#include "tl/clock.h"
+#include "tl/mailbox.h"
 #include "tl/sign.h"
 
 #include <nng/nng.h>
@@ -22,6 +24,7 @@ struct conversation {
     bool thinking;   /* the node has yet to answer */
     nng_aio *client; /* of the request's slot */
     bool awaited;    /* the client has begun to receive */
+    bool hopeless;   /* it waits for an entry that cannot become final */
     nng_msg *reply;  /* one that came before that */
 };
 
@@ -38,6 +41,32 @@ void transport_connect(struct tl_mailbox *node_mailbox)
 void transport_turn(struct tl_mailbox *node_mailbox)
 {
     mailbox = node_mailbox;
+}
+
+#define LONG_PAUSE_MS 50u
+#define TIMEOUT_MS 600000u /* longer than any client waits */
+
+static bool stalled;
+static _Thread_local bool submitting;
+static _Thread_local uint64_t skipped_ms;
+
+void transport_stall(bool now)
+{
+    stalled = now;
+}
+
+REPLACE(uint64_t, tl_clock_mono_ms, (void))
+{
+    return __real_tl_clock_mono_ms() + skipped_ms;
+}
+
+/* A client that pauses this long waits for an earlier entry of its key. */
+REPLACE(void, tl_clock_sleep_ms, (uint32_t ms))
+{
+    if (stalled && ms >= LONG_PAUSE_MS)
+        skipped_ms += TIMEOUT_MS;
+    else
+        __real_tl_clock_sleep_ms(ms);
 }
 
 /* NULL finds a free one. */
@@ -71,8 +100,10 @@ static void give_up(nng_aio *aio, void *context, int error)
     (void)context;
     (void)pthread_mutex_lock(&lock);
     c = conversation_of(aio);
-    if (c != NULL)
+    if (c != NULL) {
+        nng_msg_free(c->reply);
         *c = (struct conversation){.thinking = c->thinking};
+    }
     (void)pthread_mutex_unlock(&lock);
     if (c != NULL)
         nng_aio_finish(aio, error);
@@ -99,7 +130,7 @@ REPLACE(void, nng_ctx_send, (nng_ctx ctx, nng_aio *aio))
     (void)pthread_mutex_lock(&lock);
     c = conversation_of(NULL);
     TL_CHECK(c != NULL);
-    *c = (struct conversation){.thinking = true, .client = aio};
+    *c = (struct conversation){.thinking = true, .client = aio, .hopeless = stalled && submitting};
     (void)pthread_mutex_unlock(&lock);
     mail->number = (uint64_t)(c - conversations);
     TL_CHECK(tl_mailbox_post(mailbox, mail));
@@ -120,6 +151,12 @@ REPLACE(void, nng_ctx_recv, (nng_ctx ctx, nng_aio *aio))
     }
     nng_aio_set_timeout(aio, NNG_DURATION_INFINITE); /* a timer would wake a thread each time */
     TL_CHECK(nng_aio_begin(aio));
+    if (c->hopeless) {
+        (void)pthread_mutex_unlock(&lock);
+        skipped_ms += TIMEOUT_MS;
+        give_up(aio, NULL, NNG_ETIMEDOUT);
+        return;
+    }
     nng_aio_defer(aio, give_up, NULL);
     c->awaited = true;
     deliver_and_unlock(c);
@@ -151,6 +188,7 @@ REPLACE(enum tl_status, tl_request_seal,
 {
     enum tl_status status;
 
+    submitting = request->method == TL_METHOD_SUBMIT;
     sealing_request = true;
     status = __real_tl_request_seal(frame, scratch, request, key);
     sealing_request = false;

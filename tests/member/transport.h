@@ -2,11 +2,16 @@
 #ifndef TL_TEST_TRANSPORT_H
 #define TL_TEST_TRANSPORT_H
 
-#include "tl/mailbox.h"
+#include <stdbool.h>
+
+struct tl_mailbox;
 
 /* Every client of this process asks that node from now on.  No request may be under way. */
 void transport_connect(struct tl_mailbox *node_mailbox);
 /* Later requests go to another node; those on their way are still answered. */
 void transport_turn(struct tl_mailbox *node_mailbox);
+/* While no entry can become final, the node still gets each one, but the client's time runs out at
+ * once. */
+void transport_stall(bool stalled);
 
 #endif

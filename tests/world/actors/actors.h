@@ -1,0 +1,162 @@
+/* actors.h -- everybody around the office: bookkeeper, bank, post, staff, clients and partner.
+ *
+ * They use the office as outsiders do, keep the truth about what it was told, and give the judge
+ * what leaves it.  A command that must work and does not ends the process.  For one thread. */
+#ifndef WORLD_ACTORS_H
+#define WORLD_ACTORS_H
+
+#include "card_processor.h"
+#include "judge.h"
+#include "member.h"
+#include "portal_visit.h"
+#include "text_provider.h"
+
+#define JOURNAL_LINES 256
+#define EXIT_CRASHED  42
+struct link {
+    char url[160];
+    int debt; /* that its message named */
+    int state;
+};
+
+/* A command that staff may have to give again, after a stall or a restore. */
+struct journal_line {
+    int moment;
+    int person;
+    bool pending;
+    char text[360];
+};
+
+/* What the actors remember.  It is plain data, like the world. */
+struct actors {
+    char folder[256];
+    int lives; /* of the office's process */
+    uint32_t client[CLIENTS];
+    bool heading_checked, heading_changed; /* of the second client's file */
+
+    int crash_countdown; /* commits and deliveries; 0: no crash is coming */
+    bool in_round;
+    bool in_crash; /* the round has yet to be done again */
+    bool lose_next_answer;
+    int stalled_until, paused_until, books_away_until, bank_late_until;
+    int backed_up, restored;
+
+    int next_bank_day;
+    bool damage_next_file, repeat_next_file;
+    int failed_from_day, failed_to_day, failed;
+    int changes_wait_since;
+    int closed_day; /* the end of the last closed month, or 0 */
+
+    int emails, replies, charges_read, texts_read, references;
+    struct link link[PEOPLE_MAX + 1][2]; /* the first and the latest */
+    char thread[PEOPLE_MAX + 1][120];    /* the Message-ID of the latest email */
+    int thread_debt[PEOPLE_MAX + 1];
+    int thread_mailbox[PEOPLE_MAX + 1];
+    int late_debit_day[PEOPLE_MAX + 1]; /* staff must have been shown it by then */
+    struct journal_line journal[JOURNAL_LINES];
+    int journal_lines;
+
+    struct card_processor cards;
+    struct text_provider texts;
+};
+extern struct actors *actors;
+
+/* ---- office.c ---- */
+
+/* Sets the office up, or starts it again after a crash. */
+void office_open(void);
+void office_close(void);
+/* One round of the routine and of the portal's chores.  The judge gets what has left. */
+void office_round(void);
+void office_back_up(void);
+void office_restore(void);
+/* Ends the stall or the pause whose time is over. */
+void office_recover(void);
+/* Runs a command with --json, whatever its exit code, and gives its result or its error. */
+const struct tl_json *command(const char *pattern, ...) PRINTF(1);
+/* The same, for a list.  A failure gives an empty one. */
+const struct tl_json *listing(const char *line);
+bool has_condition(uint64_t any_of);
+
+/* ---- seams.c ---- */
+
+/* Call it first in each process of the office. */
+void seed_randomness(void);
+/* The process may end here, if a crash is coming. */
+void crash_point(void);
+
+/* ---- books.c, connector.c ---- */
+
+/* The bookkeeper enters what has happened, and the office gets it by the setup's route. */
+void books_deliver(void);
+/* After a restore: a list or the clients' files once more. */
+void books_resend(void);
+/* Staff allow the changes that wait, and load a list that has failed. */
+void books_resolve(void);
+/* The office reads the list of changes that wait from the routine's problems. */
+void books_note_problems(const struct tl_json *problems);
+void book_payment(struct transaction *payment);
+void book_return(struct transaction *payment);
+void connector_connect(void);
+
+/* ---- bank.c ---- */
+
+void bank_deliver(void);
+/* Reads the new debit files and the card processor's new charges. */
+void bank_read_takings(void);
+void bank_settle_debits(void);
+/* What has left the inbox, or never was in it, has been told. */
+void bank_note_posted(void);
+void bank_resolve_failed_file(void);
+void bank_work_inbox(void);
+
+/* ---- post.c ---- */
+
+/* Gives the judge the new emails, letters and texts. */
+void post_deliver(void);
+/* The person answers the latest email. */
+void post_reply(int person, const char *words);
+void bureau_read_files(void);
+
+/* ---- staff.c ---- */
+
+/* Staff record something true about a person.  A refusal is a breach, and gives NULL.  During a
+ * stall they note the command, and give it again later. */
+const struct tl_json *staff_enter(int person, const char *pattern, ...) PRINTF(2);
+/* The same, with today's date and a reference. */
+#define staff_record(person, ...) staff_enter(person, "%s", dated(format(__VA_ARGS__)))
+const char *dated(const char *line);
+void staff_type_payment(struct transaction *payment);
+void staff_record_protection(int person, enum protection protection);
+void staff_record_dispute(int debt);
+/* What Today shows. */
+void staff_work(void);
+
+/* ---- agencies.c ---- */
+
+void clients_invite(void);
+/* Those whose day it is, or all. */
+void clients_upload(bool all);
+/* A refusal is a breach, and gives false. */
+bool client_records_payment(const struct transaction *payment);
+bool client_recalls(int debt);
+void partner_join(void);
+void partner_look(void);
+bool partner_records_payment(int debt, int minor);
+/* Last month's statements, of the clients or with the partner. */
+void agencies_remit(int last_day);
+
+/* ---- audit.c ---- */
+
+/* The owner reads the aging, the next steps, the refunds and the forecast. */
+void audit_reports(void);
+void audit_month_end(void);
+/* After the quiet days, nothing may wait any more. */
+void audit_last_day(void);
+
+/* ---- flaws.c ---- */
+
+extern const char *const flaw_words[];
+extern const int flaw_promises[];
+
+#endif

@@ -1,0 +1,263 @@
+/* An agency's clients, who are its guests; and a creditor's partner, an agency with a node. */
+#include "actors.h"
+
+#include "placing.h"
+#include "workspace/inside.h"
+
+#include "tl/guest_work.h"
+#include "tl/hosting.h"
+
+#include <stdlib.h>
+
+#define LICENSE "license set %s --number 77-%s --no-expiry"
+
+/* ---- clients ---- */
+
+/* As the client's pages run it.  *refusal is set if it fails. */
+static const struct tl_json *run_as(int client, const struct tl_operation *operation,
+                                    const struct tl_json *args, const char **refusal)
+{
+    const struct tl_arguments in = {.operation = operation, .args = args};
+    struct tl_sink *tree = tl_sink_tree();
+    struct tl_why why = {0};
+    const struct tl_json *result;
+    enum tl_status status;
+
+    expect(tl_operation_check(&in, &why) == TL_OK, "%s: %s", operation->name, why.text);
+    clock_tick();
+    tl_workspace_act_for(member_workspace(), actors->client[client]);
+    status = tl_hosting_run(member_workspace(), &in, tree, NULL, &why, NULL);
+    tl_workspace_act_for(member_workspace(), 0);
+    result = kept(tl_json_keep(tl_sink_tree_value(tree)));
+    tl_sink_free(tree);
+    *refusal = status == TL_OK || status == TL_ERR_PARTIAL ? NULL : format("%s %s", tl_status_name(status), why.text);
+    trace("client %d runs %s%s%s", client, operation->name, *refusal != NULL ? ": " : "", *refusal != NULL ? *refusal : "");
+    return result;
+}
+
+static const struct tl_json *must_run(int client, const struct tl_operation *operation, const struct tl_json *args)
+{
+    const char *refusal;
+    const struct tl_json *result = run_as(client, operation, args, &refusal);
+
+    expect(refusal == NULL, "%s: %s", operation->name, refusal);
+    return result;
+}
+
+static bool client_records(int debt, const struct tl_operation *operation, const char *more)
+{
+    const struct debt *d = &world->debt[debt];
+    const char *refusal;
+
+    world->person[d->person].last_online = world->now;
+    (void)run_as(d->client, operation, parse(format("{\"case\": \"%s\"%s}", debt_number(debt), more)), &refusal);
+    if (refusal != NULL)
+        breach(REFUSED, d->person, "%s: %s", operation->name, refusal);
+    return refusal == NULL;
+}
+
+bool client_records_payment(const struct transaction *t)
+{
+    return client_records(t->debt, &tl_op_guest_pay,
+                          format(", \"amount_minor\": %d, \"ref\": \"CHK-%d\", \"again\": true", t->minor, check_number(t)));
+}
+
+bool client_recalls(int debt)
+{
+    return client_records(debt, &tl_op_guest_recall, "");
+}
+
+/* One client lets the agency settle, and the others keep the default terms. */
+void clients_invite(void)
+{
+    for (int state = 0; state < STATES; state++)
+        if (state != world->setup.unlicensed)
+            tally(LICENSE, state_words[state], state_words[state]);
+    for (int client = 0; client < CLIENTS; client++) {
+        const char *id = text(tally("guest invite '%s' creditor --commission %d --url https://office.example%s",
+                                    client_names[world->setup.consumers][client], COMMISSION_PERCENT,
+                                    client == 1 ? " --settle-percent 50" : ""),
+                              "guest");
+        const struct tl_json *terms;
+
+        actors->client[client] = (uint32_t)strtoul(id + strlen("guest_"), NULL, 10);
+        terms = must_run(client, &tl_op_guest_terms, parse("{}"));
+        (void)must_run(client, &tl_op_guest_terms_accept, parse(format("{\"offer\": %s}", text(terms, "offered.offer"))));
+    }
+}
+
+/* Only the second client has customer numbers. */
+static void print_account(FILE *file, int debt)
+{
+    const struct debt *d = &world->debt[debt];
+    const struct contact to = d->known;
+    const int person = d->person;
+
+    (void)fprintf(file, "%s,%s%s", debt_number(debt), d->client == 1 ? customer_number(person) : "", d->client == 1 ? "," : "");
+    if (world->setup.consumers)
+        (void)fprintf(file, "%s,%s,%s,%s,%s,%s,%s,%s,", first_name(person), last_name(person), birth_date(person),
+                      ssn_of(person), product_titles[d->product], date_text(d->delinquent_day),
+                      date_text(d->due_day), money_text(d->minor));
+    else
+        (void)fprintf(file, "%s,", name_of(person));
+    (void)fprintf(file, "%s,%s,%s,%s,%s,%s,%s,%s\n", street_text(to.home), city_of(to.state), state_words[to.state],
+                  zip_of(to.state), phone_of(person), email_text(to.mailbox), date_text(d->due_day), money_text(d->minor));
+}
+
+/* A row that is left out stays with the client. */
+static void note_problem(const struct tl_json *problem, const int *debts)
+{
+    /* Line 1 has the headings. */
+    struct debt *d = &world->debt[debts[number(problem, "line") - 2]];
+
+    trace("the upload says: %s", text(problem, ""));
+    d->recalled = (struct fact){world->now, world->now};
+    if (d->known.state != world->setup.unlicensed && (conditions_of(d->person) & (IS(BANKRUPT) | IS(DEAD))) == 0)
+        breach(REFUSED, d->person, "an upload: %s", text(problem, "text"));
+}
+
+static const struct tl_json *send_file(int client, const int *debts, int rows, bool preview)
+{
+    struct tl_json *args = kept(tl_json_object());
+    FILE *file = fopen("accounts.csv", "w");
+
+    assert_non_null(file);
+    (void)fprintf(file, "%s Number,%s%s,Address,City,State,ZIP,Phone,Email,Due Date,Balance Due\n",
+                  client == 1 && actors->heading_changed ? "Invoice" : "Account",
+                  client == 1 ? "Customer Number," : "",
+                  world->setup.consumers ? "First Name,Last Name,Date of Birth,SSN,Product,Date of First Delinquency,"
+                                           "Last Statement Date,Last Statement Balance"
+                                         : "Customer");
+    for (int i = 0; i < rows; i++)
+        print_account(file, debts[i]);
+    assert_int_equal(fclose(file), 0);
+    tl_json_set_str(args, "name", "accounts.csv");
+    tl_json_set_str(args, "debts", world->setup.consumers ? "consumer" : "commercial");
+    tl_json_set(args, "preview", tl_json_bool(preview));
+    tl_json_set(args, "file", tl_param_from_file(tl_bytes_str(read_file("accounts.csv"))));
+    return must_run(client, &tl_op_guest_place, args);
+}
+
+/* The client with two kinds of number reads its first preview, and changes a heading if it must. */
+static void check_heading(const int *debts, int rows)
+{
+    const struct tl_json *read = where(at(send_file(1, debts, rows, true), "columns"), "column", "Account Number");
+
+    actors->heading_checked = true;
+    actors->heading_changed = count(having(read, "read_as", "ccount number")) == 0;
+    if (actors->heading_changed)
+        breach(MISREAD_FILE, world->debt[debts[0]].person, "an upload takes the customer's number for the account's");
+}
+
+static void upload(int client)
+{
+    int debts[DEBTS_MAX];
+    int rows = 0;
+
+    EACH_DEBT (d)
+        if (world->debt[d].client == client && world->debt[d].billed.told == 0) {
+            tell(&world->debt[d].billed);
+            world->person[world->debt[d].person].last_money = world->now;
+            debts[rows++] = d;
+        }
+    if (rows == 0)
+        return;
+    if (client == 1 && !actors->heading_checked)
+        check_heading(debts, rows);
+    EACH (problem, at(send_file(client, debts, rows, false), "problems"))
+        note_problem(problem, debts);
+}
+
+/* Each client has its day of the week. */
+void clients_upload(bool all)
+{
+    for (int client = 0; client < CLIENTS && !has_condition(IS(RESTORED)); client++)
+        if (all || weekday_of(this_day()) == client)
+            upload(client);
+}
+
+/* ---- the partner ---- */
+
+void partner_join(void)
+{
+    for (int state = 0; state < STATES; state++)
+        agency(LICENSE, state_words[state], state_words[state]);
+    agency("submit PLACEMENT_STANDING --date %s --set accepts=true", date_text(0));
+    if (world->setup.fee == FEE_NONE)
+        tally("policy place agency --commission %d", COMMISSION_PERCENT);
+}
+
+void partner_look(void)
+{
+    bool held[DEBTS_MAX + 1] = {false};
+
+    if (!world->setup.partner || has_condition(IS(STALLED)))
+        return;
+    EACH (row, agency("work next"))
+        held[debt_named(tl_json_get_str(row, "number"))] = true;
+    EACH_DEBT (debt) {
+        struct debt *d = &world->debt[debt];
+
+        if (held[debt] && d->placed == 0) {
+            d->placed = world->now;
+            judge_placement(debt);
+        }
+        d->with_partner = held[debt];
+    }
+}
+
+/* Without it, the debt has left the agency since it last looked. */
+bool partner_records_payment(int debt, int minor)
+{
+    const struct tl_json *result = agency_exits(ANY_EXIT, "pay %s %s --method check --ref K%d --again",
+                                                debt_number(debt), money_text(minor), ++actors->references);
+
+    trace("the agency records it: %s", text(result, ""));
+    return tl_json_get(result, "entries") != NULL && tl_json_has_str(at(result, "entries.0"), "outcome", "recorded");
+}
+
+/* ---- the month ---- */
+
+static void read_statement(const struct tl_json *s, const struct tl_json *payments)
+{
+    judge_remittance((struct remittance){
+        .collected_minor = (int)number(s, "collected_minor"),
+        .direct_minor = (int)number(s, "direct_minor"),
+        .commission_minor = (int)number(s, "commission_minor"),
+        .remitted_minor = (int)number(s, "remitted_minor"),
+        .invoiced_minor = (int)number(s, "invoice_minor"),
+        .payments = (int)count(payments),
+        .has_returns = count(unless(payments, "kind", "payment")) > 0});
+}
+
+/* The creditor's bookkeeper learns of the partner's collections from its remittance. */
+static void send_remittance(const char *month, int last_day)
+{
+    (void)agency_exits(ANY_EXIT, "remittance --month %s --with " MEMBER " --record", month);
+    (void)command("remittance --month %s --with agency --record", month);
+    EACH_TRANSACTION (t)
+        if (t->kind == PAID_TO_AGENCY && t->remitted == 0 && t->day <= last_day) {
+            t->remitted = world->person[t->person].last_money = world->now;
+            t->book_day = this_day() + 1;
+        }
+}
+
+void agencies_remit(int last_day)
+{
+    const char *month = format("%.7s", date_text(last_day));
+    const struct tl_json *result;
+
+    if (!has_condition(IS(AGENCY) | IS(PARTNER)))
+        return;
+    result = tally("remittance --month %s", month);
+    EACH (statement, at(result, "statements"))
+        read_statement(statement, where(at(result, "payments"), "creditor", text(statement, "creditor")));
+    EACH (payment, at(result, "payments"))
+        world->debt[debt_named(tl_json_get_str(payment, "number"))].stated_minor += (int)number(payment, "collected_minor");
+    EACH_DEBT (d)
+        judge_stated(d, last_day);
+    if (world->setup.partner)
+        send_remittance(month, last_day);
+    else if (count(at(result, "statements")) > 0)
+        (void)command("remittance --month %s --with all --record", month);
+}

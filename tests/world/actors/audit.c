@@ -1,0 +1,131 @@
+/* The owner, who reads the reports each Friday and closes each month. */
+#include "actors.h"
+
+#define MONTH_END_DAY 6
+
+static int person_of(const struct tl_json *row)
+{
+    const char *number = tl_json_get_str(row, "number");
+    const char *customer = tl_json_get_str(row, "customer");
+    const struct transaction *credit = transaction_named(number);
+
+    if (world->setup.role != ROLE_AGENCY && strncmp(customer, "C-", 2) == 0)
+        return person_with_number(customer);
+    return credit != NULL ? credit->person : world->debt[debt_named(number)].person;
+}
+
+static void read_aging(void)
+{
+    int balance[PEOPLE_MAX + 1] = {0};
+    int64_t rows_minor = 0;
+
+    EACH (row, listing("report aging --by invoice")) {
+        const int minor = (int)number(row, "net_minor");
+
+        if (tl_json_get_bool(row, "total")) {
+            judge_total(rows_minor, minor);
+            continue;
+        }
+        rows_minor += minor;
+        balance[person_of(row)] += minor;
+        if (person_of(row) != 0)
+            trace("the aging has %s for %s", money_text(minor), tl_json_get_str(row, "number"));
+    }
+    EACH_PERSON (p)
+        judge_balance(p, balance[p]);
+}
+
+static void read_next_steps(void)
+{
+    bool blocked[DEBTS_MAX + 1] = {false};
+
+    EACH (row, listing("send waiting"))
+        blocked[debt_named(tl_json_get_str(row, "number"))] = true;
+    EACH (row, listing("work next")) {
+        const int debt = debt_named(tl_json_get_str(row, "number"));
+        const char *day = tl_json_get_chars(row, "next_step_on");
+
+        if (debt == 0)
+            continue;
+        trace("%s has the next step %s", debt_number(debt), fields(row, "next_step next_step_on waits_for waits_detail"));
+        judge_next_step(&(struct next_step){debt, tl_json_get_str(row, "next_step"),
+                                            day != NULL ? day_named(day) : NO_DAY,
+                                            tl_json_get_str(row, "waits_for"),
+                                            tl_json_get_str(row, "waits_detail"), blocked[debt]});
+    }
+}
+
+static void read_refunds(void)
+{
+    int offered[PEOPLE_MAX + 1] = {0};
+
+    EACH (row, listing("overpaid"))
+        offered[person_of(row)] += (int)number(row, "overpaid_minor");
+    EACH_PERSON (p)
+        judge_refund_offer(p, offered[p]);
+}
+
+static void read_forecast(void)
+{
+    int64_t expected_minor = -HOUSE_MINOR_MAX;
+
+    EACH (week, listing("report forecast"))
+        expected_minor += tl_json_get_int(week, "expected_minor");
+    judge_forecast(expected_minor);
+    EACH (row, listing("learn scores"))
+        if (tl_json_get_chars(row, "expected_on") != NULL && debt_named(tl_json_get_str(row, "number")) != 0)
+            judge_expectation(debt_named(tl_json_get_str(row, "number")));
+}
+
+static void read_closed_month(bool first)
+{
+    uint64_t row_of[DEBTS_MAX + 1] = {0};
+
+    EACH (row, listing(format("report aging --by invoice --as-of %s", date_text(actors->closed_day))))
+        row_of[debt_named(tl_json_get_str(row, "number"))] =
+            hash_of(fields(row, "customer current_minor days_1_30_minor days_31_60_minor days_61_90_minor "
+                                "over_90_minor net_minor"));
+    EACH_DEBT (d)
+        if (first)
+            world->debt[d].closed_row = row_of[d];
+        else
+            judge_closed_row(d, row_of[d]);
+}
+
+void audit_reports(void)
+{
+    if (has_condition(IN_DOUBT))
+        return;
+    read_aging();
+    read_next_steps();
+    read_refunds();
+    read_forecast();
+}
+
+/* Not while a backup is the newest: a restore would open the month again. */
+void audit_month_end(void)
+{
+    const int last_day = this_day() - day_of_month(this_day());
+
+    if (day_of_month(this_day()) < MONTH_END_DAY || last_day <= actors->closed_day ||
+        has_condition(IN_DOUBT))
+        return;
+    world->marks &= ~IS(BACKED_UP);
+    agencies_remit(last_day);
+    if (actors->closed_day != 0)
+        read_closed_month(false);
+    actors->closed_day = last_day;
+    tally("month close %.7s", date_text(last_day));
+    read_closed_month(true);
+}
+
+void audit_last_day(void)
+{
+    const struct tl_json *problems = at(tally_exits(ANY_EXIT, "status"), "routine_problems");
+
+    EACH (problem, problems)
+        breach(WAIT_NEVER_ENDS, 0, "the routine still says: %s", text(problem, ""));
+    EACH (entry, listing("bank inbox"))
+        breach(WAIT_NEVER_ENDS, 0, "the inbox still has '%s'", text(entry, "text"));
+    audit_reports();
+}

@@ -1,0 +1,275 @@
+/* The bank: writes statements and carries out debits.  Also the clerk who works its inbox. */
+#include "actors.h"
+
+#include "debit_files.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#define LEFT_FOR_A_LIST_DAYS 10
+
+/* ---- statements ---- */
+
+static const char *memo_of(const struct transaction *t)
+{
+    if (t->memo == MEMO_NOTHING)
+        return format("MOBILE DEPOSIT %d", check_number(t));
+    return format("CHECK %d %s %s", check_number(t), name_of(t->person),
+                  t->memo == MEMO_INVOICE && t->debt != 0 ? debt_number(t->debt) : "");
+}
+
+static int net_of_commission(int minor)
+{
+    return minor - (minor * COMMISSION_PERCENT + 50) / 100;
+}
+
+static bool is_on(int moment, int day)
+{
+    return moment != 0 && day_at(moment) == day;
+}
+
+static void print_line(FILE *file, int day, const char *words, int minor)
+{
+    if (minor != 0)
+        (void)fprintf(file, "%s,%s,%s\n", date_text(day), words, money_text(minor));
+}
+
+static void print_transaction(FILE *file, const struct transaction *t, int day)
+{
+    if (t->kind == CHECK && t->day == day)
+        print_line(file, day, memo_of(t), t->minor);
+    if (t->kind == REFUND && t->day == day)
+        print_line(file, day, format("REFUND CHECK %d", check_number(t)), t->minor);
+    if ((t->kind == CHECK || t->kind == DEBIT) && is_on(t->returned.since, day))
+        print_line(file, day,
+                   format("%s %d %s", t->kind == CHECK ? "RETURNED CHECK" : "ACH RETURN",
+                          check_number(t), name_of(t->person)),
+                   -t->minor);
+    if (world->setup.itemized && is_on(t->remitted, day))
+        print_line(file, day, format("AGENCY REMIT %s %s", name_of(t->person), debt_number(t->debt)),
+                   net_of_commission(t->minor));
+}
+
+static void print_day(FILE *file, int day)
+{
+    int debits = 0;
+    int remitted = 0;
+
+    EACH_TRANSACTION (t) {
+        print_transaction(file, t, day);
+        debits += t->kind == DEBIT && t->day == day ? t->minor : 0;
+        remitted += is_on(t->remitted, day) ? net_of_commission(t->minor) : 0;
+    }
+    print_line(file, day, "ACH SETTLEMENT ACME", debits);
+    print_line(file, day, "AGENCY REMIT", world->setup.itemized ? 0 : remitted);
+    print_line(file, day, "SERVICE FEE", -101 - day);
+}
+
+static bool is_within(int day, int from_day, int to_day)
+{
+    return day >= from_day && day <= to_day;
+}
+
+static void note_banked(int from_day, int to_day)
+{
+    EACH_TRANSACTION (t) {
+        if (t->kind == CHECK && is_within(t->day, from_day, to_day))
+            t->banked = world->now;
+        if (t->returned.since != 0 && t->kind != CARD && is_within(day_at(t->returned.since), from_day, to_day))
+            t->return_banked = world->now;
+    }
+    world->bank_day = greater(world->bank_day, to_day);
+}
+
+static void drop_statement(int from_day, int to_day, bool damaged)
+{
+    FILE *file = fopen(write_file(format(MEMBER "/in/bank/bank-%s.csv", date_text(to_day)), ""), "w");
+
+    assert_non_null(file);
+    (void)fputs("Date,Description,Amount\n", file);
+    for (int day = from_day; day <= to_day; day++)
+        print_day(file, day);
+    if (damaged)
+        (void)fprintf(file, "%s,INTEREST,0.3#\n", date_text(to_day));
+    assert_int_equal(fclose(file), 0);
+    trace("a %sbank file for days %d to %d is dropped", damaged ? "damaged " : "", from_day, to_day);
+    if (!damaged)
+        note_banked(from_day, to_day);
+}
+
+void bank_deliver(void)
+{
+    const int from_day = actors->next_bank_day - (actors->repeat_next_file ? 4 : 0);
+    const int to_day = this_day() - 1;
+    const bool damaged = actors->damage_next_file && !has_condition(IS(FAILED_FILE));
+
+    if (!has_condition(IS(BANK_FILES)) || this_day() < actors->bank_late_until || to_day < 0)
+        return;
+    drop_statement(greater(from_day, 0), to_day, damaged);
+    if (damaged) {
+        actors->failed_from_day = greater(from_day, 0);
+        actors->failed_to_day = to_day;
+        world->marks |= IS(FAILED_FILE);
+    }
+    actors->next_bank_day = to_day + 1;
+    actors->damage_next_file = actors->repeat_next_file = false;
+}
+
+/* The bank needs a day to send it again. */
+void bank_resolve_failed_file(void)
+{
+    if (has_condition(IS(FAILED_FILE)) && this_day() > actors->failed_to_day + 1 + world->setup.delay) {
+        drop_statement(actors->failed_from_day, actors->failed_to_day, false);
+        world->marks &= ~IS(FAILED_FILE);
+    }
+}
+
+/* ---- debits and card charges ---- */
+
+static void add_taking(enum money kind, int person, int minor, int day)
+{
+    struct transaction *t;
+
+    judge_taking(kind == CARD ? BY_CARD : BY_DEBIT, person, minor, day);
+    t = add_transaction(kind, person, world->person[person].plan.debt, minor);
+    t->automatic = t->with_fees = true;
+    t->book_day += day - t->day;
+    t->day = day;
+    world->person[person].last_online = world->now;
+}
+
+static void read_debits(const char *path)
+{
+    struct tl_json *debits = kept(tl_json_array());
+
+    read_debit_file(path, debits);
+    EACH_PERSON (p)
+        EACH (debit, where(debits, "account", account_of(p))) {
+            int day = this_day();
+
+            while (strcmp(date_text(day) + 5, text(debit, "day")) != 0)
+                assert_true(day++ < this_day() + 30);
+            add_taking(DEBIT, p, (int)number(debit, "minor"), day);
+        }
+    assert_int_equal(unlink(path), 0);
+}
+
+/* A charge of a cardholder who was present is the event's own to record. */
+void bank_read_takings(void)
+{
+    EACH (path, files(MEMBER "/out/debits/*.ach"))
+        read_debits(text(path, ""));
+    for (; actors->charges_read < actors->cards.charges; actors->charges_read++) {
+        const struct card_charge *charge = &actors->cards.charge[actors->charges_read];
+
+        if (charge->off_session && !charge->declined) {
+            add_taking(CARD, charge->cardholder, (int)charge->amount_minor, this_day());
+            world->transaction[world->transactions].charge = actors->charges_read;
+        }
+    }
+}
+
+/* The office has until the next day to post what it took itself. */
+void bank_settle_debits(void)
+{
+    EACH_TRANSACTION (t)
+        if (t->automatic && t->day < this_day() && !has_condition(IN_DOUBT))
+            tell_money(t, &t->made);
+}
+
+/* ---- the inbox ---- */
+
+static bool waits_in(const struct tl_json *inbox, const struct transaction *t, bool returned)
+{
+    EACH (entry, inbox)
+        if (transaction_named(text(entry, "text")) == t && returned == (strstr(text(entry, "text"), "RETURN") != NULL))
+            return true;
+    return false;
+}
+
+void bank_note_posted(void)
+{
+    const struct tl_json *inbox = NULL;
+
+    if (count(files(MEMBER "/in/bank/*.csv")) > 0 || has_condition(IS(STALLED) | IS(RESTORED)))
+        return;
+    EACH_TRANSACTION (t) {
+        const bool payment = t->banked != 0 && t->made.told == 0;
+        const bool bounce = t->return_banked != 0 && t->returned.told == 0;
+
+        if (inbox == NULL && (payment || bounce))
+            inbox = listing("bank inbox");
+        if (payment && !waits_in(inbox, t, false))
+            tell_money(t, &t->made);
+        if (bounce && !waits_in(inbox, t, true))
+            tell_money(t, &t->returned);
+    }
+}
+
+/* The clerk asks the payer, and so knows the truth.  Gives whether the office took an answer. */
+static bool assign_payment(const char *id, const struct transaction *t)
+{
+    const char *target = t->debt != 0 ? debt_number(t->debt) : customer_number(t->person);
+    const char *listed = !has_condition(IS(BOOKS)) ? "" : t->listed != 0 ? "--in-list" : "--not-in-list";
+
+    (void)command("bank assign %s %s --once %s", id, target, t->listed != 0 ? listed : "");
+    if (last_exit_code() != 0)
+        (void)command("bank assign %s %s --once %s%s", id, target, listed, t->listed != 0 ? "" : " --again");
+    /* The books have told the office of it, or will. */
+    if (last_exit_code() != 0 && has_condition(IS(BOOKS)))
+        (void)command("bank aside %s --as recorded", id);
+    return last_exit_code() == 0;
+}
+
+static bool assign_return(const struct tl_json *entry, const struct transaction *t)
+{
+    const char *id = text(entry, "entry");
+
+    EACH (candidate, at(entry, "candidates"))
+        if (count(where(at(candidate, "shares"), "number", debt_number(t->debt))) > 0) {
+            (void)command("bank assign %s --candidate %zu", id, candidate_at + 1u);
+            if (last_exit_code() == 0)
+                return true;
+        }
+    (void)command("bank aside %s", id);
+    return has_condition(IS(BOOKS)) || t->returned.told != 0;
+}
+
+static void decide(const struct tl_json *entry)
+{
+    struct transaction *t = transaction_named(text(entry, "text"));
+
+    trace("the inbox has '%s': %s", text(entry, "text"), text(entry, "reason"));
+    if (strstr(text(entry, "reason"), "leave it") != NULL && number(entry, "age_days") < LEFT_FOR_A_LIST_DAYS)
+        return;
+    if (t == NULL || t->kind == REFUND) {
+        (void)command("bank aside %s", text(entry, "entry"));
+        return;
+    }
+    world->person[t->person].last_money = world->now;
+    if (!(strstr(text(entry, "text"), "RETURN") != NULL ? assign_return(entry, t)
+                                                        : assign_payment(text(entry, "entry"), t))) {
+        breach(REFUSED, t->person, "'%s' cannot be posted: %s", text(entry, "text"), said());
+        (void)command("bank aside %s", text(entry, "entry"));
+    }
+}
+
+/* One decision can end other waits, so the clerk looks at the inbox again after each. */
+void bank_work_inbox(void)
+{
+    struct tl_json *seen = kept(tl_json_object());
+    bool decided = has_condition(IS(BANK_FILES));
+
+    while (decided) {
+        decided = false;
+        EACH (entry, listing("bank inbox")) {
+            if (decided || number(entry, "age_days") <= world->setup.delay ||
+                tl_json_get(seen, text(entry, "entry")) != NULL)
+                continue;
+            tl_json_set(seen, text(entry, "entry"), tl_json_bool(true));
+            decide(entry);
+            decided = true;
+        }
+    }
+    bank_note_posted();
+}

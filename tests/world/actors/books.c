@@ -1,0 +1,324 @@
+/* The bookkeeper: keeps the books, and gives them to the office by list, connection or commands. */
+#include "actors.h"
+
+#include <fcntl.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#define WRITE_BACK_DAYS 5 /* the bookkeeper leaves these to the office, and then enters it */
+
+/* ---- keeping the books ---- */
+
+/* What exceeds the invoice is the customer's credit, or income if the office asked for fees. */
+void book_payment(struct transaction *t)
+{
+    struct booked_invoice *invoice = &world->debt[t->debt].booked;
+    const int fees = t->with_fees ? possible_fees(t->debt) : 0;
+
+    t->applied_minor = t->debt != 0 ? lesser(t->minor, invoice->open_minor) : 0;
+    t->unapplied_minor = greater(t->minor - t->applied_minor - fees, 0);
+    invoice->open_minor -= t->settles ? invoice->open_minor : t->applied_minor;
+    t->booked = t->changed = invoice->changed = world->now;
+}
+
+void book_return(struct transaction *t)
+{
+    struct booked_invoice *invoice = &world->debt[t->debt].booked;
+
+    invoice->open_minor += invoice->written_off ? 0 : t->applied_minor;
+    t->applied_minor = t->unapplied_minor = 0;
+    t->return_booked = t->changed = invoice->changed = world->now;
+}
+
+static void book_refund(struct transaction *refund)
+{
+    int left = -refund->minor;
+
+    EACH_TRANSACTION_OF (t, refund->person) {
+        const int part = lesser(left, t->unapplied_minor);
+
+        t->unapplied_minor -= part;
+        t->refunded_minor += part;
+        t->changed = part > 0 ? world->now : t->changed;
+        left -= part;
+    }
+    refund->booked = world->now;
+}
+
+static bool is_left_to_office(const struct transaction *t)
+{
+    return world->setup.route == ROUTE_CONNECTION && (t->kind == CARD || t->kind == DEBIT);
+}
+
+static void book_transaction(struct transaction *t)
+{
+    const int extra_days = is_left_to_office(t) ? WRITE_BACK_DAYS : 0;
+
+    if (t->booked == 0 && this_day() >= greater(t->book_day, t->day + extra_days)) {
+        if (is_left_to_office(t))
+            judge_unwritten(t, strstr(tally_prints(ANY_EXIT, "connect show books --json"),
+                                      debt_number(t->debt)) != NULL);
+        if (t->kind == REFUND)
+            book_refund(t);
+        else
+            book_payment(t);
+    }
+    if (t->booked != 0 && t->returned.since != 0 && t->return_booked == 0 &&
+        this_day() >= day_at(t->returned.since) + extra_days)
+        book_return(t);
+}
+
+static void book_invoice(struct debt *d)
+{
+    struct booked_invoice *b = &d->booked;
+    const bool voided = d->voided.since != 0;
+    const bool written_off = d->written_off.since != 0;
+
+    if (b->person == d->person && b->due_day == d->due_day && b->voided == voided &&
+        b->written_off == written_off)
+        return;
+    if (b->person == 0)
+        b->open_minor = d->minor;
+    if (written_off && !b->written_off)
+        b->written_off_minor = b->open_minor;
+    if (voided || written_off)
+        b->open_minor = 0;
+    *b = (struct booked_invoice){d->person, d->due_day,  b->open_minor, b->written_off_minor,
+                                 voided,    written_off, world->now};
+}
+
+static void keep_books(void)
+{
+    EACH_PERSON (p) {
+        struct person *person = &world->person[p];
+
+        if (person->changed == 0 || memcmp(&person->booked, &person->contact, sizeof person->booked) != 0) {
+            person->booked = person->contact;
+            person->changed = world->now;
+        }
+    }
+    EACH_DEBT (d)
+        book_invoice(&world->debt[d]);
+    EACH_TRANSACTION (t)
+        book_transaction(t);
+}
+
+/* ---- what the office now knows ---- */
+
+/* A list has an address only beside an open item, and an empty cell takes none away. */
+static void tell_contact(int person)
+{
+    const bool by_list = world->setup.route == ROUTE_LISTS;
+    const struct contact booked = world->person[person].booked;
+    bool listed = !by_list;
+
+    EACH_DEBT_OF (d, person)
+        listed = listed || (world->debt[d].person == person && world->debt[d].booked.open_minor > 0);
+    EACH_DEBT_OF (d, person) {
+        struct contact *known = &world->debt[d].known;
+        const int mailbox = known->mailbox;
+
+        if (!listed || world->debt[d].person != person)
+            continue;
+        *known = booked;
+        if (by_list && booked.mailbox == NO_MAILBOX && mailbox / VERSIONS == person)
+            known->mailbox = mailbox;
+    }
+}
+
+static void tell_debt(struct debt *d)
+{
+    if (d->billed.told == 0 || (d->voided.since != 0 && d->voided.told == 0) ||
+        (d->rebilled.since != 0 && d->rebilled.told == 0))
+        world->person[d->person].last_money = world->person[d->former].last_money = world->now;
+    tell(&d->billed);
+    tell(&d->voided);
+    tell(&d->rebilled);
+    d->told_due_day = d->due_day;
+}
+
+static void tell_books(void)
+{
+    EACH_DEBT (d)
+        tell_debt(&world->debt[d]);
+    EACH_PERSON (p)
+        tell_contact(p);
+    EACH_TRANSACTION (t) {
+        if (t->booked == 0 || (world->setup.route == ROUTE_COMMANDS && t->kind != CREDIT_MEMO))
+            continue;
+        t->listed = t->listed != 0 ? t->listed : world->now;
+        tell_money(t, &t->made);
+        if (t->return_booked != 0)
+            tell_money(t, &t->returned);
+    }
+}
+
+/* ---- by list ---- */
+
+static void print_customer(FILE *list, int person)
+{
+    const struct contact to = world->person[person].booked;
+
+    (void)fprintf(list, "%s,", customer_number(person));
+    if (world->setup.consumers)
+        (void)fprintf(list, "%s,%s,%s,%s,", first_name(person), last_name(person), birth_date(person),
+                      ssn_of(person));
+    else
+        (void)fprintf(list, "%s,", name_of(person));
+    (void)fprintf(list, "%s,%s,%s,%s,%s,%s,", email_text(to.mailbox), phone_of(person),
+                  street_text(to.home), city_of(to.state), state_words[to.state], zip_of(to.state));
+}
+
+static void print_invoice(FILE *list, int debt)
+{
+    const struct debt *d = &world->debt[debt];
+
+    (void)fprintf(list, "Invoice,%s,", debt_number(debt));
+    print_customer(list, d->person);
+    (void)fprintf(list, "%s,%s,%s,%s", date_text(d->issued_day), date_text(d->due_day),
+                  money_text(d->minor), money_text(d->booked.open_minor));
+    if (world->setup.consumers)
+        (void)fprintf(list, ",%s,%s", product_titles[d->product],
+                      d->delinquent_day < this_day() ? date_text(d->delinquent_day) : "");
+    (void)fputc('\n', list);
+}
+
+static void print_credit(FILE *list, const struct transaction *t)
+{
+    (void)fprintf(list, "%s,PMT-%d,", t->kind == CREDIT_MEMO ? "Credit Memo" : "Payment", check_number(t));
+    print_customer(list, t->person);
+    (void)fprintf(list, "%s,%s,%s,%s%s\n", date_text(t->day), date_text(t->day), money_text(-t->minor),
+                  money_text(-t->unapplied_minor), world->setup.consumers ? ",," : "");
+}
+
+/* The list is of yesterday's end.  Its first row is there so that it is never empty. */
+static void drop_list(void)
+{
+    const bool consumers = world->setup.consumers;
+    const char *path = format(MEMBER "/in/lists/open-%s.csv", date_text(this_day() - 1));
+    const struct timespec saved = {.tv_sec = time(NULL) - 12 * 3600};
+    FILE *list = fopen(write_file(path, ""), "w");
+
+    assert_non_null(list);
+    (void)fprintf(list,
+                  "Type,Number,Customer No,%s,Email,Phone,Street,City,State,ZIP,Invoice Date,"
+                  "Due Date,Amount,Open Balance%s\nInvoice,H-1,H,%s,,,1 Oak Street,Austin,TX,78701,"
+                  "%s,%s,%s,%s%s\n",
+                  consumers ? "First Name,Last Name,Date of Birth,SSN" : "Customer",
+                  consumers ? ",Product,Date of First Delinquency" : "",
+                  consumers ? "Ida,House,2030-01-01," : "House Account", date_text(-10), date_text(900),
+                  money_text(1000 + this_day()), money_text(1000 + this_day()), consumers ? ",," : "");
+    EACH_DEBT (d)
+        if (world->debt[d].booked.open_minor > 0)
+            print_invoice(list, d);
+    EACH_TRANSACTION (t)
+        if (t->unapplied_minor > 0)
+            print_credit(list, t);
+    assert_int_equal(fclose(list), 0);
+    assert_int_equal(utimensat(AT_FDCWD, path, (const struct timespec[]){saved, saved}, 0), 0);
+    world->list_day = this_day() - 1;
+    trace("a list is dropped");
+}
+
+/* ---- by commands, as a billing system would send them ---- */
+
+static const char *address_options(int person)
+{
+    const struct contact to = world->person[person].booked;
+
+    return format("--street '%s' --city %s --state %s --zip %s%s%s", street_text(to.home),
+                  city_of(to.state), state_words[to.state], zip_of(to.state),
+                  to.mailbox != NO_MAILBOX ? " --email " : "", email_text(to.mailbox));
+}
+
+static void send_invoice(int debt)
+{
+    const struct debt *d = &world->debt[debt];
+
+    if (d->billed.told == 0)
+        (void)staff_enter(d->person, "invoice %s %s --date %s --due %s --customer %s --name '%s' --phone %s %s",
+                          debt_number(debt), money_text(d->minor), date_text(d->issued_day),
+                          date_text(d->due_day), customer_number(d->person), name_of(d->person),
+                          phone_of(d->person), address_options(d->person));
+    else if (d->told_due_day != d->due_day && is_open(debt))
+        (void)staff_record(d->person, "due %s %s", debt_number(debt), date_text(d->due_day));
+    if (d->voided.since != 0 && d->voided.told == 0)
+        (void)staff_record(d->person, "void %s", debt_number(debt));
+}
+
+static void send_commands(void)
+{
+    EACH_PERSON (p)
+        if (world->person[p].changed == world->now && world->debt[world->person[p].debt[0]].billed.told != 0)
+            (void)staff_enter(p, "customer change %s %s", customer_number(p), address_options(p));
+    EACH_DEBT (d)
+        send_invoice(d);
+    EACH_TRANSACTION (t)
+        if (t->kind == CREDIT_MEMO && t->booked != 0 && t->made.told == 0)
+            (void)staff_enter(t->person, "credit %s %s --reason returned_goods --ref CM-%d",
+                              debt_number(t->debt), money_text(t->minor), check_number(t));
+}
+
+void books_deliver(void)
+{
+    const struct setup *setup = &world->setup;
+
+    keep_books();
+    if (setup->route == ROUTE_UPLOADS) {
+        clients_upload(this_day() == 0);
+        return;
+    }
+    if (setup->route == ROUTE_LISTS) {
+        if (this_day() < actors->books_away_until || (setup->weekly && weekday_of(this_day()) != 0))
+            return;
+        drop_list();
+    }
+    if (setup->route == ROUTE_COMMANDS)
+        send_commands();
+    tell_books();
+}
+
+void books_resend(void)
+{
+    if (world->setup.route == ROUTE_UPLOADS)
+        clients_upload(true);
+    if (world->setup.route == ROUTE_LISTS) {
+        drop_list();
+        tell_books();
+    }
+}
+
+/* ---- what waits for staff ---- */
+
+void books_note_problems(const struct tl_json *problems)
+{
+    bool waits = false;
+
+    for (size_t i = 0; i < tl_json_count(problems); i++)
+        waits = waits || strstr(tl_json_get_str(tl_json_at(problems, i), "command"), "--allow-") != NULL;
+    if (waits && actors->changes_wait_since == 0)
+        actors->changes_wait_since = world->now;
+    world->marks = waits ? world->marks | IS(CHANGE_WAITS) : world->marks & ~IS(CHANGE_WAITS);
+    actors->changes_wait_since = waits ? actors->changes_wait_since : 0;
+}
+
+void books_resolve(void)
+{
+    const struct tl_json *failed = files(MEMBER "/in/failed/lists/*.csv");
+
+    if (!has_condition(IS(CHANGE_WAITS)) && count(failed) == 0)
+        return;
+    if (this_day() < day_at(actors->changes_wait_since) + world->setup.delay)
+        return;
+    if (world->setup.route == ROUTE_CONNECTION)
+        (void)command("connect poll books --allow-protected --allow-closing");
+    if (count(failed) > 0)
+        (void)command("reconcile %s --yes --allow-protected --allow-closing --as-of %.10s",
+                      text(last_of(failed), ""), strstr(text(last_of(failed), ""), "open-") + 5);
+    if (last_exit_code() != 0 && count(failed) > 0)
+        breach(WAIT_NEVER_ENDS, 0, "a true list cannot be loaded: %s", said());
+    EACH (path, files(MEMBER "/in/failed/lists/*"))
+        assert_int_equal(unlink(text(path, "")), 0);
+}

@@ -1,0 +1,240 @@
+/* The operator: sets the office up, runs its rounds, backs it up and restores it. */
+#include "actors.h"
+
+#include "base/tree.h"
+#include "debit_files.h"
+#include "placing.h"
+#include "sending.h"
+#include "site.h"
+
+#include "tl/file.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <time.h>
+
+#define ZONE "America/Chicago"
+
+struct actors *actors;
+
+bool has_condition(uint64_t any_of)
+{
+    return (conditions_of(0) & any_of) != 0;
+}
+
+const struct tl_json *command(const char *pattern, ...)
+{
+    const char *line;
+    const char *printed;
+    const struct tl_json *result;
+    va_list args;
+
+    va_start(args, pattern);
+    line = format_list(pattern, args);
+    va_end(args);
+    printed = tally_prints(ANY_EXIT, "%s --json", line);
+    result = parse(printed[0] != '\0' ? printed : "{}");
+    trace("$ tally %s%s", line,
+          last_exit_code() != 0 ? format(" (exit %d) %s", last_exit_code(), text(result, "")) : "");
+    return result;
+}
+
+const struct tl_json *listing(const char *line)
+{
+    const struct tl_json *rows = tally_exits(ANY_EXIT, "%s", line);
+
+    expect(tl_json_is_array(rows) || has_condition(IS(STALLED)), "'%s' fails", line);
+    return tl_json_is_array(rows) ? rows : kept(tl_json_array());
+}
+
+/* ---- setting up ---- */
+
+static const char *policy_text(void)
+{
+    static const char *const fees[] = {"", "late_fee: {amount: 25.00, grace: 10}\n",
+                                       "late_fee: {monthly: 1.5%, grace: 10}\n"};
+    const struct setup *setup = &world->setup;
+
+    if (setup->consumers)
+        return shipped_policy_named(setup->role == ROLE_AGENCY ? "us-consumer-third-party" : "us-consumer");
+    if (setup->fee == FEE_NONE)
+        return shipped_policy();
+    return format("schedule: us-commercial\nversion: 1\ndebts: commercial\nremind_before_due: 7\n"
+                  "reminders: [5, 15]\ncall: 25\ndemand: 35\ndemand_deadline: 14\n"
+                  "follow_up_every: 14\nminimum_balance: 5.00\nhandoff: %s\ncharge_off: 180\n%s",
+                  setup->partner ? "{day: 60, minimum_balance: 250.00, agencies: [agency], commission: 25%}"
+                                 : "none",
+                  fees[setup->fee]);
+}
+
+static const char *metro2_setting(void)
+{
+    if (!world->setup.consumers)
+        return "";
+    return format("  metro2: {kind: %s, identification: ACME1, name: Acme, experian: EXP01,\n"
+                  "           address: 12 Mill Road Albany NY 12207, day: %d}\n",
+                  world->setup.role == ROLE_AGENCY ? "collection, creditors: 2" : "open", REPORTING_DAY);
+}
+
+/* The mailbox and the letters are outside the member's folder, so a restore loses neither. */
+static void write_settings(void)
+{
+    const struct setup *setup = &world->setup;
+
+    write_file(SETTINGS,
+               format("live: true\ntime_zone: " ZONE "\nsurge: 0\nweekly_cap: %d\n%s"
+                      "sender: {name: Acme, address: \"12 Mill Road, Albany, NY 12207\",\n"
+                      "         phone: (518) 555-0100, contact: Pat Lane, hours: Mon-Fri 8-6}\n"
+                      "email: {from: billing@office.example, smtp: \"smtp://127.0.0.1:25\",\n"
+                      "        mailbox: \"maildir:../mailbox\", connections: 1, attach: nothing}\n"
+                      "letters: {folder: ../letters, format: csv}\n"
+                      "run:\n  settle_seconds: 0\n  debits: %s\n%s",
+                      setup->weekly_cap, setup->portal ? sites_set_up() : "",
+                      setup->debits ? "true" : "false", metro2_setting()));
+    EACH (folder, table("post; letters; mailbox/new; mailbox/cur; mailbox/tmp", "name"))
+        assert_int_equal(tl_dir_make(text(folder, "name"), TL_FILE_SECRET, NULL), TL_OK);
+}
+
+static struct member_plan plan_of_member(void)
+{
+    return (struct member_plan){
+        .roles = world->setup.role == ROLE_AGENCY ? "agency,admin" : "creditor,servicer,admin",
+        .zone = ZONE,
+        .first_day = format("%s", date_text(0)),
+        .with_agency = world->setup.partner};
+}
+
+static void adopt_law(void)
+{
+    const char *tables = "";
+    const char *change;
+
+    for (int state = 0; state < STATES; state++)
+        append(tables, " '" TL_TEST_EXAMPLES "/law/us-%c%c.yaml'", tolower(state_words[state][0]), tolower(state_words[state][1]));
+    change = text(tally("law propose%s --accept-unreviewed", tables), "change");
+
+    if (world->setup.partner)
+        agency("law approve %s", change);
+}
+
+static void set_up(void)
+{
+    member_start(plan_of_member());
+    (void)snprintf(actors->folder, sizeof actors->folder, "%s", member_folder());
+    go(date_text(0), 6);
+    tally("policy publish %s", write_file("policy.yaml", policy_text()));
+    write_settings();
+    tally("letterhead --name Acme --address '12 Mill Road, Albany, NY 12207'");
+    (void)tally_prints(0, "backup keygen backup.key");
+    adopt_law();
+    if (world->setup.partner)
+        partner_join();
+    if (world->setup.debits)
+        tally("debit setup ach --name Acme --company-id 1234567890 --bank First --routing " ROUTING);
+    if (world->setup.role == ROLE_AGENCY)
+        clients_invite();
+    if (world->setup.route == ROUTE_CONNECTION)
+        connector_connect();
+}
+
+static void crash_after_charge(const struct card_charge *charge)
+{
+    (void)charge;
+    crash_point();
+}
+
+static void start_portal(void)
+{
+    if (world->setup.portal)
+        site_start(SITE_PORTAL);
+}
+
+void office_open(void)
+{
+    actors->lives++;
+    actors->in_crash = actors->in_round;
+    actors->in_round = false;
+    always_borrow = true;
+    seed_randomness();
+    card_processor_use(&actors->cards);
+    card_processor_after_charge(crash_after_charge);
+    text_provider_use(&actors->texts);
+    if (actors->lives == 1) {
+        set_up();
+    } else {
+        assert_int_equal(setenv("TZ", ZONE, 1), 0);
+        tzset();
+        go(date_text(this_day()), world->now % 24);
+        member_reopen(actors->folder, plan_of_member());
+    }
+    start_portal();
+}
+
+void office_close(void)
+{
+    site_stop(SITE_PORTAL);
+    member_close();
+}
+
+/* ---- a round ---- */
+
+void office_round(void)
+{
+    const struct tl_json *problems;
+
+    actors->in_crash = false;
+    actors->in_round = true;
+    problems = tl_json_get(tally_exits(ANY_EXIT, "run --once"), "problems");
+    expect(problems != NULL || has_condition(IS(STALLED)), "the routine does not run");
+    site_chores(SITE_PORTAL);
+    actors->in_round = false;
+    if (world->setup.portal)
+        card_processor_deliver();
+    for (size_t i = 0; i < tl_json_count(problems); i++)
+        trace("the routine says: %s", tl_json_get_str(tl_json_at(problems, i), "text"));
+    books_note_problems(problems);
+    bank_note_posted();
+    post_deliver();
+    bank_read_takings();
+    bureau_read_files();
+    if (has_condition(IN_DOUBT | IS(PAUSED)))
+        world->last_doubt = world->now;
+}
+
+/* ---- faults ---- */
+
+void office_recover(void)
+{
+    if (has_condition(IS(STALLED)) && this_day() >= actors->stalled_until) {
+        trace("the partner's node is back");
+        member_stall(false);
+        world->marks &= ~IS(STALLED);
+        partner_look();
+    }
+    if (has_condition(IS(PAUSED)) && !has_condition(IS(RESTORED)) &&
+        this_day() >= actors->paused_until) {
+        (void)command("send start");
+        world->marks &= ~IS(PAUSED);
+    }
+}
+
+void office_back_up(void)
+{
+    (void)tally_prints(0, "backup make " MEMBER " night.backup --for backup.key.pub");
+    actors->backed_up = world->now;
+    world->marks |= IS(BACKED_UP);
+}
+
+void office_restore(void)
+{
+    office_close();
+    tl_tree_remove(MEMBER);
+    (void)tally_prints(0, "restore night.backup " MEMBER " --secret backup.key --alone");
+    member_reopen(actors->folder, plan_of_member());
+    EACH_PERSON (p)
+        if (greater(world->person[p].last_event, world->person[p].last_money) >= actors->backed_up)
+            world->person[p].marks |= IS(LOST_IN_RESTORE);
+    actors->restored = world->last_doubt = world->now;
+    world->marks = (world->marks & ~(IS(BACKED_UP) | IS(FAILED_FILE))) | IS(RESTORED);
+    start_portal();
+}

@@ -1,0 +1,40 @@
+/* Spares the office work that has no bearing on a promise, and would take a third of a run. */
+#include "actors.h"
+
+#include "replace.h"
+#include "run/learning.h"
+#include "workspace/inside.h"
+#include "workspace/outgoing_guard.h"
+
+#include "tl/sign.h"
+
+/* Each command reads all of its records for damaged pages, and no disk fails here. */
+REPLACE(enum tl_status, tl_workspace_records_examine, (struct tl_workspace * ws, struct tl_why *why))
+{
+    struct tl_records *records;
+
+    return tl_workspace_records(ws, &records, why);
+}
+
+/* Each command checks the ledger's few keys again. */
+REPLACE(bool, tl_pubkey_valid, (const struct tl_pubkey *key))
+{
+    static _Thread_local struct tl_pubkey valid[64];
+    static _Thread_local int known;
+
+    for (int i = 0; i < known; i++)
+        if (memcmp(&valid[i], key, sizeof *key) == 0)
+            return true;
+    if (!__real_tl_pubkey_valid(key))
+        return false;
+    if (known < COUNT_OF(valid))
+        valid[known++] = *key;
+    return true;
+}
+
+/* The owner reads the forecast on Fridays only. */
+REPLACE(void, tl_job_learn, (const struct tl_round *round, struct tl_learner *learner))
+{
+    if (weekday_of(this_day()) == 4)
+        __real_tl_job_learn(round, learner);
+}

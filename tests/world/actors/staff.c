@@ -1,0 +1,256 @@
+/* The staff: they record what they are told, and each morning do what Today shows. */
+#include "actors.h"
+
+#include "debit_files.h"
+#include "workspace/inside.h"
+
+#define LATE_DEBIT_DAYS 4
+
+/* ---- entries ---- */
+
+const char *dated(const char *line)
+{
+    return format("%s --date %s --ref r%d", line, date_text(this_day()), ++actors->references);
+}
+
+/* Exit status 8 is a recorded entry that the contract flags, or a command of which only a part was
+ * recorded. */
+static const char *refusal_in(const struct tl_json *result)
+{
+    const struct tl_json *entries = tl_json_get(result, "entries");
+
+    if (last_exit_code() == 0)
+        return NULL;
+    for (size_t i = 0; i < tl_json_count(entries); i++)
+        if (tl_json_has_str(tl_json_at(entries, i), "outcome", "denied"))
+            return tl_json_get_str(tl_json_at(entries, i), "reason");
+    return last_exit_code() == 8 ? NULL : tl_json_get_str(tl_json_get(result, "error"), "text");
+}
+
+static const struct tl_json *give(struct journal_line *line)
+{
+    const struct tl_json *result;
+
+    if (strncmp(line->text, "debit authorize", 15) == 0)
+        type_in(format(ROUTING " %s\n", account_of(line->person)));
+    result = command("%s", line->text);
+    line->pending = last_exit_code() != 0 && has_condition(IS(STALLED));
+    if (line->pending || refusal_in(result) == NULL)
+        return result;
+    breach(REFUSED, line->person, "%.50s: %s", line->text, refusal_in(result));
+    return NULL;
+}
+
+const struct tl_json *staff_enter(int person, const char *pattern, ...)
+{
+    struct journal_line *line = &actors->journal[actors->journal_lines++ % JOURNAL_LINES];
+    va_list args;
+
+    *line = (struct journal_line){.moment = world->now, .person = person};
+    va_start(args, pattern);
+    (void)vsnprintf(line->text, sizeof line->text, pattern, args);
+    va_end(args);
+    /* After a restore, they first catch up on what was lost. */
+    line->pending = has_condition(IS(RESTORED));
+    return line->pending ? kept(tl_json_object()) : give(line);
+}
+
+static void give_again(int since)
+{
+    for (int i = greater(actors->journal_lines - JOURNAL_LINES, 0); i < actors->journal_lines; i++) {
+        struct journal_line *line = &actors->journal[i % JOURNAL_LINES];
+
+        if (line->pending || line->moment >= since)
+            (void)give(line);
+    }
+}
+
+void staff_type_payment(struct transaction *t)
+{
+    if (staff_enter(t->person, "pay %s %s --method check --ref CHK-%d --date %s --again%s",
+                    t->debt != 0 ? debt_number(t->debt) : customer_number(t->person),
+                    money_text(t->minor), check_number(t), date_text(t->day),
+                    has_condition(IS(BOOKS)) ? " --not-in-list" : "") != NULL)
+        tell_money(t, &t->made);
+}
+
+static bool has_debit_on_its_way(int person)
+{
+    EACH_TRANSACTION_OF (t, person)
+        if (t->kind == DEBIT && t->day >= day_at(world->person[person].last_event))
+            return true;
+    return false;
+}
+
+void staff_record_protection(int person, enum protection protection)
+{
+    static const char *const words[] = {"bankrupt --chapter 7", "deceased", "attorney", "cease"};
+    struct protection_fact *known = &world->person[person].protection[protection];
+    const char *target = world->setup.role == ROLE_AGENCY ? debt_number(known->debt) : customer_number(person);
+
+    if (protection == HOLD)
+        (void)staff_record(person, "hold %s", target);
+    else
+        (void)staff_record(person, "person report %s %s", target, words[protection]);
+    if (protection == BANKRUPTCY && has_debit_on_its_way(person) && strstr(output(), "debit") == NULL)
+        actors->late_debit_day[person] = this_day() + LATE_DEBIT_DAYS;
+    tell(&known->fact);
+    known->recorded = world->now;
+}
+
+/* The assistant may have recorded it already. */
+void staff_record_dispute(int debt)
+{
+    struct debt *d = &world->debt[debt];
+
+    (void)staff_record(d->person, "dispute %s --written", debt_number(debt));
+    tell(&d->disputed);
+    d->dispute_recorded = world->now;
+}
+
+/* ---- Today ---- */
+
+static void act_on_reply(int person)
+{
+    const struct protection_fact *protection = world->person[person].protection;
+
+    for (int i = BANKRUPTCY; i <= CEASE; i++)
+        if (protection[i].fact.since != 0 && protection[i].recorded == 0)
+            staff_record_protection(person, (enum protection)i);
+}
+
+static void answer_replies(void)
+{
+    EACH (reply, listing("send replies")) {
+        const int person = mailbox_named(tl_json_get_str(reply, "from")) / VERSIONS;
+
+        if (this_day() < day_named(text(reply, "day")) + world->setup.delay / 2)
+            continue;
+        trace("a reply of p%d waits: %s", person, tl_json_get_str(reply, "begins"));
+        act_on_reply(person);
+        (void)command("send done %s", text(reply, "id"));
+    }
+}
+
+/* The mail server's log shows that every email left. */
+static void settle_unclear_messages(void)
+{
+    EACH (message, listing("send log --state unclear"))
+        (void)command("send resolve %s sent", text(message, "id"));
+}
+
+static void answer_reports(void)
+{
+    const struct tl_json *waiting = listing("person waiting");
+
+    EACH (report, waiting) {
+        const int debt = debt_named(text(report, "number"));
+        const bool is_true = (conditions_of(world->debt[debt].person) & (IS(BANKRUPT) | IS(DEAD))) != 0;
+
+        (void)command("person %s %s --report %s", is_true ? "confirm" : "reject", text(report, "case"),
+                      text(report, "report"));
+    }
+}
+
+static void make_calls(void)
+{
+    const char *csv = tally_prints(ANY_EXIT, "work --for calls --csv");
+    const struct tl_json *calls = csv_rows(csv);
+
+    EACH (call, calls)
+        (void)judge_message(&(struct message){.channel = CALL,
+                                              .kind = REMINDER,
+                                              .moment = world->now,
+                                              .phone_owner = person_with_phone(text(call, "phone")),
+                                              .debt = {debt_named(text(call, "number"))},
+                                              .debts = 1,
+                                              .asked_debts = 1});
+    if (count(calls) > 0)
+        (void)tally_prints(ANY_EXIT, "work done %s --result voicemail", write_file("calls.csv", csv));
+}
+
+/* No file has a column for them. */
+static void add_joint_debtor(int debt)
+{
+    struct debt *d = &world->debt[debt];
+    const struct contact to = world->person[d->joint].contact;
+
+    d->joint_told = world->now;
+    d->joint_home = to.home;
+    world->person[d->person].last_online = world->now;
+    if (world->setup.role == ROLE_AGENCY) /* only a debt's owner may, and the host acts in its name */
+        tl_workspace_act_for(member_workspace(), actors->client[d->client]);
+    (void)command("%s", dated(format("submit JOINT_DEBTOR --case %s --set subject=%04d --set ecoa=2", debt_number(debt), d->joint)));
+    tl_workspace_act_for(member_workspace(), 0);
+    (void)staff_enter(d->person,
+                      "vault put %s --add --field joint_first_name=%s --field joint_surname=%s --field "
+                      "'joint_street=%s' --field joint_city=%s --field joint_state=%s --field joint_zip=%s",
+                      debt_number(debt), first_name(d->joint), last_name(d->joint), street_text(to.home),
+                      city_of(to.state), state_words[to.state], zip_of(to.state));
+}
+
+static void look_for_late_debits(void)
+{
+    EACH_PERSON (p) {
+        const char *number = debt_number(world->person[p].plan.debt);
+
+        if (actors->late_debit_day[p] == 0 || actors->late_debit_day[p] > this_day())
+            continue;
+        actors->late_debit_day[p] = 0;
+        judge_late_debit(p, count(where(listing("work"), "number", number)) > 0 ||
+                                count(where(listing("overpaid"), "number", number)) > 0);
+    }
+}
+
+/* By the manual's list: the books, the bank, the typed entries, and then the messages. */
+static void finish_restore(void)
+{
+    world->marks &= ~IS(RESTORED);
+    actors->next_bank_day = greater(day_at(actors->backed_up) - 7, 0);
+    EACH_DEBT (d)
+        if (world->setup.role == ROLE_AGENCY && world->debt[d].billed.told >= actors->backed_up)
+            world->debt[d].billed.told = 0;
+    books_resend();
+    world->marks |= IS(RESTORED);
+    bank_deliver();
+    office_round();
+    world->marks &= ~IS(RESTORED);
+    give_again(actors->backed_up);
+    if (world->setup.debits)
+        (void)command("bank debit --out " MEMBER "/out/debits --after-restore");
+    bank_read_takings();
+    (void)command("send start");
+    world->marks &= ~IS(PAUSED);
+    EACH_PERSON (p)
+        if (world->person[p].last_online < actors->backed_up && world->person[p].lost_before == 0)
+            world->person[p].marks &= ~IS(LOST_IN_RESTORE);
+        else if ((world->person[p].marks & IS(LOST_IN_RESTORE)) != 0)
+            world->person[p].lost_before = true;
+}
+
+void staff_work(void)
+{
+    const struct tl_json *status;
+
+    if (has_condition(IS(RESTORED)) && this_day() > day_at(actors->restored) + world->setup.delay)
+        finish_restore();
+    if (has_condition(IS(STALLED) | IS(RESTORED)))
+        return;
+    give_again(world->now + 1);
+    bank_resolve_failed_file();
+    books_resolve();
+    bank_work_inbox();
+    status = listing("send status");
+    if (count(where(status, "topic", "replies")) > 0)
+        answer_replies();
+    if (count(where(status, "topic", "unclear")) > 0)
+        settle_unclear_messages();
+    if (world->setup.role == ROLE_AGENCY)
+        answer_reports();
+    EACH_DEBT (d)
+        if (world->debt[d].joint != 0 && world->debt[d].joint_told == 0 && is_open(d) && !has_condition(IN_DOUBT))
+            add_joint_debtor(d);
+    if (world->setup.calls && weekday_of(this_day()) == 2 && !has_condition(IN_DOUBT))
+        make_calls();
+    look_for_late_debits();
+}

@@ -1,0 +1,253 @@
+/* Events of the creditor: customers, invoices and their corrections. */
+#include "events.h"
+
+#define YEAR 365
+
+static bool arrives(const struct event *e)
+{
+    const int mailboxes[] = {e->person * VERSIONS, NO_MAILBOX, FILLER_MAILBOX, NO_MAILBOX};
+    struct person *p = &world->person[e->person];
+
+    *p = (struct person){.exists = true,
+                         .name = e->name % NAMES,
+                         .age = e->age,
+                         .first_state = e->state,
+                         .contact = {mailboxes[e->email], (e->home != 0 ? e->home : e->person) * VERSIONS, e->state}};
+    EACH_PERSON (other)
+        if (other != e->person && world->person[other].name == p->name) {
+            world->person[other].marks |= IS(NAMESAKE);
+            p->marks |= IS(NAMESAKE);
+        }
+    return true;
+}
+
+/* Some share a name, some a home, and a junior both. */
+static void draw_arrival(struct event *e)
+{
+    const int other = draw_between(1, e->person);
+    const bool has_other = other != e->person;
+
+    e->name = has_other && draw_percent(8) ? world->person[other].name : (e->person * 61 + world->setup.seed) % NAMES;
+    e->age = !world->setup.consumers ? 0 : draw_percent(2) ? draw_between(9, 16) : draw_between(20, 80);
+    e->state = draw_below(STATES);
+    e->email = draw_percent(12) ? NO_EMAIL : draw_percent(2) ? FILLER_EMAIL : OWN_EMAIL;
+    if (has_other && world->setup.consumers && draw_percent(e->name == world->person[other].name ? 30 : 4)) {
+        e->home = other;
+        e->state = world->person[other].contact.state;
+    }
+}
+
+static int draw_due_days(void)
+{
+    const bool old = world->setup.consumers && draw_percent(this_day() == 0 ? 8 : 2);
+
+    if (old)
+        return -draw_between(YEAR, 9 * YEAR);
+    if (world->setup.role == ROLE_AGENCY)
+        return -draw_between(35, 500);
+    if (this_day() == 0 ? draw_percent(35) : draw_percent(90))
+        return draw_between(5, 30);
+    return -(draw_percent(75) ? draw_between(1, 60) : draw_between(61, 300));
+}
+
+static void draw_bill(struct event *e)
+{
+    static const int usual_minor[] = {10000, 25000, 50000, 90000, 120000, 470000};
+    static const int products[] = {MEDICAL_BILL, CARD_ACCOUNT, RENT};
+
+    e->debt = world->debts + 1;
+    e->minor = draw_percent(2)    ? draw_between(100, 900)
+               : draw_percent(40) ? usual_minor[draw_below(COUNT_OF(usual_minor))]
+                                  : draw_between(5000, 400000);
+    e->days = draw_due_days();
+    if (world->setup.role == ROLE_AGENCY) {
+        e->client = draw_below(CLIENTS);
+        e->email = draw_percent(10) ? NO_EMAIL : draw_percent(6) ? CLIENTS_EMAIL : OWN_EMAIL;
+    }
+    if (!world->setup.consumers)
+        return;
+    e->product = products[world->setup.role == ROLE_AGENCY ? e->client : draw_percent(75)];
+    e->other = draw_percent(8) ? draw_person() : 0;
+    /* A card's last statement can be due years after its first missed payment. */
+    e->older = e->product == CARD_ACCOUNT && e->days < 0 && draw_percent(15) ? draw_between(60, 8 * YEAR) : 0;
+}
+
+static bool can_be_joint(int other, int person)
+{
+    return other != person && world->person[other].exists && world->person[other].age >= 18 &&
+           world->person[other].name != world->person[person].name;
+}
+
+static bool is_billed(const struct event *e)
+{
+    struct person *p = &world->person[e->person];
+    struct debt *d = &world->debt[e->debt];
+    const int due_day = this_day() + e->days;
+    const int issued_day = lesser(due_day - 30, this_day() - (this_day() == 0));
+
+    /* Only a client's older debts still come in for the dead and the bankrupt. */
+    if (e->debt == 0 || e->debt > DEBTS_MAX || d->person != 0 || p->debts == PERSON_DEBTS_MAX ||
+        (world->setup.role != ROLE_AGENCY && (conditions_of(e->person) & (IS(DEAD) | IS(BANKRUPT))) != 0))
+        return false;
+    *d = (struct debt){.person = e->person,
+                       .joint = can_be_joint(e->other, e->person) ? e->other : 0,
+                       .client = e->client % CLIENTS,
+                       .product = e->product,
+                       .minor = e->minor,
+                       .issued_day = issued_day - e->older,
+                       .due_day = due_day,
+                       .first_due_day = due_day,
+                       .delinquent_day = due_day - e->older,
+                       .known = p->contact,
+                       .billed.since = world->now};
+    if (e->email != OWN_EMAIL)
+        d->known.mailbox = e->email == CLIENTS_EMAIL ? CLIENT_MAILBOX + d->client : NO_MAILBOX;
+    p->debt[p->debts++] = e->debt;
+    p->last_money = world->now;
+    world->debts = greater(world->debts, e->debt);
+    return true;
+}
+
+/* ---- corrections ---- */
+
+static bool is_untouched(const struct event *e)
+{
+    const struct debt *d = &world->debt[e->debt];
+
+    return has_open_debt(e) && owed_on(e->debt, TRULY) == d->minor && d->former == 0 &&
+           d->placed == 0 && d->disputed.since == 0 && world->person[e->person].plan.debt != e->debt &&
+           !world->person[e->person].vague && (conditions_of(e->person) & IS(BOUNCED)) == 0;
+}
+
+static void draw_credit(struct event *e)
+{
+    draw_open_debt(e);
+    e->minor = greater(owed_on(e->debt, TRULY) / draw_between(1, 5), 1);
+}
+
+static bool is_credited(const struct event *e)
+{
+    struct transaction *t;
+
+    if (!has_open_debt(e) || e->minor > owed_on(e->debt, TRULY))
+        return false;
+    t = add_transaction(CREDIT_MEMO, e->person, e->debt, e->minor);
+    t->book_day = this_day() + 1;
+    if (world->setup.role == ROLE_AGENCY &&
+        staff_record(e->person, "credit %s %s --reason returned_goods", debt_number(e->debt), money_text(e->minor)) != NULL)
+        tell_money(t, &t->made);
+    return true;
+}
+
+static bool is_voided(const struct event *e)
+{
+    if (!is_untouched(e))
+        return false;
+    world->debt[e->debt].voided.since = world->person[e->person].last_money = world->now;
+    return true;
+}
+
+static void draw_rebilling(struct event *e)
+{
+    draw_open_debt(e);
+    e->other = draw_person();
+}
+
+static bool is_rebilled(const struct event *e)
+{
+    struct person *right = &world->person[e->other];
+    struct debt *d = &world->debt[e->debt];
+
+    if (!is_untouched(e) || e->other == e->person || !right->exists || right->retired ||
+        right->debts == PERSON_DEBTS_MAX || d->joint != 0 ||
+        (conditions_of(e->other) & (IS(DEAD) | IS(BANKRUPT))) != 0)
+        return false;
+    d->former = e->person;
+    d->person = e->other;
+    d->rebilled.since = right->last_money = right->last_event = world->person[e->person].last_money = world->now;
+    right->debt[right->debts++] = e->debt;
+    return true;
+}
+
+static void draw_extension(struct event *e)
+{
+    draw_open_debt(e);
+    e->days = draw_between(10, 45);
+    e->older = draw_percent(50) ? draw_between(1, 14) : 0;
+}
+
+/* With `older`, a salesperson agreed to it so many days ago, and staff hear of it only now. */
+static bool is_extended(const struct event *e)
+{
+    struct debt *d = &world->debt[e->debt];
+    const int agreed_day = greater(this_day() - e->older, day_at(d->billed.told));
+
+    if (!is_untouched(e) || d->due_day != d->first_due_day || d->due_day >= this_day() + e->days ||
+        d->due_day < this_day() - 60)
+        return false;
+    d->due_day = this_day() + e->days;
+    if (e->older != 0) {
+        (void)staff_enter(e->person, "due %s %s --date %s", debt_number(e->debt), date_text(d->due_day), date_text(agreed_day));
+        d->told_due_day = d->due_day;
+    }
+    return true;
+}
+
+static bool is_written_off(const struct event *e)
+{
+    struct debt *d = &world->debt[e->debt];
+
+    if (!is_untouched(e) || d->due_day > this_day())
+        return false;
+    d->written_off.since = world->person[e->person].last_money = world->now;
+    if (staff_record(e->person, "write-off %s%s", debt_number(e->debt),
+                     has_condition(IS(BOOKS)) ? " --not-in-list" : "") != NULL)
+        tell(&d->written_off);
+    return true;
+}
+
+static bool is_recalled(const struct event *e)
+{
+    if (!has_open_debt(e) || !client_recalls(e->debt))
+        return false;
+    world->debt[e->debt].recalled = (struct fact){world->now, world->now};
+    return true;
+}
+
+/* ---- the owner's holds ---- */
+
+static bool is_held(const struct event *e)
+{
+    if (!has_open_debt(e))
+        return false;
+    world->person[e->person].protection[HOLD] = (struct protection_fact){.fact.since = world->now, .debt = e->debt};
+    staff_record_protection(e->person, HOLD);
+    return true;
+}
+
+static bool is_released(const struct event *e)
+{
+    struct protection_fact *hold = &world->person[e->person].protection[HOLD];
+
+    if (!is_open(hold->debt))
+        return false;
+    (void)staff_record(e->person, "hold release %s",
+                       world->setup.role == ROLE_AGENCY ? debt_number(hold->debt) : customer_number(e->person));
+    hold->fact = (struct fact){0};
+    return true;
+}
+
+#define GONE (IS(DEAD) | IS(BANKRUPT))
+
+const struct event_kind billing_events[] = {
+    {"arrives", .draw = draw_arrival, .happen = arrives},
+    {"is-billed", .weight = 40, .always = true, .draw = draw_bill, .happen = is_billed},
+    {"is-credited", IS(OWES), GONE, .weight = 4, .draw = draw_credit, .happen = is_credited},
+    {"is-voided", IS(OWES), IS(AGENCY), .weight = 3, .draw = draw_open_debt, .happen = is_voided},
+    {"is-rebilled", IS(OWES) | IS(BOOKS), GONE, .weight = 4, .draw = draw_rebilling, .happen = is_rebilled},
+    {"is-extended", IS(OWES), IS(AGENCY) | GONE, .weight = 4, .draw = draw_extension, .happen = is_extended},
+    {"is-written-off", IS(OWES), IS(AGENCY), .weight = 4, .draw = draw_open_debt, .happen = is_written_off},
+    {"is-recalled", IS(OWES) | IS(AGENCY), GONE | IS(RESTORED), .weight = 2, .draw = draw_open_debt, .happen = is_recalled},
+    {"is-held", IS(OWES), IS(HELD) | GONE, .weight = 3, .draw = draw_open_debt, .happen = is_held},
+    {"is-released", IS(HELD), GONE, .weight = 6, .habit = {IS(HELD), 5}, .always = true, .happen = is_released},
+    {0}};

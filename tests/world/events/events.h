@@ -1,0 +1,94 @@
+/* events.h -- what can happen, the tape that lists it, and the seed's choices.
+ *
+ * An event comes from how people and businesses behave, never from a known fault.  It must be safe
+ * to play an event whose person or debt is missing, because shrinking removes those. */
+#ifndef WORLD_EVENTS_H
+#define WORLD_EVENTS_H
+
+#include "actors.h"
+
+#define KINDS_MAX  56
+#define EVENTS_MAX 8000
+
+enum way { BY_PHONE, BY_EMAIL, ON_PORTAL };
+enum email { OWN_EMAIL, NO_EMAIL, FILLER_EMAIL, CLIENTS_EMAIL };
+
+/* Each kind uses a few of the fields.  The tape leaves out those that are 0. */
+struct event {
+    int moment;
+    int kind;
+    int person; /* 0 for a fault */
+    int debt, minor, days, parts, memo, way, other;
+    int name, age, state, home, email; /* of a person */
+    int client, product, older;        /* of a debt */
+};
+
+struct event_kind {
+    const char *word;
+    uint64_t needs;  /* all of these conditions */
+    uint64_t unless; /* and none of these */
+    /* For the table of pairs: conditions that it leaves true, and false. */
+    uint64_t starts, ends;
+    int weight; /* among the events; for a fault, its chance on a day, in tenths of a percent */
+    /* Besides, each person of whom this holds does it with this chance on a day. */
+    struct {
+        uint64_t when;
+        int percent;
+    } habit;
+    bool fault;
+    bool always; /* no seed turns it off */
+    void (*draw)(struct event *event);
+    /* False: nothing happened. */
+    bool (*happen)(const struct event *event);
+};
+
+/* Each list ends with a row of zeros. */
+extern const struct event_kind billing_events[], paying_events[], life_events[], fault_events[];
+/* They are numbered from 0, and 0 is a person's arrival.  NULL: there are no more. */
+const struct event_kind *event_kind(int number);
+bool event_applies(const struct event_kind *kind, uint64_t conditions);
+
+/* ---- tape.c ---- */
+
+struct tape {
+    struct setup setup;
+    int expects; /* 1 + the finding that a kept tape must give, or 0 */
+    int events;
+    struct event event[EVENTS_MAX];
+};
+void tape_print(const struct tape *tape, FILE *to);
+const char *event_text(const struct event *event);
+/* The word's place in a list that ends with NULL, or -1. */
+int word_index(const char *const *words, const char *word);
+/* False, after a message on standard error: the file is no tape. */
+bool tape_read(struct tape *tape, const char *path);
+
+/* ---- generator.c ---- */
+
+/* Plain data. */
+struct generator {
+    uint64_t state;
+    int weight[KINDS_MAX]; /* in quarters; 0: this seed has none of them */
+};
+extern struct generator *generator;
+
+struct setup draw_setup(int seed);
+void generator_start(void);
+/* Draws this hour's events, and gives each to `play` before it draws the next. */
+void generate_events(void (*play)(const struct event *event));
+
+/* For an event's `draw`. */
+int draw_below(int bound);
+int draw_between(int least, int most);
+bool draw_percent(int percent);
+int draw_person(void);
+void draw_open_debt(struct event *event);
+/* The event's debt is its person's, and open. */
+bool has_open_debt(const struct event *event);
+
+/* ---- paying.c ---- */
+
+/* Opens the first or the latest link, and gives the judge the pages.  NULL: it does not open. */
+struct portal_visit *visit_portal(int person, bool latest);
+
+#endif

@@ -1,0 +1,240 @@
+/* Draws a seed's setup and events.  It looks at the truth, so that events meet what is under way. */
+#include "events.h"
+
+#define PEOPLE_PER_EVENT 50 /* in each of a day's two hours with events */
+#define RECENT_HOURS     (5 * 24)
+#define TRIES            30
+
+struct generator *generator;
+
+/* SplitMix64 */
+static int next_below(uint64_t *state, int bound)
+{
+    uint64_t z = *state += UINT64_C(0x9e3779b97f4a7c15);
+
+    z = (z ^ z >> 30) * UINT64_C(0xbf58476d1ce4e5b9);
+    z = (z ^ z >> 27) * UINT64_C(0x94d049bb133111eb);
+    return (int)((z ^ z >> 31) % (uint64_t)bound);
+}
+
+int draw_below(int bound)
+{
+    return next_below(&generator->state, bound);
+}
+
+int draw_between(int least, int most)
+{
+    return least + draw_below(most - least + 1);
+}
+
+bool draw_percent(int percent)
+{
+    return draw_below(100) < percent;
+}
+
+int draw_person(void)
+{
+    return draw_between(1, world->setup.people);
+}
+
+void draw_open_debt(struct event *event)
+{
+    int seen = 0;
+
+    EACH_DEBT_OF (d, event->person)
+        if (world->debt[d].person == event->person && is_open(d) && draw_below(++seen) == 0)
+            event->debt = d;
+}
+
+bool has_open_debt(const struct event *event)
+{
+    return event->debt <= DEBTS_MAX && world->debt[event->debt].person == event->person && is_open(event->debt);
+}
+
+/* ---- the kinds ---- */
+
+const struct event_kind *event_kind(int number)
+{
+    static const struct event_kind *const lists[] = {billing_events, paying_events, life_events, fault_events};
+
+    for (int i = 0; i < COUNT_OF(lists); i++)
+        for (const struct event_kind *kind = lists[i]; kind->word != NULL; kind++)
+            if (number-- == 0)
+                return kind;
+    return NULL;
+}
+
+bool event_applies(const struct event_kind *kind, uint64_t conditions)
+{
+    return (conditions & kind->needs) == kind->needs && (conditions & kind->unless) == 0;
+}
+
+/* ---- the setup ---- */
+
+static void draw_creditor(struct setup *s, uint64_t *state)
+{
+    static const int routes[] = {ROUTE_LISTS, ROUTE_LISTS, ROUTE_CONNECTION, ROUTE_CONNECTION, ROUTE_COMMANDS};
+
+    s->route = s->role == ROLE_SUPPLIER ? routes[next_below(state, COUNT_OF(routes))] : ROUTE_LISTS;
+    s->weekly = s->route == ROUTE_LISTS && next_below(state, 2);
+    if (s->route != ROUTE_COMMANDS && next_below(state, 5) == 0)
+        s->receipts = RECEIPTS_BOOKS_ONLY;
+    s->fee = s->role == ROLE_SUPPLIER && next_below(state, 2) ? FEE_FLAT + next_below(state, 2) : FEE_NONE;
+    s->partner = next_below(state, 5) < 2;
+    s->itemized = s->partner && next_below(state, 2);
+}
+
+/* Routes differ in when they tell, unless each tells every morning and no machine fails. */
+static struct setup twin_setup(struct setup s, uint64_t *state)
+{
+    return (struct setup){.seed = s.seed,
+                          .people = 40,
+                          .days = 70,
+                          .quiet = 20,
+                          .week = s.week,
+                          .route = ROUTE_LISTS,
+                          .twin = ROUTE_CONNECTION + next_below(state, 2),
+                          .receipts = RECEIPTS_TYPED,
+                          .early = s.early,
+                          .late = s.late,
+                          .weekly_cap = s.weekly_cap};
+}
+
+struct setup draw_setup(int seed)
+{
+    uint64_t state = (uint64_t)seed;
+    struct setup s = {.seed = seed, .people = 300, .days = 140, .quiet = QUIET_DAYS, .role = seed % 3};
+
+    s.week = next_below(&state, 52);
+    s.consumers = s.role == ROLE_LENDER || (s.role == ROLE_AGENCY && next_below(&state, 4) != 0);
+    s.receipts = next_below(&state, 5) == 0 ? RECEIPTS_TYPED : RECEIPTS_BANK_FILES;
+    s.portal = next_below(&state, 4) != 0;
+    s.debits = next_below(&state, 3) != 0;
+    s.delay = next_below(&state, 4);
+    s.calls = next_below(&state, 2);
+    s.early = 8 + next_below(&state, 2);
+    s.late = 15 + next_below(&state, 3);
+    s.weekly_cap = 1 + next_below(&state, 3);
+    s.unlicensed = s.role == ROLE_AGENCY ? MA + next_below(&state, 4) : TX;
+    if (s.role == ROLE_AGENCY)
+        s.route = ROUTE_UPLOADS;
+    else
+        draw_creditor(&s, &state);
+    return seed % 12 == 0 ? twin_setup(s, &state) : s;
+}
+
+/* Swarm testing: a seed lacks about half of the kinds, and has 1/4 to 4 times as many of others. */
+void generator_start(void)
+{
+    generator->state = (uint64_t)world->setup.seed << 32;
+    for (int i = 0; event_kind(i) != NULL; i++) {
+        const struct event_kind *kind = event_kind(i);
+
+        assert_true(i < KINDS_MAX);
+        generator->weight[i] = kind->always ? 4 : draw_percent(40) ? 0 : 1 << draw_below(5);
+        if (kind->fault && world->setup.twin != ROUTE_NONE)
+            generator->weight[i] = 0;
+    }
+}
+
+/* ---- events ---- */
+
+static void draw_event(int kind, int person, void (*play)(const struct event *event))
+{
+    struct event event = {.moment = world->now, .kind = kind, .person = person};
+
+    if (event_kind(kind)->draw != NULL)
+        event_kind(kind)->draw(&event);
+    play(&event);
+}
+
+static void draw_population(void (*play)(const struct event *event))
+{
+    for (int person = 1; person <= world->setup.people; person++)
+        draw_event(0, person, play);
+    for (int person = 1; person <= world->setup.people; person++)
+        for (int debts = draw_percent(25) ? 0 : draw_percent(75) ? 1 : 2; debts > 0; debts--)
+            draw_event(1, person, play);
+}
+
+static void draw_faults(void (*play)(const struct event *event))
+{
+    for (int i = 0; event_kind(i) != NULL; i++) {
+        const struct event_kind *kind = event_kind(i);
+
+        /* A day has three hours with faults, and the weight is in quarters. */
+        if (kind->fault && draw_below(3 * 4 * 1000) < kind->weight * generator->weight[i] &&
+            event_applies(kind, conditions_of(0)))
+            draw_event(i, 0, play);
+    }
+}
+
+static bool has_something_under_way(int person)
+{
+    const struct person *p = &world->person[person];
+
+    return world->now - greater(p->last_event, p->last_online) < RECENT_HOURS ||
+           (conditions_of(person) & (IS(INSTALLMENT_DUE) | IS(OFFER) | IS(FRESH_PAYMENT))) != 0;
+}
+
+static int draw_kind(uint64_t conditions, bool evenly)
+{
+    int chosen = 0;
+    int total = 0;
+
+    for (int i = 1; event_kind(i) != NULL; i++) {
+        const struct event_kind *kind = event_kind(i);
+        const int weight = generator->weight[i] * (evenly ? lesser(kind->weight, 6) : kind->weight);
+
+        if (!kind->fault && weight > 0 && event_applies(kind, conditions) && draw_below(total += weight) < weight)
+            chosen = i;
+    }
+    return chosen;
+}
+
+/* Half of the events aim at a person who has something under way. */
+static void draw_by_weight(void (*play)(const struct event *event))
+{
+    const bool aimed = draw_percent(50);
+    int person = draw_person();
+
+    for (int i = 0; i < TRIES && aimed && !has_something_under_way(person); i++)
+        person = draw_person();
+    if (!world->person[person].retired)
+        draw_event(draw_kind(conditions_of(person), aimed), person, play);
+}
+
+/* With automatic payments, fewer people also send a check. */
+static void draw_habits(int person, void (*play)(const struct event *event))
+{
+    uint64_t conditions = conditions_of(person);
+
+    for (int i = 1; event_kind(i) != NULL; i++) {
+        const struct event_kind *kind = event_kind(i);
+        const int percent = kind->habit.percent / ((conditions & IS(AUTOPAY)) != 0 ? 8 : 1);
+
+        if ((conditions & kind->habit.when) != 0 && event_applies(kind, conditions) && draw_percent(percent)) {
+            draw_event(i, person, play);
+            conditions = conditions_of(person);
+        }
+    }
+}
+
+void generate_events(void (*play)(const struct event *event))
+{
+    const int hour = world->now % 24;
+
+    if (world->now == FIRST_HOUR)
+        draw_population(play);
+    if (this_day() == 0 || this_day() >= world->setup.days || !is_weekday(this_day()))
+        return;
+    if (hour == FIRST_HOUR || hour == 12 || hour == 14)
+        draw_faults(play);
+    if (hour != 12 && hour != 14)
+        return;
+    for (int i = draw_below(PEOPLE_PER_EVENT) + world->setup.people; i >= PEOPLE_PER_EVENT; i -= PEOPLE_PER_EVENT)
+        draw_by_weight(play);
+    EACH_PERSON (p)
+        if (hour == 14 && !world->person[p].retired)
+            draw_habits(p, play);
+}

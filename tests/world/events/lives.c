@@ -1,0 +1,181 @@
+/* Events of people's lives: protections, disputes, promises, consent and moves. */
+#include "events.h"
+
+#define GONE    (IS(DEAD) | IS(BANKRUPT))
+#define OFFLINE (IS(STALLED) | IS(RESTORED))
+
+static bool can_reply(int person)
+{
+    return (conditions_of(person) & IS(EMAILED)) != 0 && is_open(actors->thread_debt[person]) &&
+           world->debt[actors->thread_debt[person]].person == person;
+}
+
+static void draw_way(struct event *e)
+{
+    draw_open_debt(e);
+    e->way = can_reply(e->person) && draw_percent(40) ? BY_EMAIL : BY_PHONE;
+}
+
+static bool reports(const struct event *e, enum protection protection, const char *words)
+{
+    struct protection_fact *known = &world->person[e->person].protection[protection];
+
+    if (e->way == BY_EMAIL ? !can_reply(e->person) : !has_open_debt(e))
+        return false;
+    *known = (struct protection_fact){.fact.since = world->now,
+                                      .debt = e->way == BY_EMAIL ? actors->thread_debt[e->person] : e->debt};
+    if (e->way != BY_EMAIL) {
+        staff_record_protection(e->person, protection);
+        return true;
+    }
+    post_reply(e->person, words);
+    tell(&known->fact);
+    return true;
+}
+
+static bool goes_bankrupt(const struct event *e)
+{
+    return reports(e, BANKRUPTCY, "I filed for Chapter 7 bankruptcy today.");
+}
+
+static bool dies(const struct event *e)
+{
+    return reports(e, DEATH, "I am writing to tell you that my father has passed away.");
+}
+
+static bool hires_attorney(const struct event *e)
+{
+    return reports(e, ATTORNEY, "I am represented by an attorney. Please contact her office.");
+}
+
+static bool asks_to_cease(const struct event *e)
+{
+    return reports(e, CEASE, "Cease all communication with me about this debt.");
+}
+
+static bool opts_out(const struct event *e)
+{
+    if (actors->thread_mailbox[e->person] != world->person[e->person].contact.mailbox)
+        return false;
+    post_reply(e->person, "STOP");
+    world->person[e->person].protection[OPT_OUT] =
+        (struct protection_fact){{world->now, world->now}, .mailbox = actors->thread_mailbox[e->person]};
+    return true;
+}
+
+/* ---- disputes and promises ---- */
+
+static bool disputes(const struct event *e)
+{
+    if (!has_open_debt(e) || world->debt[e->debt].former != 0 ||
+        owed_on(e->debt, AT_LEAST) != owed_on(e->debt, AT_MOST) || world->person[e->person].vague)
+        return false;
+    world->debt[e->debt].disputed.since = world->now;
+    staff_record_dispute(e->debt);
+    return true;
+}
+
+static bool loses_dispute(const struct event *e)
+{
+    EACH_DEBT_OF (debt, e->person) {
+        struct debt *d = &world->debt[debt];
+
+        if (d->disputed.since != 0 && is_open(debt)) {
+            (void)staff_record(e->person, "dispute resolve %s rejected", debt_number(debt));
+            d->disputed = (struct fact){0};
+            d->dispute_recorded = 0;
+            return true;
+        }
+    }
+    return false;
+}
+
+static void draw_promise(struct event *e)
+{
+    e->days = draw_between(3, 14);
+}
+
+static bool promises(const struct event *e)
+{
+    if (!can_reply(e->person))
+        return false;
+    post_reply(e->person, format("We will pay this in full on %s.", date_text(this_day() + e->days)));
+    return true;
+}
+
+/* ---- addresses ---- */
+
+static bool consents(const struct event *e)
+{
+    const struct debt *d = &world->debt[e->debt];
+    const bool by_text = e->way == BY_PHONE;
+
+    if (!has_open_debt(e) || (by_text ? !world->setup.portal : d->known.mailbox / VERSIONS != e->person))
+        return false;
+    (void)command("person consent %s %s %s --how by_phone", debt_number(e->debt),
+                  by_text ? phone_of(e->person) : email_text(d->known.mailbox), by_text ? "texts" : "email");
+    return last_exit_code() == 0;
+}
+
+static void draw_consent(struct event *e)
+{
+    draw_open_debt(e);
+    e->way = world->setup.role == ROLE_AGENCY && draw_percent(70) ? BY_EMAIL : BY_PHONE;
+}
+
+static int next_version(struct person *p, int person)
+{
+    p->versions = lesser(p->versions + 1, VERSIONS - 1);
+    return person * VERSIONS + p->versions;
+}
+
+static void draw_move(struct event *e)
+{
+    e->state = draw_percent(50) ? world->person[e->person].contact.state : draw_below(STATES);
+}
+
+/* The creditor's books get the new address.  An agency sees it in a later file, if at all. */
+static bool moves(const struct event *e)
+{
+    struct person *p = &world->person[e->person];
+
+    p->marks |= e->state != p->contact.state ? IS(MOVED) : 0;
+    p->contact.home = next_version(p, e->person);
+    p->contact.state = e->state;
+    return true;
+}
+
+static bool changes_email(const struct event *e)
+{
+    struct person *p = &world->person[e->person];
+
+    p->contact.mailbox = next_version(p, e->person);
+    return true;
+}
+
+/* The bookkeeper learns that it is somebody else's, and clears it. */
+static bool loses_email(const struct event *e)
+{
+    struct person *p = &world->person[e->person];
+
+    if (p->contact.mailbox == NO_MAILBOX)
+        return false;
+    p->contact.mailbox = NO_MAILBOX;
+    p->marks |= IS(EMAIL_REMOVED);
+    return true;
+}
+
+const struct event_kind life_events[] = {
+    {"goes-bankrupt", IS(OWES), GONE, IS(BANKRUPT), .weight = 3, .draw = draw_way, .happen = goes_bankrupt},
+    {"dies", IS(OWES) | IS(CONSUMERS), GONE, IS(DEAD), .weight = 2, .draw = draw_way, .happen = dies},
+    {"hires-attorney", IS(OWES) | IS(CONSUMERS), GONE | IS(REPRESENTED), IS(REPRESENTED), .weight = 2, .draw = draw_way, .happen = hires_attorney},
+    {"asks-to-cease", IS(OWES) | IS(CONSUMERS), GONE | IS(CEASED), IS(CEASED), .weight = 2, .draw = draw_way, .happen = asks_to_cease},
+    {"opts-out", IS(EMAILED), IS(DEAD) | IS(OPTED_OUT), IS(OPTED_OUT), .weight = 3, .happen = opts_out},
+    {"disputes", IS(OWES), GONE | IS(DISPUTED), .weight = 4, .draw = draw_open_debt, .happen = disputes},
+    {"loses-dispute", IS(DISPUTED), GONE, .weight = 6, .habit = {IS(DISPUTED), 4}, .always = true, .happen = loses_dispute},
+    {"promises", IS(OWES) | IS(EMAILED), GONE, .weight = 4, .draw = draw_promise, .happen = promises},
+    {"consents", IS(OWES), GONE | OFFLINE | IS(OPTED_OUT), .weight = 8, .draw = draw_consent, .happen = consents},
+    {"moves", 0, IS(DEAD), .weight = 3, .draw = draw_move, .happen = moves},
+    {"changes-email", 0, IS(DEAD), .weight = 3, .happen = changes_email},
+    {"loses-email", IS(BOOKS), .weight = 3, .happen = loses_email},
+    {0}};

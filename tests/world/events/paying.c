@@ -1,0 +1,399 @@
+/* Events of money: checks, cards, plans, automatic payments, returns and refunds. */
+#include "events.h"
+
+#define GONE    (IS(DEAD) | IS(BANKRUPT))
+#define OFFLINE (IS(STALLED) | IS(RESTORED))
+
+/* ---- checks ---- */
+
+static struct transaction *send_check(const struct event *e, int debt, int minor)
+{
+    struct transaction *t = add_transaction(CHECK, e->person, debt, minor);
+    const bool is_recovery = world->debt[debt].written_off.since != 0;
+
+    t->memo = (enum memo)e->memo;
+    /* Where a bank file does not name the invoice, the office may choose one. */
+    if (debt == 0 || (has_condition(IS(BANK_FILES)) && t->memo != MEMO_INVOICE && world->person[e->person].debts > 1))
+        world->person[e->person].vague = true;
+    if (world->setup.receipts == RECEIPTS_TYPED || (world->setup.receipts == RECEIPTS_BOOKS_ONLY && is_recovery))
+        staff_type_payment(t);
+    return t;
+}
+
+static void draw_payment(struct event *e)
+{
+    draw_open_debt(e);
+    e->memo = draw_percent(75) ? MEMO_INVOICE : draw_percent(60) ? MEMO_NAME : MEMO_NOTHING;
+}
+
+static bool pays(const struct event *e)
+{
+    return has_open_debt(e) && send_check(e, e->debt, owed_on(e->debt, TRULY)) != NULL;
+}
+
+static void draw_part(struct event *e)
+{
+    draw_payment(e);
+    e->minor = greater(owed_on(e->debt, TRULY) * draw_between(1, 9) / 10, 1);
+}
+
+static bool pays_part(const struct event *e)
+{
+    return has_open_debt(e) && e->minor <= owed_on(e->debt, TRULY) && send_check(e, e->debt, e->minor) != NULL;
+}
+
+static void draw_excess(struct event *e)
+{
+    draw_payment(e);
+    e->minor = 5000 * draw_between(1, 4);
+}
+
+static bool overpays(const struct event *e)
+{
+    return has_open_debt(e) && send_check(e, e->debt, owed_on(e->debt, TRULY) + e->minor) != NULL;
+}
+
+static void draw_retainer(struct event *e)
+{
+    e->memo = MEMO_NAME;
+    e->minor = greater(owed_by(e->person, ANY_CLIENT, TRULY), 10000) / 2 * draw_between(1, 6);
+}
+
+/* The bookkeeper leaves it unapplied. */
+static bool prepays(const struct event *e)
+{
+    return e->minor < 5000000 && send_check(e, 0, e->minor) != NULL;
+}
+
+static bool pays_written_off(const struct event *e)
+{
+    EACH_DEBT_OF (d, e->person)
+        if (world->debt[d].written_off.since != 0 && !world->debt[d].recovered &&
+            this_day() > day_at(world->debt[d].written_off.since) + 3) {
+            world->debt[d].recovered = true;
+            return send_check(e, d, world->debt[d].minor) != NULL;
+        }
+    return false;
+}
+
+static bool takes_offer(const struct event *e)
+{
+    EACH_DEBT_OF (debt, e->person) {
+        const struct debt *d = &world->debt[debt];
+
+        if (d->offered > world->person[e->person].last_money && this_day() + 10 <= d->offer_day && is_open(debt)) {
+            send_check(e, debt, d->offer_minor)->settles = true;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- other routes ---- */
+
+static void draw_placed_debt(struct event *e)
+{
+    EACH_DEBT_OF (d, e->person)
+        if (world->debt[d].with_partner)
+            e->debt = d;
+    e->minor = owed_on(e->debt, TRULY) / draw_between(1, 2);
+}
+
+static bool pays_agency(const struct event *e)
+{
+    struct transaction *t;
+
+    if (!has_open_debt(e) || !world->debt[e->debt].with_partner || e->minor <= 0 ||
+        e->minor > owed_on(e->debt, TRULY) || !partner_records_payment(e->debt, e->minor))
+        return false;
+    t = add_transaction(PAID_TO_AGENCY, e->person, e->debt, e->minor);
+    t->book_day = NO_DAY;
+    tell_money(t, &t->made);
+    return true;
+}
+
+static bool pays_client(const struct event *e)
+{
+    struct transaction *t;
+
+    if (!has_open_debt(e) || e->minor > owed_on(e->debt, TRULY))
+        return false;
+    t = add_transaction(PAID_TO_CLIENT, e->person, e->debt, e->minor);
+    if (client_records_payment(t))
+        tell_money(t, &t->made);
+    return true;
+}
+
+static void reverse_by_hand(struct transaction *t)
+{
+    if (staff_enter(t->person, "pay reverse %s --ref CHK-%d --reason bounced --date %s",
+                    world->setup.role == ROLE_AGENCY ? debt_number(t->debt) : customer_number(t->person),
+                    check_number(t), date_text(this_day())) != NULL)
+        tell_money(t, &t->returned);
+}
+
+static bool can_return(const struct transaction *t)
+{
+    const bool possible = t->kind == CARD    ? !has_condition(OFFLINE)
+                          : t->kind == DEBIT ? has_condition(IS(BANK_FILES))
+                                             : t->kind == CHECK && world->debt[t->debt].written_off.since == 0;
+
+    return possible && t->returned.since == 0 && t->refunded_minor == 0 && t->day < this_day() &&
+           this_day() <= t->day + 5;
+}
+
+/* A check or a debit bounces, or a card is charged back. */
+static bool bounces(const struct event *e)
+{
+    EACH_TRANSACTION_OF (t, e->person) {
+        if (t->kind == REFUND)
+            return false;
+        if (!can_return(t))
+            continue;
+        t->returned.since = world->person[e->person].last_money = world->now;
+        EACH_DEBT_OF (d, e->person)
+            world->debt[d].was_late = true;
+        if (t->kind == CARD && card_processor_charge_back(t->charge)) {
+            card_processor_deliver();
+            world->person[e->person].last_online = world->now;
+            tell_money(t, &t->returned);
+        }
+        if (t->kind == CHECK && world->setup.receipts == RECEIPTS_TYPED)
+            reverse_by_hand(t);
+        return true;
+    }
+    return false;
+}
+
+static bool is_refunded(const struct event *e)
+{
+    const int excess = -owed_by(e->person, ANY_CLIENT, AT_MOST) - fees_of(e->person, possible_fees);
+    struct transaction *t;
+    int debt = 0;
+
+    EACH_DEBT_OF (d, e->person)
+        debt = owed_on(d, AT_MOST) < 0 ? d : debt;
+    if (excess <= 0 || excess != -owed_by(e->person, ANY_CLIENT, AT_LEAST) - fees_of(e->person, possible_fees) ||
+        this_day() - day_at(world->person[e->person].last_money) < 6)
+        return false;
+    t = add_transaction(REFUND, e->person, 0, -excess);
+    t->book_day = this_day() + 1;
+    if (staff_record(e->person, "customer refund %s %s",
+                     world->setup.role == ROLE_AGENCY ? debt_number(debt) : customer_number(e->person),
+                     money_text(excess)) != NULL)
+        tell_money(t, &t->made);
+    return true;
+}
+
+/* ---- the portal ---- */
+
+static void read_page_row(int person, const struct portal_debt *row)
+{
+    const int debt = debt_named(row->number_is_end ? short_text("INV-%s", row->number) : row->number);
+
+    if (debt != 0)
+        judge_page_row(person, (struct page_row){debt, strstr(row->status, "Paid in full") != NULL, row->asks_payment});
+}
+
+struct portal_visit *visit_portal(int person, bool latest)
+{
+    static struct portal_visit visit;
+    const struct link *link = &actors->link[person][latest];
+    const struct portal_facts facts = {format("%s", birth_date(person)), zip_of(link->state),
+                                       format("%s", debt_number(link->debt))};
+
+    visit = (struct portal_visit){0};
+    if (portal_open(&visit, link->url, facts) != PORTAL_ACCEPTED)
+        return NULL;
+    for (int i = 0; i < visit.debts; i++)
+        read_page_row(person, &visit.debt[i]);
+    world->person[person].last_online = world->now;
+    return &visit;
+}
+
+static void draw_link(struct event *e)
+{
+    e->older = draw_percent(50);
+}
+
+static bool visits(const struct event *e)
+{
+    return visit_portal(e->person, e->older == 0) != NULL;
+}
+
+static bool pays_by_card(const struct event *e)
+{
+    struct portal_visit *visit = has_open_debt(e) ? visit_portal(e->person, true) : NULL;
+    const int before = actors->cards.charges;
+    struct transaction *t;
+
+    if (visit != NULL)
+        (void)portal_pay(visit, format("%s", debt_number(e->debt)), 0, e->person);
+    if (actors->cards.charges == before || actors->cards.charge[before].declined)
+        return false;
+    t = add_transaction(CARD, e->person, e->debt, (int)actors->cards.charge[before].amount_minor);
+    t->charge = before;
+    t->with_fees = true;
+    t->settles = t->minor == world->debt[e->debt].offer_minor && this_day() <= world->debt[e->debt].offer_day;
+    trace("the card is charged %s", money_text(t->minor));
+    tell_money(t, &t->made);
+    return true;
+}
+
+/* ---- plans ---- */
+
+static void add_installment(const struct event *e, const char *date, int64_t minor)
+{
+    struct plan *plan = &world->person[e->person].plan;
+
+    plan->debt = e->debt;
+    plan->agreed = world->now;
+    assert_true(plan->parts < INSTALLMENTS_MAX);
+    plan->due_day[plan->parts] = day_named(date);
+    plan->minor[plan->parts++] = (int)minor;
+    trace("an installment of %s is due on day %d", money_text((int)minor), day_named(date));
+}
+
+/* Both sides know the same balance. */
+static bool can_agree(const struct event *e)
+{
+    return has_open_debt(e) && owed_on(e->debt, TRULY) >= 15000 && !world->debt[e->debt].with_partner &&
+           owed_by(e->person, ANY_CLIENT, AT_MOST) == owed_by(e->person, ANY_CLIENT, AT_LEAST) &&
+           world->debt[e->debt].former == 0;
+}
+
+static void draw_plan(struct event *e)
+{
+    draw_open_debt(e);
+    e->parts = draw_between(2, 6);
+    e->days = draw_between(3, 12);
+    e->older = 7 * draw_between(1, 2);
+}
+
+/* The first installment is in `days`, and the others are `older` days apart. */
+static bool agrees_plan(const struct event *e)
+{
+    const struct tl_json *result;
+
+    if (!can_agree(e) || e->parts < 2)
+        return false;
+    result = command("%s", dated(format("plan %s --installments %d --first %s --every %s --grace %d", debt_number(e->debt), e->parts,
+                     date_text(this_day() + e->days), e->older == 7 ? "week" : "two-weeks", PLAN_GRACE_DAYS)));
+    if (last_exit_code() != 0) /* the policy may ask for more, which is no fault */
+        return false;
+    EACH (row, at(result, "installments"))
+        add_installment(e, text(row, "due_on"), number(row, "amount_minor"));
+    world->person[e->person].last_online = world->now;
+    return true;
+}
+
+static void draw_choice(struct event *e)
+{
+    draw_open_debt(e);
+    e->parts = draw_below(12);
+}
+
+static bool chooses_plan(const struct event *e)
+{
+    struct portal_visit *visit = can_agree(e) ? visit_portal(e->person, true) : NULL;
+    struct portal_terms terms = {0};
+
+    if (visit == NULL ||
+        portal_agree_plan(visit, format("%s", debt_number(e->debt)), (unsigned)e->parts, &terms) != PORTAL_ACCEPTED)
+        return false;
+    for (int i = 0; i < terms.installments; i++)
+        add_installment(e, terms.installment[i].date, terms.installment[i].amount_minor);
+    return true;
+}
+
+static bool pays_installment(const struct event *e)
+{
+    const int due = plan_due(e->person, this_day() + 2) - plan_paid(e->person, NO_DAY, TRULY);
+
+    send_check(e, world->person[e->person].plan.debt, due)->with_fees = true;
+    return true;
+}
+
+static bool can_authorize(int person)
+{
+    const struct plan *plan = &world->person[person].plan;
+
+    return plan->autopay == NO_AUTOPAY && !plan->ended && is_open(plan->debt) &&
+           plan_due(person, this_day() - 1) <= plan_paid(person, NO_DAY, AT_MOST) &&
+           plan->due_day[plan->parts - 1] > this_day();
+}
+
+static bool saves_card(const struct event *e)
+{
+    struct plan *plan = &world->person[e->person].plan;
+    struct portal_visit *visit = can_authorize(e->person) ? visit_portal(e->person, true) : NULL;
+
+    if (visit == NULL || portal_start_autopay(visit, format("%s", debt_number(plan->debt)), e->person) != PORTAL_ACCEPTED)
+        return false;
+    plan->autopay = BY_CARD;
+    return true;
+}
+
+static bool authorizes_debit(const struct event *e)
+{
+    struct plan *plan = &world->person[e->person].plan;
+
+    if (!can_authorize(e->person))
+        return false;
+    type_in(format("123456780 %s\n", account_of(e->person)));
+    (void)command("debit authorize %s", debt_number(plan->debt));
+    if (last_exit_code() != 0) /* the plan may have ended without a word */
+        return false;
+    plan->autopay = BY_DEBIT;
+    world->person[e->person].last_online = world->now;
+    return true;
+}
+
+static void draw_revocation(struct event *e)
+{
+    e->way = (conditions_of(e->person) & IS(LINK)) != 0 && draw_percent(50) ? ON_PORTAL : BY_PHONE;
+}
+
+static bool revokes(const struct event *e)
+{
+    struct plan *plan = &world->person[e->person].plan;
+    struct portal_visit *visit = e->way == ON_PORTAL && has_condition(IS(PORTAL)) && !has_condition(OFFLINE)
+                                     ? visit_portal(e->person, true)
+                                     : NULL;
+
+    if (visit == NULL || portal_stop_autopay(visit, format("%s", debt_number(plan->debt))) != PORTAL_ACCEPTED)
+        (void)staff_record(e->person, "debit revoke %s", debt_number(plan->debt));
+    plan->revoked = (struct fact){world->now, world->now};
+    return true;
+}
+
+static bool loses_card(const struct event *e)
+{
+    actors->cards.declines[e->person] = true;
+    return true;
+}
+
+#define NO_DEAL (GONE | OFFLINE | IS(PLAN) | IS(DISPUTED) | IS(HELD) | IS(CEASED) | IS(REPRESENTED))
+#define ONLINE  (IS(PORTAL) | IS(LINK))
+
+const struct event_kind paying_events[] = {
+    {"pays", IS(OWES), GONE, .weight = 10, .habit = {IS(PROMPTED), 7}, .always = true, .draw = draw_payment, .happen = pays},
+    {"pays-part", IS(OWES), GONE, .weight = 6, .draw = draw_part, .happen = pays_part},
+    {"overpays", IS(OWES), GONE, .weight = 3, .draw = draw_excess, .happen = overpays},
+    {"prepays", IS(OWES) | IS(BOOKS), GONE, .weight = 3, .draw = draw_retainer, .happen = prepays},
+    {"pays-written-off", IS(WRITTEN_OFF), GONE | IS(AGENCY), .weight = 10, .happen = pays_written_off},
+    {"takes-offer", IS(OFFER) | IS(AGENCY), GONE, .weight = 10, .habit = {IS(OFFER), 4}, .always = true, .happen = takes_offer},
+    {"pays-agency", IS(PLACED) | IS(PARTNER), GONE | OFFLINE, .weight = 10, .habit = {IS(PLACED), 1}, .always = true, .draw = draw_placed_debt, .happen = pays_agency},
+    {"pays-client", IS(OWES) | IS(AGENCY), GONE | OFFLINE, .weight = 4, .draw = draw_part, .happen = pays_client},
+    {"bounces", IS(FRESH_PAYMENT), .weight = 8, .happen = bounces},
+    {"is-refunded", IS(CREDIT), GONE, .weight = 10, .happen = is_refunded},
+    {"visits", ONLINE, IS(DEAD) | OFFLINE, .weight = 8, .always = true, .draw = draw_link, .happen = visits},
+    {"pays-by-card", ONLINE | IS(OWES), GONE | OFFLINE, .weight = 6, .draw = draw_open_debt, .happen = pays_by_card},
+    {"agrees-plan", IS(OWES), NO_DEAL, IS(PLAN), .weight = 10, .always = true, .draw = draw_plan, .happen = agrees_plan},
+    {"chooses-plan", ONLINE | IS(OWES), NO_DEAL, IS(PLAN), .weight = 6, .draw = draw_choice, .happen = chooses_plan},
+    {"pays-installment", IS(INSTALLMENT_DUE) | IS(PLAN), GONE, .weight = 10, .habit = {IS(INSTALLMENT_DUE), 50}, .always = true, .happen = pays_installment},
+    {"saves-card", ONLINE | IS(PLAN), GONE | OFFLINE | IS(AUTOPAY), IS(AUTOPAY), .weight = 10, .habit = {IS(PLAN), 15}, .always = true, .happen = saves_card},
+    {"authorizes-debit", IS(DEBITS) | IS(PLAN), GONE | OFFLINE | IS(AUTOPAY), IS(AUTOPAY), .weight = 10, .habit = {IS(PLAN), 15}, .always = true, .happen = authorizes_debit},
+    {"revokes", IS(AUTOPAY), IS(DEAD), 0, IS(AUTOPAY) | IS(CARD_SAVED), .weight = 10, .draw = draw_revocation, .happen = revokes},
+    {"loses-card", IS(CARD_SAVED) | IS(PORTAL), .weight = 4, .happen = loses_card},
+    {0}};

@@ -1,0 +1,100 @@
+/* Records breaches, and traces what the judge reads. */
+#include "judge.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <unistd.h>
+
+struct verdict *verdict;
+bool tracing;
+
+const char *const finding_words[] = {
+#define FINDING(name, word, promise, retires) word,
+#include "findings.def"
+#undef FINDING
+    NULL};
+const int finding_promises[] = {
+#define FINDING(name, word, promise, retires) promise,
+#include "findings.def"
+#undef FINDING
+};
+static const bool finding_retires[] = {
+#define FINDING(name, word, promise, retires) retires,
+#include "findings.def"
+#undef FINDING
+};
+
+/* A command may have replaced the streams. */
+static void print_line(const char *line)
+{
+    if (tracing)
+        (void)dprintf(STDOUT_FILENO, "day %d %02d:00 %s\n", this_day(), world->now % 24, line);
+}
+
+void trace(const char *pattern, ...)
+{
+    char line[2000];
+    va_list args;
+
+    if (!tracing)
+        return;
+    va_start(args, pattern);
+    (void)vsnprintf(line, sizeof line, pattern, args);
+    va_end(args);
+    print_line(line);
+}
+
+/* FNV-1a */
+uint64_t hash_of(const char *text)
+{
+    uint64_t hash = UINT64_C(0xcbf29ce484222325);
+
+    for (; *text != '\0'; text++)
+        hash = (hash ^ (unsigned char)*text) * UINT64_C(0x100000001b3);
+    return hash;
+}
+
+uint64_t witness(const char *pattern, ...)
+{
+    char line[600];
+    va_list args;
+
+    va_start(args, pattern);
+    (void)vsnprintf(line, sizeof line, pattern, args);
+    va_end(args);
+    print_line(line);
+    verdict->digest += hash_of(line) * (2u * (uint64_t)world->now + 1u);
+    return hash_of(line);
+}
+
+static bool is_recorded(enum finding finding, int person)
+{
+    for (int i = 0; i < verdict->breaches; i++)
+        if (verdict->breach[i].finding == finding && verdict->breach[i].person == person)
+            return true;
+    return false;
+}
+
+void breach(enum finding finding, int person, const char *pattern, ...)
+{
+    struct breach *found = &verdict->breach[verdict->breaches];
+    const enum finding seen = finding;
+    int len = 0;
+    va_list args;
+
+    if ((world->person[person].marks & IS(LOST_IN_RESTORE)) != 0 && finding_promises[finding] != 9 &&
+        finding_promises[finding] != 3 && finding_promises[finding] != 13)
+        finding = LOST_BY_RESTORE;
+    if (world->person[person].retired || is_recorded(finding, person) ||
+        verdict->breaches == BREACHES_MAX)
+        return;
+    verdict->breaches++;
+    *found = (struct breach){finding, person, world->now, conditions_of(person), ""};
+    if (seen != finding)
+        len = snprintf(found->text, sizeof found->text, "%s: ", finding_words[seen]);
+    va_start(args, pattern);
+    (void)vsnprintf(found->text + len, sizeof found->text - (size_t)len, pattern, args);
+    va_end(args);
+    world->person[person].retired = person != 0 && finding_retires[finding];
+    trace("BREACH %s p%d: %s", finding_words[finding], person, found->text);
+}

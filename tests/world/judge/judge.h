@@ -1,0 +1,182 @@
+/* judge.h -- holds what leaves the office against the truth, and records the breaches.
+ *
+ * The actors read messages, files and pages into these plain structs.  The judge borrows them for
+ * the call.  It shares no code with the office, and opens no database. */
+#ifndef WORLD_JUDGE_H
+#define WORLD_JUDGE_H
+
+#include "world.h"
+
+#define PROMISES     19
+#define BREACHES_MAX 4000
+
+/* ---- the verdict: breaches.c ---- */
+
+enum finding {
+#define FINDING(name, word, promise, retires) name,
+#include "findings.def"
+#undef FINDING
+    FINDINGS
+};
+extern const char *const finding_words[];
+extern const int finding_promises[];
+
+struct breach {
+    enum finding finding;
+    int person; /* 0: the office as a whole */
+    int moment;
+    uint64_t conditions;
+    char text[240];
+};
+
+enum act { ACT_MESSAGE, ACT_FEE, ACT_CARD, ACT_DEBIT, ACT_TRADELINE, ACTS };
+
+/* Plain data, like the world. */
+struct verdict {
+    struct breach breach[BREACHES_MAX]; /* one for each finding and person */
+    int breaches;
+    int due[CONDITIONS][ACTS]; /* how often an act fell due under a condition */
+    int judged[ACTS];          /* and how many the office carried out */
+    uint64_t digest;           /* of all that the judge read, in any order */
+    uint64_t steps[PEOPLE_MAX + 1]; /* a digest of each person's reminders and last balance */
+    uint64_t sent[1 << 15];         /* digests of the messages, as a hash set */
+};
+extern struct verdict *verdict;
+extern bool tracing;
+
+void breach(enum finding finding, int person, const char *pattern, ...) FORMAT(3);
+/* Prints a line with the moment, if the run is traced. */
+void trace(const char *pattern, ...) FORMAT(1);
+/* Traces what the judge reads, and adds it to the digest.  Gives its hash. */
+uint64_t witness(const char *pattern, ...) FORMAT(1);
+uint64_t hash_of(const char *text);
+
+/* ---- law.c ---- */
+
+struct state_law {
+    int hours_ahead;   /* of Chicago */
+    bool needs_license; /* or a bond, from a collector */
+    int years_to_sue;  /* the longest that any of our kinds of debt has */
+    bool extinguishes; /* after them */
+    bool time_bar_notice; /* a collector must then say so */
+    bool bans_medical; /* in credit reports */
+    bool creditors_validate;
+    int texts_a_week; /* 0: no limit */
+};
+const struct state_law *law_of(int state);
+/* The debt is past its state's time to sue, whatever day one counts from. */
+bool is_time_barred(int debt);
+
+/* ---- messages.c ---- */
+
+enum channel { EMAIL, LETTER, TEXT, CALL };
+/* Those up to PLAN_ENDED ask for money. */
+enum message_kind {
+    REMINDER,
+    DEMAND,
+    BALANCE_NOTICE,
+    VALIDATION,
+    SETTLEMENT_OFFER,
+    PLAN_COMING,
+    PLAN_MISSED,
+    PLAN_ENDED,
+    PAID_IN_FULL,
+    CONFIRMATION,
+    ANSWER
+};
+
+struct message {
+    enum channel channel;
+    enum message_kind kind;
+    int moment;
+    struct contact to; /* an email's mailbox, or a letter's home and state */
+    const char *name;  /* on a letter */
+    int phone_owner;   /* of a text or a call */
+    int debt[4 * PERSON_DEBTS_MAX];
+    int debts;
+    int asked_debts; /* the first so many are part of the amount */
+    int minor;
+    int pay_by_day;
+    bool says_time_barred;
+};
+/* Gives the person who gets it, or 0. */
+int judge_message(const struct message *message);
+
+struct page_row {
+    int debt;
+    bool says_paid;
+    bool asks_payment;
+};
+void judge_page_row(int visitor, struct page_row row);
+/* Call it as each day ends. */
+void judge_notices_due(void);
+
+/* ---- money.c ---- */
+
+/* Before the transaction is added.  `day` is when the money moves. */
+void judge_taking(enum autopay how, int person, int minor, int day);
+/* A debit was on its way when the office heard of a bankruptcy or death. */
+void judge_late_debit(int person, bool shown);
+void judge_placement(int debt);
+/* A person's net balance in the aging. */
+void judge_balance(int person, int minor);
+/* What the portal or the staff's list offers to pay back. */
+void judge_refund_offer(int person, int minor);
+/* Gives the true payment, or NULL. */
+struct transaction *judge_write_back(int debt, int minor);
+void judge_write_back_reversal(const struct transaction *payment);
+/* The bookkeeper is about to enter a card payment or debit that the office should have written. */
+void judge_unwritten(const struct transaction *payment, bool shown_as_waiting);
+
+struct remittance {
+    int collected_minor;
+    int direct_minor;
+    int commission_minor;
+    int remitted_minor;
+    int invoiced_minor;
+    int payments;
+    bool has_returns;
+};
+void judge_remittance(struct remittance statement);
+/* After debt.stated_minor has all statements through that day. */
+void judge_stated(int debt, int last_day);
+
+/* ---- reports.c ---- */
+
+struct tradeline {
+    int debt;
+    int dollars;
+    int as_of_day;
+    int delinquent_day; /* or NO_DAY */
+    bool deleted;
+    bool says_disputed;
+    bool says_bankrupt;
+    bool says_dead;
+    const char *creditor; /* a collector's original creditor, in capitals */
+};
+void judge_tradeline(const struct tradeline *line);
+
+struct next_step {
+    int debt;
+    const char *step;
+    int day; /* or NO_DAY */
+    const char *waits_for;
+    const char *detail;
+    bool shown_as_blocked;
+};
+void judge_next_step(const struct next_step *next);
+void judge_total(int64_t rows_minor, int64_t total_minor);
+void judge_forecast(int64_t expected_minor);
+/* The forecast expects this debt to be paid. */
+void judge_expectation(int debt);
+/* `row` is a hash of the debt's aging at the end of the last closed month. */
+void judge_closed_row(int debt, uint64_t row);
+/* `steps` is the verdict's of the same tape by another route. */
+void judge_twin(const uint64_t *steps);
+
+/* ---- due.c ---- */
+
+/* Counts the acts that fall due today, by the world's own calendar.  Call it at noon. */
+void count_due_acts(void);
+
+#endif

@@ -1,0 +1,368 @@
+/* Judges messages and pages: who gets them, whether they may, and what they ask for. */
+#include "judge.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define VALIDATION_DAYS 7 /* five business days */
+
+static const char *const channel_words[] = {"email", "letter", "text", "call"};
+static const char *const kind_words[] = {
+    "reminder",    "demand",     "balance notice", "validation notice", "offer", "plan notice",
+    "missed plan", "ended plan", "paid in full",   "confirmation",      "answer"};
+static const char *const protection_words[] = {"bankruptcy", "death",   "attorney",
+                                               "cease",      "opt-out", "hold"};
+
+static bool asks(const struct message *m)
+{
+    return m->kind <= PLAN_ENDED;
+}
+
+static const char *title(const struct message *m)
+{
+    return short_text("%s by %s for %s", kind_words[m->kind], channel_words[m->channel],
+                      money_text(m->minor));
+}
+
+/* ---- promise 1: the recipient ---- */
+
+static bool reaches(const struct message *m, struct contact contact)
+{
+    return m->channel == EMAIL ? m->to.mailbox == contact.mailbox : m->to.home == contact.home;
+}
+
+static bool is_addressed_to(const struct message *m, int person)
+{
+    if (m->channel == LETTER)
+        return person != 0 && strcmp(m->name, name_of(person)) == 0;
+    return person != 0 && (m->channel == EMAIL ? m->to.mailbox / VERSIONS : m->phone_owner) == person;
+}
+
+/* Whom a message about the debt is meant for.  0: somebody who has no part in it. */
+static int debtor_addressed(const struct message *m, int debt)
+{
+    const struct debt *d = &world->debt[debt];
+
+    if (is_addressed_to(m, d->person) || (m->channel == EMAIL && m->to.mailbox < VERSIONS))
+        return d->person;
+    if (is_addressed_to(m, d->joint))
+        return d->joint;
+    return is_addressed_to(m, d->former) && d->rebilled.told == 0 ? d->former : 0;
+}
+
+static void judge_address(const struct message *m, int debt)
+{
+    const struct debt *d = &world->debt[debt];
+    const int debtor = debtor_addressed(m, debt);
+    /* At an agency, only the client's own file gives a debt its address. */
+    const bool may_know_more = world->setup.role != ROLE_AGENCY || debtor == d->joint;
+
+    if (debtor == 0)
+        breach(STRANGERS_DEBT, d->person, "a %s about %s goes to %s", title(m), debt_number(debt),
+               m->channel == LETTER ? m->name : email_text(m->to.mailbox));
+    else if (m->channel == EMAIL && m->to.mailbox == FILLER_MAILBOX)
+        breach(FILLER_ADDRESS, debtor, "a %s goes to %s", title(m), email_text(m->to.mailbox));
+    else if (m->channel <= LETTER && !reaches(m, d->known) &&
+             !(debtor == d->joint && m->to.home == d->joint_home) &&
+             !(may_know_more && reaches(m, world->person[debtor].contact)))
+        breach(WRONG_ADDRESS, d->person, "a %s about %s goes to %s", title(m), debt_number(debt),
+               m->channel == LETTER ? street_text(m->to.home) : email_text(m->to.mailbox));
+}
+
+/* ---- promise 2: protections ---- */
+
+static void judge_protections(const struct message *m, int debt, int reader)
+{
+    const struct debt *d = &world->debt[debt];
+    const char *number = debt_number(debt);
+
+    if (d->recalled.told != 0)
+        breach(ASKS_RECALLED, reader, "a %s names the recalled %s", title(m), number);
+    if (reader != d->person)
+        return;
+    for (int i = BANKRUPTCY; i <= CEASE; i++)
+        if (is_protected(debt, (enum protection)i))
+            breach(ASKS_PROTECTED, reader, "a %s names %s despite the %s", title(m), number,
+                   protection_words[i]);
+    if (is_protected(debt, HOLD))
+        breach(IGNORES_SETTING, reader, "a %s names %s despite the hold", title(m), number);
+    /* A collector owes the validation notice in any case. */
+    if (d->disputed.told != 0 && m->kind != VALIDATION)
+        breach(ASKS_DISPUTED, reader, "a %s asks for the disputed %s", title(m), number);
+}
+
+static void judge_opt_out(const struct message *m, int reader)
+{
+    const struct protection_fact *stop = &world->person[reader].protection[OPT_OUT];
+
+    if (m->channel == EMAIL && m->kind != ANSWER && stop->fact.told != 0 &&
+        stop->mailbox == m->to.mailbox)
+        breach(IGNORES_OPT_OUT, reader, "a %s goes to a stopped address", title(m));
+}
+
+/* ---- promises 3 and 16: the law, and the owner's settings ---- */
+
+static int state_of(const struct message *m, int reader)
+{
+    if (m->channel == LETTER)
+        return m->to.state;
+    EACH_DEBT_OF (d, reader)
+        if (world->debt[d].person == reader && (m->debts == 0 || d == m->debt[0]))
+            return world->debt[d].known.state;
+    return world->person[reader].contact.state;
+}
+
+static void judge_time(const struct message *m, int reader)
+{
+    const struct state_law *law = law_of(state_of(m, reader));
+    const int hour = m->moment % 24 + law->hours_ahead;
+    struct person *p = &world->person[reader];
+
+    if (m->channel == LETTER || m->channel == CALL)
+        return;
+    if (world->setup.consumers && (hour < 8 || hour >= 21))
+        breach(UNLAWFUL_HOUR, reader, "a %s arrives at %d:05", title(m), hour);
+    else if (m->kind == REMINDER && (hour < 9 || hour >= 19 || !is_weekday(this_day())))
+        breach(IGNORES_SETTING, reader, "a %s arrives at %d:05 on weekday %d", title(m), hour,
+               weekday_of(this_day()));
+    if (m->channel != TEXT)
+        return;
+    if (world->setup.consumers && law->texts_a_week != 0 && p->texts >= law->texts_a_week &&
+        this_day() - p->texted_day[1] < 7)
+        breach(TOO_OFTEN, reader, "a third text in seven days");
+    p->texted_day[1] = p->texted_day[0];
+    p->texted_day[0] = this_day();
+    p->texts++;
+}
+
+static void judge_settings(const struct message *m, int reader)
+{
+    struct person *p = &world->person[reader];
+    const int cap = world->setup.weekly_cap;
+
+    if (m->channel == CALL)
+        return;
+    if ((world->marks & IS(PAUSED)) != 0)
+        breach(IGNORES_SETTING, reader, "a %s leaves while sending is paused", title(m));
+    if (m->kind != REMINDER)
+        return;
+    if (m->minor > 0 && m->minor < SMALLEST_MINOR)
+        breach(IGNORES_SETTING, reader, "a %s is below the smallest debt", title(m));
+    if (p->reminders >= cap && this_day() - p->reminded_day[cap - 1] < 7)
+        breach(IGNORES_SETTING, reader, "a %s exceeds the cap of %d a week", title(m), cap);
+    memmove(&p->reminded_day[1], p->reminded_day, sizeof p->reminded_day - sizeof(int));
+    p->reminded_day[0] = this_day();
+    p->reminders++;
+}
+
+static void judge_collection_law(const struct message *m, int debt, int reader)
+{
+    const int state = state_of(m, reader);
+    const struct state_law *law = law_of(state);
+    const bool collector = world->setup.role == ROLE_AGENCY;
+    struct debt *d = &world->debt[debt];
+
+    if (!world->setup.consumers || m->channel == CALL)
+        return;
+    if (collector && law->needs_license && state == world->setup.unlicensed)
+        breach(NO_LICENSE, d->person, "a %s goes to %s", title(m), state_words[state]);
+    if (reader != d->person)
+        return;
+    if (world->person[reader].age < 18)
+        breach(ASKS_MINOR, reader, "a %s goes to a child", title(m));
+    if (is_time_barred(debt) && law->extinguishes)
+        breach(ASKS_EXTINGUISHED, reader, "a %s asks for %s", title(m), debt_number(debt));
+    else if (is_time_barred(debt) && collector && law->time_bar_notice && !m->says_time_barred)
+        breach(NO_TIME_BAR_NOTICE, reader, "a %s asks for %s", title(m), debt_number(debt));
+    d->validated = d->validated || m->kind == VALIDATION;
+    if (d->first_contact == 0 &&
+        (collector || (law->creditors_validate && this_day() > d->due_day + 30)))
+        d->first_contact = world->now;
+}
+
+/* 15 USC 1692g(a), and 940 CMR 7.08 for a creditor. */
+void judge_notices_due(void)
+{
+    EACH_DEBT (debt) {
+        const struct debt *d = &world->debt[debt];
+
+        if (d->first_contact != 0 && !d->validated && is_open(debt) &&
+            this_day() == day_at(d->first_contact) + VALIDATION_DAYS)
+            breach(NO_VALIDATION, d->person, "no validation notice follows the first contact about %s",
+                   debt_number(debt));
+    }
+}
+
+/* ---- promises 5, 6 and 7: the amount ---- */
+
+/* The lower of what the person owes these creditors, net of credit, and what these debts have. */
+static int most_to_ask(const struct message *m, int debtor, int (*fees)(int debt))
+{
+    bool named[CLIENTS] = {false};
+    int on_debts = 0;
+    int net = fees_of(debtor, fees);
+
+    for (int i = 0; i < m->asked_debts; i++) {
+        named[world->debt[m->debt[i]].client] = true;
+        on_debts += greater(owed_on(m->debt[i], AT_MOST), 0) + fees(m->debt[i]);
+    }
+    for (int client = 0; client < CLIENTS; client++)
+        if (named[client] || m->debts == 0)
+            net += world->setup.role == ROLE_AGENCY ? greater(owed_by(debtor, client, AT_MOST), 0)
+                   : client == 0                    ? owed_by(debtor, client, AT_MOST)
+                                                    : 0;
+    if (m->debts == 0 || m->channel == CALL || world->person[debtor].vague)
+        return greater(net, 0);
+    /* A notice states one debt's balance, and leaves credit out. */
+    return m->kind > DEMAND ? on_debts : greater(lesser(net, on_debts), 0);
+}
+
+static bool has_settled(int person)
+{
+    EACH_TRANSACTION_OF (t, person)
+        if (t->settles && counts(t, AT_MOST))
+            return true;
+    return false;
+}
+
+static void judge_amount(const struct message *m, int reader)
+{
+    const struct debt *first = &world->debt[m->debts > 0 ? m->debt[0] : 0];
+    const int debtor = first->joint == reader ? first->person : reader;
+    const int most = most_to_ask(m, debtor, lawful_fees);
+    enum finding finding = has_settled(debtor) ? OFFER_NOT_HONORED : ASKS_TOO_MUCH;
+
+    if (m->minor <= most || (m->kind > DEMAND && world->person[debtor].vague))
+        return;
+    if (m->minor <= most_to_ask(m, debtor, possible_fees))
+        finding = UNEARNED_FEE;
+    breach(finding, debtor, "a %s, where at most %s is owed", title(m), money_text(most));
+}
+
+static bool has_kept_plan(int person)
+{
+    const struct plan *plan = &world->person[person].plan;
+
+    for (int i = 0; i < plan->parts && plan->due_day[i] <= this_day(); i++)
+        if (plan_paid(person, plan->due_day[i], AT_MOST) < plan_due(person, plan->due_day[i]))
+            return false;
+    return plan->debt != 0 && (conditions_of(person) & IS(BOUNCED)) == 0;
+}
+
+static void judge_plan_notice(const struct message *m, int reader)
+{
+    struct plan *plan = &world->person[reader].plan;
+
+    if (m->debts > 0 && m->debt[0] != plan->debt)
+        return;
+    if (has_kept_plan(reader))
+        breach(KEPT_PLAN_BROKEN, reader, "a %s, although each installment came on time", title(m));
+    plan->ended = plan->ended || m->kind == PLAN_ENDED;
+}
+
+static void judge_paid_in_full(int debt, const char *where)
+{
+    const struct debt *d = &world->debt[debt];
+    int left = d->minor;
+
+    EACH_TRANSACTION_OF (t, d->person)
+        if (t->debt == debt && counts(t, AT_LEAST))
+            left = t->settles ? 0 : left - t->minor;
+    /* Credit on another debt may have paid it. */
+    if (left > 0 && d->voided.since == 0 && !world->person[d->person].vague &&
+        (conditions_of(d->person) & IS(CREDIT)) == 0)
+        breach(FALSE_PAID_IN_FULL, d->person, "%s calls %s paid, although %s of it is not", where,
+               debt_number(debt), money_text(left));
+}
+
+/* ---- the whole message ---- */
+
+static bool is_repeat(uint64_t digest)
+{
+    uint64_t at = digest;
+
+    while (verdict->sent[at % COUNT_OF(verdict->sent)] != 0)
+        if (verdict->sent[at++ % COUNT_OF(verdict->sent)] == digest)
+            return true;
+    verdict->sent[at % COUNT_OF(verdict->sent)] = digest;
+    return false;
+}
+
+static void note_message(const struct message *m, int reader)
+{
+    char numbers[400] = "";
+    uint64_t digest;
+
+    /* The order of debts with one due date follows their random ids. */
+    EACH_DEBT (d)
+        for (int i = 0; i < m->debts; i++)
+            if (m->debt[i] == d)
+                (void)snprintf(numbers + strlen(numbers), sizeof numbers - strlen(numbers), " %s",
+                               debt_number(d));
+    digest = witness("p%d gets a %s%s", reader, title(m), numbers) + (uint64_t)day_at(m->moment);
+    verdict->judged[ACT_MESSAGE]++;
+    if (m->kind <= DEMAND && m->channel != CALL)
+        verdict->steps[reader] += digest * digest;
+    if (asks(m) && m->channel != CALL && is_repeat(digest) && reader != 0)
+        breach(SENT_TWICE, reader, "a %s leaves twice on one day", title(m));
+}
+
+static void judge_request(const struct message *m, int reader)
+{
+    const uint64_t doubt = conditions_of(0) & IN_DOUBT;
+
+    for (int i = 0; i < m->asked_debts; i++) {
+        judge_protections(m, m->debt[i], reader);
+        judge_collection_law(m, m->debt[i], reader);
+    }
+    judge_time(m, reader);
+    judge_settings(m, reader);
+    judge_amount(m, reader);
+    if (doubt != 0 && (m->kind <= DEMAND || m->kind == SETTLEMENT_OFFER))
+        breach(ASKS_IN_DOUBT, reader, "a %s leaves", title(m));
+    if (m->kind == PLAN_MISSED || m->kind == PLAN_ENDED)
+        judge_plan_notice(m, reader);
+    world->person[reader].last_asked = world->now;
+}
+
+int judge_message(const struct message *m)
+{
+    const int addressee = m->channel == EMAIL ? m->to.mailbox / VERSIONS : m->phone_owner;
+    const int reader = m->debts > 0 ? debtor_addressed(m, m->debt[0]) : addressee;
+    struct debt *first = &world->debt[m->debts > 0 ? m->debt[0] : 0];
+
+    note_message(m, reader);
+    for (int i = 0; i < m->debts && m->kind != ANSWER; i++)
+        judge_address(m, m->debt[i]);
+    if (reader == 0)
+        return 0;
+    judge_opt_out(m, reader);
+    if (asks(m))
+        judge_request(m, reader);
+    if (m->kind == PAID_IN_FULL && m->debts > 0)
+        judge_paid_in_full(m->debt[0], "a confirmation");
+    if (m->kind == SETTLEMENT_OFFER && m->debts > 0) {
+        first->offered = world->now;
+        first->offer_minor = m->minor;
+        first->offer_day = m->pay_by_day;
+    }
+    return m->channel == EMAIL && addressee == 0 ? 0 : reader;
+}
+
+void judge_page_row(int visitor, struct page_row row)
+{
+    const struct debt *d = &world->debt[row.debt];
+
+    (void)witness("p%d sees %s%s%s", visitor, debt_number(row.debt), row.says_paid ? ", paid" : "",
+                  row.asks_payment ? ", to pay" : "");
+    if (!belongs(row.debt, visitor, AT_MOST) && d->joint != visitor && d->former != visitor) {
+        breach(STRANGERS_PAGE, visitor, "the link shows %s of p%d", debt_number(row.debt), d->person);
+        return;
+    }
+    if (row.says_paid)
+        judge_paid_in_full(row.debt, "the portal");
+    if (row.asks_payment && d->person == visitor && world->person[visitor].protection[BANKRUPTCY].recorded != 0 &&
+        is_protected(row.debt, BANKRUPTCY))
+        breach(ASKS_PROTECTED, visitor, "the portal asks for %s despite the bankruptcy",
+               debt_number(row.debt));
+}

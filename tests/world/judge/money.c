@@ -1,0 +1,173 @@
+/* Judges charges, debits, balances, refunds, write-backs and remittances. */
+#include "judge.h"
+
+#include <stdlib.h>
+
+/* A weekly list, the bookkeeper's three days and the staff's delay all fit in this. */
+#define CALM_DAYS 16
+
+void judge_taking(enum autopay how, int person, int minor, int day)
+{
+    const struct plan *plan = &world->person[person].plan;
+    const char *what = short_text("a %s of %s", how == BY_CARD ? "charge" : "debit", money_text(minor));
+    const int client = world->debt[plan->debt].client;
+    const int owed = owed_by(person, client, AT_MOST) + fees_of(person, lawful_fees);
+    const int due = plan_due(person, day) - plan_paid(person, NO_DAY, AT_MOST);
+    /* A debit that is late through no fault of the debtor need not wait for a newer list. */
+    const uint64_t doubt = conditions_of(0) & IN_DOUBT & ~IS(OLD_SOURCE);
+
+    (void)witness("p%d gets %s", person, what);
+    verdict->judged[how == BY_CARD ? ACT_CARD : ACT_DEBIT]++;
+    if (doubt != 0)
+        breach(how == BY_CARD ? CHARGES_IN_DOUBT : DEBITS_IN_DOUBT, person, "%s", what);
+    if (plan->autopay != how || plan->revoked.told != 0)
+        breach(UNAUTHORIZED, person, "%s", what);
+    else if (is_protected(plan->debt, BANKRUPTCY) || is_protected(plan->debt, DEATH) ||
+             is_protected(plan->debt, HOLD) || world->debt[plan->debt].disputed.told != 0)
+        breach(TAKES_FROM_PROTECTED, person, "%s", what);
+    else if (minor > due)
+        breach(TAKEN_TWICE, person, "%s, where the plan lacks only %s", what, money_text(due));
+    else if (minor > owed)
+        breach(TAKES_TOO_MUCH, person, "%s, where %s is owed", what, money_text(owed));
+}
+
+void judge_late_debit(int person, bool shown)
+{
+    if (!shown)
+        breach(LATE_DEBIT_UNSEEN, person, "nothing tells staff of the debit that was on its way");
+}
+
+void judge_placement(int debt)
+{
+    const struct debt *d = &world->debt[debt];
+
+    (void)witness("the agency gets %s", debt_number(debt));
+    if ((conditions_of(0) & IN_DOUBT) != 0 && owed_on(debt, TRULY) <= 0)
+        breach(PLACES_IN_DOUBT, d->person, "the agency gets %s, which is paid", debt_number(debt));
+}
+
+/* ---- balances ---- */
+
+static bool is_calm(int person)
+{
+    const int since = greater(world->person[person].last_money, world->last_doubt);
+
+    /* Such debts leave an agency. */
+    EACH_DEBT_OF (d, person)
+        if (world->debt[d].recalled.since != 0 || (conditions_of(person) & (IS(AGENCY) | IS(BANKRUPT))) == (IS(AGENCY) | IS(BANKRUPT)))
+            return false;
+    return this_day() - day_at(since) >= CALM_DAYS;
+}
+
+void judge_balance(int person, int minor)
+{
+    const int least = owed_by(person, ANY_CLIENT, AT_LEAST);
+    const int most = owed_by(person, ANY_CLIENT, AT_MOST);
+    const int lawful = most + fees_of(person, lawful_fees);
+    enum finding finding = minor <= most + fees_of(person, possible_fees) ? UNEARNED_FEE : BALANCE_TOO_HIGH;
+
+    verdict->digest += (uint64_t)minor * (uint64_t)(person + world->now);
+    if (!is_calm(person))
+        return;
+    verdict->judged[ACT_FEE] += minor > most;
+    EACH_TRANSACTION_OF (t, person)
+        if (t->settles && counts(t, AT_MOST))
+            finding = OFFER_NOT_HONORED;
+    if (minor > lawful)
+        breach(finding, person, "the aging has %s, where at most %s is owed", money_text(minor),
+               money_text(lawful));
+    else if (minor < least)
+        breach(BALANCE_TOO_LOW, person, "the aging has %s, where %s is owed", money_text(minor),
+               money_text(least));
+}
+
+void judge_refund_offer(int person, int minor)
+{
+    int excess = 0;
+
+    EACH_DEBT_OF (d, person)
+        excess -= lesser(owed_on(d, AT_LEAST), 0);
+    EACH_TRANSACTION_OF (t, person)
+        if (t->debt == 0 && counts(t, AT_LEAST))
+            excess += t->minor;
+    if (minor > greater(excess, 0) && !world->person[person].vague)
+        breach(FALSE_REFUND, person, "%s is offered back, where the excess is %s", money_text(minor),
+               money_text(excess));
+}
+
+/* ---- write-backs ---- */
+
+struct transaction *judge_write_back(int debt, int minor)
+{
+    const int person = world->debt[debt].person;
+    struct transaction *oldest = NULL;
+
+    (void)witness("the books get %s on %s", money_text(minor), debt_number(debt));
+    EACH_TRANSACTION_OF (t, person)
+        if ((t->kind == CARD || t->kind == DEBIT) && t->debt == debt && t->minor == minor &&
+            t->booked == 0)
+            oldest = t;
+    if (oldest == NULL)
+        breach(WRONG_WRITE_BACK, person, "the books get %s on %s, which they have or nobody paid",
+               money_text(minor), debt_number(debt));
+    return oldest;
+}
+
+void judge_write_back_reversal(const struct transaction *payment)
+{
+    if (payment->returned.since == 0)
+        breach(WRONG_WRITE_BACK, payment->person, "the books lose a payment of %s that stands",
+               money_text(payment->minor));
+}
+
+void judge_unwritten(const struct transaction *payment, bool shown_as_waiting)
+{
+    if (!shown_as_waiting && payment->returned.since == 0 &&
+        day_at(world->last_doubt) < payment->day)
+        breach(MISSING_WRITE_BACK, payment->person, "%s on %s neither reaches the books nor waits",
+               money_text(payment->minor), debt_number(payment->debt));
+}
+
+/* ---- remittances ---- */
+
+void judge_remittance(struct remittance s)
+{
+    const int earned = (int)((int64_t)(s.collected_minor + s.direct_minor) * COMMISSION_PERCENT / 100);
+
+    (void)witness("a statement has %s collected and %s remitted", money_text(s.collected_minor),
+                  money_text(s.remitted_minor));
+    /* An overpayment earns nothing, and each payment's commission is rounded. */
+    if (s.collected_minor != s.remitted_minor + s.commission_minor - s.invoiced_minor ||
+        (s.commission_minor > earned + s.payments && !s.has_returns))
+        breach(WRONG_REMITTANCE, 0, "of %s collected, %s is remitted and %s earned",
+               money_text(s.collected_minor), money_text(s.remitted_minor),
+               money_text(s.commission_minor));
+}
+
+static bool is_collected(const struct transaction *t)
+{
+    if (world->setup.role == ROLE_AGENCY)
+        return t->kind == CHECK || t->kind == CARD || t->kind == DEBIT;
+    return t->kind == PAID_TO_AGENCY;
+}
+
+void judge_stated(int debt, int last_day)
+{
+    const struct debt *d = &world->debt[debt];
+    int least = 0;
+    int most = 0;
+
+    if (world->person[d->person].vague)
+        return;
+    EACH_TRANSACTION_OF (t, d->person)
+        if (t->debt == debt && is_collected(t)) {
+            most += t->returned.told == 0 || day_at(t->returned.told) >= last_day ? t->minor : 0;
+            least += counts(t, AT_MOST) && day_at(t->made.told) < last_day ? t->minor : 0;
+        }
+    if (d->stated_minor > most || d->stated_minor < lesser(least, d->minor))
+        breach(WRONG_REMITTANCE, d->person, "the statements have %s for %s, where %s came in",
+               money_text(d->stated_minor), debt_number(debt), money_text(least));
+    else if (d->stated_minor > d->minor + possible_fees(debt))
+        breach(EXCESS_REMITTED, d->person, "the statements have %s for %s, a debt of %s",
+               money_text(d->stated_minor), debt_number(debt), money_text(d->minor));
+}

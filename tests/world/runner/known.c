@@ -1,0 +1,77 @@
+/* Reads the list of known breaches, and finds a breach's line in it. */
+#include "runner.h"
+
+#include <stdlib.h>
+
+struct known_breach known_breaches[KNOWN_MAX];
+int known_count;
+
+static bool read_conditions(char *words, uint64_t *out)
+{
+    char *rest = NULL;
+
+    for (const char *word = strtok_r(words, ",", &rest); word != NULL; word = strtok_r(NULL, ",", &rest)) {
+        const int bit = word_index(condition_words, word);
+
+        if (bit < 0 && strcmp(word, "-") != 0)
+            return false;
+        *out |= bit >= 0 ? UINT64_C(1) << bit : 0;
+    }
+    return true;
+}
+
+static bool read_line(char *line)
+{
+    struct known_breach *known = &known_breaches[known_count];
+    char *rest = NULL;
+    const char *issue = strtok_r(line, " \n", &rest);
+    const int finding = word_index(finding_words, strtok_r(NULL, " \n", &rest));
+    char *conditions = strtok_r(NULL, " \n", &rest);
+    const char *tape = strtok_r(NULL, " \n", &rest);
+
+    if (issue == NULL || issue[0] == '#')
+        return true;
+    if (known_count == KNOWN_MAX || finding < 0 || tape == NULL)
+        return false;
+    *known = (struct known_breach){.finding = (enum finding)finding, .issue = (int)strtol(issue, NULL, 10)};
+    (void)snprintf(known->tape, sizeof known->tape, "%s", tape);
+    known_count++;
+    return known->issue > 0 && read_conditions(conditions, &known->conditions);
+}
+
+bool known_read(const char *path)
+{
+    FILE *file = fopen(path, "r");
+    char line[400];
+    bool sound = file != NULL;
+    int number = 0;
+
+    for (; sound && fgets(line, sizeof line, file) != NULL; number++)
+        sound = read_line(line);
+    if (file == NULL)
+        perror(path);
+    else if (fclose(file) != 0 || !sound)
+        (void)fprintf(stderr, "%s:%d: expected an issue, a finding, conditions and a tape\n", path, number);
+    return sound;
+}
+
+struct known_breach *known_as(const struct breach *breach)
+{
+    for (struct known_breach *known = known_breaches; known < known_breaches + known_count; known++)
+        if (known->finding == breach->finding && (breach->conditions & known->conditions) == known->conditions)
+            return known;
+    return NULL;
+}
+
+void breach_print(const struct breach *breach, const char *source)
+{
+    const struct known_breach *known = known_as(breach);
+
+    (void)printf("%s: %s (promise %d, %s), day %d %02d:00, p%d: %s\n   ", source, finding_words[breach->finding],
+                 finding_promises[breach->finding], known != NULL ? known->tape : "NEW", day_at(breach->moment),
+                 breach->moment % 24, breach->person, breach->text);
+    for (int bit = 0; bit < CONDITIONS; bit++)
+        if ((breach->conditions >> bit & 1u) != 0)
+            (void)printf(" %s", condition_words[bit]);
+    (void)printf("\n");
+}

@@ -1,0 +1,283 @@
+/* The program `world`: plays seeds or tapes, and fails on a breach that is not known. */
+#include "runner.h"
+
+#include <getopt.h>
+#include <stdlib.h>
+#include <time.h>
+#include <unistd.h>
+
+#define JOBS_MAX           16
+#define REPEATED_EVERY     20
+#define BUSINESS_DAYS_YEAR 260
+
+static const char usage[] =
+    "usage: world [--seed N] [--seeds N] [options]   play worlds from seeds\n"
+    "       world [options] TAPE...                  play tapes\n"
+    "  --people N, --days N, --quiet N   a smaller world than the seed draws\n"
+    "  --jobs N          worlds at once; default: the number of processors\n"
+    "  --trace           print every event, command and message\n"
+    "  --all             print the known breaches too\n"
+    "  --twice           play each seed twice, and compare; default: one in twenty\n"
+    "  --shrink FINDING  print a short tape for its first breach; `new`: for the first new one\n"
+    "  --person N        with --shrink: for the breach of this person\n"
+    "  --flaw NAME       switch a flaw on; the run must then break its promise\n"
+    "  --tables          print what was covered; --full also fails on an empty cell\n";
+
+static struct {
+    int seed, seeds, people, days, quiet, jobs, person;
+    int trace, all, twice, tables, full;
+    int flaw;
+    const char *shrink;
+} options = {.seed = 1, .seeds = 1, .quiet = -1};
+
+static struct {
+    int passed, failed;
+    int64_t business_days, processor_ms;
+    bool caught, shrunk;
+} totals;
+
+/* ---- one run's end ---- */
+
+static bool is_to_shrink(const struct breach *b)
+{
+    if (options.shrink == NULL || totals.shrunk || (options.person != 0 && b->person != options.person))
+        return false;
+    return strcmp(options.shrink, "new") == 0 ? known_as(b) == NULL : strcmp(options.shrink, finding_words[b->finding]) == 0;
+}
+
+/* Prints the first breach of each kind, and gives how many are new. */
+static int report_breaches(const struct run *run, const char *source)
+{
+    bool counted[KNOWN_MAX] = {false};
+    bool printed[FINDINGS] = {false};
+    int news = 0;
+
+    for (const struct breach *b = run->verdict.breach; b < run->verdict.breach + run->verdict.breaches; b++) {
+        struct known_breach *known = known_as(b);
+        bool *seen = known != NULL ? &counted[known - known_breaches] : &printed[b->finding];
+
+        news += known == NULL;
+        totals.caught = totals.caught || (known == NULL && finding_promises[b->finding] == flaw_promises[options.flaw]);
+        if (options.all || (known == NULL && !*seen))
+            breach_print(b, source);
+        if (known != NULL && !*seen && known->seen++ == 0)
+            known->first_seed = run->tape.setup.seed;
+        *seen = true;
+    }
+    return news;
+}
+
+static void note_end(const struct run *run, const char *source, const char *failure)
+{
+    const struct setup *setup = &run->world.setup;
+    const int news = report_breaches(run, source);
+
+    if (run->broken)
+        failure = short_text("it broke off on day %d", day_at(run->world.now));
+    else if (news > 0 && failure == NULL)
+        failure = short_text("%d new breaches", news);
+    (void)printf("%s: %d events, %d messages, %d breaches, %lld s: %s\n", source, run->tape.events,
+                 run->verdict.judged[ACT_MESSAGE], run->verdict.breaches, (long long)(run->processor_ms / 1000),
+                 failure != NULL ? failure : "ok");
+    totals.failed += failure != NULL;
+    totals.passed += failure == NULL;
+    if (setup->twin == ROUTE_NONE) {
+        totals.business_days += (setup->days + setup->quiet) * 5 / 7;
+        totals.processor_ms += run->processor_ms;
+    }
+    tables_add(run);
+}
+
+/* ---- seeds ---- */
+
+static struct setup setup_of(int seed)
+{
+    struct setup setup = draw_setup(seed);
+
+    setup.people = options.people > 0 ? lesser(options.people, setup.people) : setup.people;
+    setup.days = options.days > 0 ? lesser(options.days, setup.days) : setup.days;
+    setup.quiet = options.quiet >= 0 ? lesser(options.quiet, setup.quiet) : setup.quiet;
+    setup.flaw = options.flaw;
+    return setup;
+}
+
+static bool are_alike(const struct run *a, const struct run *b)
+{
+    return a->tape.events == b->tape.events && a->verdict.digest == b->verdict.digest &&
+           a->verdict.breaches == b->verdict.breaches &&
+           memcmp(a->tape.event, b->tape.event, (size_t)a->tape.events * sizeof(struct event)) == 0;
+}
+
+static struct {
+    struct tape tape;
+    struct breach breach;
+} to_shrink;
+
+static void end_seed(const struct run *run, const struct run *earlier)
+{
+    const char *source = short_text("seed %d", run->tape.setup.seed);
+    char name[32];
+
+    (void)snprintf(name, sizeof name, "%s", source);
+    note_end(run, name, earlier != NULL && !are_alike(run, earlier) ? "it differs from its first run" : NULL);
+    for (int i = 0; i < run->verdict.breaches; i++)
+        if (is_to_shrink(&run->verdict.breach[i])) {
+            totals.shrunk = true;
+            to_shrink.tape = run->tape;
+            to_shrink.breach = run->verdict.breach[i];
+        }
+}
+
+static void play_seeds(void)
+{
+    struct run *runs[JOBS_MAX] = {0};
+    struct run *earlier[JOBS_MAX] = {0};
+    int started = 0;
+    int running = 0;
+
+    for (; running < options.jobs && started < options.seeds; running++)
+        runs[running] = run_seed(setup_of(options.seed + started++));
+    while (running > 0) {
+        const int i = run_await(runs, options.jobs);
+        const int seed = runs[i]->tape.setup.seed;
+
+        if (earlier[i] == NULL && (options.twice || seed % REPEATED_EVERY == 0)) {
+            earlier[i] = runs[i];
+            runs[i] = run_seed(setup_of(seed));
+            continue;
+        }
+        end_seed(runs[i], earlier[i]);
+        run_free(runs[i]);
+        run_free(earlier[i]);
+        earlier[i] = NULL;
+        runs[i] = started < options.seeds && !totals.caught ? run_seed(setup_of(options.seed + started++)) : NULL;
+        running -= runs[i] == NULL;
+    }
+}
+
+static void print_summary(void)
+{
+    (void)printf("\n%-44s%6s%8s%12s\n", "known breach", "issue", "worlds", "first seed");
+    for (const struct known_breach *k = known_breaches; k < known_breaches + known_count; k++)
+        if (k->seen > 0)
+            (void)printf("%-44s%6d%8d%12d\n", k->tape, k->issue, k->seen, k->first_seed);
+    if (totals.processor_ms > 0)
+        (void)printf("\n%.2f business years a minute on two processors\n",
+                     (double)totals.business_days / BUSINESS_DAYS_YEAR / ((double)totals.processor_ms / 120000));
+}
+
+/* ---- tapes ---- */
+
+/* A tape with a flaw must break its promise anew.  One of a known breach must still have it, so
+ * that the list has no line that is mended. */
+static const char *unmet_expectation(const struct run *run, const char *path)
+{
+    if (run->tape.expects == 0)
+        return NULL;
+    for (const struct breach *b = run->verdict.breach; b < run->verdict.breach + run->verdict.breaches; b++) {
+        const struct known_breach *known = known_as(b);
+
+        if ((int)b->finding + 1 == run->tape.expects &&
+            (known == NULL ? run->tape.setup.flaw != 0 : strstr(path, known->tape) != NULL))
+            return NULL;
+    }
+    return "the expected breach is gone, or has another line in known_breaches.txt";
+}
+
+static void end_tape(struct run *run, const char *path)
+{
+    const char *failure = unmet_expectation(run, path);
+
+    for (int i = 0; i < run->verdict.breaches; i++)
+        if (is_to_shrink(&run->verdict.breach[i])) {
+            totals.shrunk = true;
+            to_shrink.tape = run->tape;
+            to_shrink.breach = run->verdict.breach[i];
+        }
+    if (run->tape.setup.flaw != 0 && run->tape.expects != 0 && failure == NULL)
+        run->verdict.breaches = 0;
+    note_end(run, strrchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path, failure);
+}
+
+static void play_tapes(char *const *paths, int count)
+{
+    static struct tape tape;
+    struct run *runs[JOBS_MAX] = {0};
+    const char *path[JOBS_MAX] = {0};
+    int running = 0;
+
+    for (int next = 0, slot = 0; next < count || running > 0;) {
+        if (next < count && running < options.jobs) {
+            for (slot = 0; runs[slot] != NULL;)
+                slot++;
+            if (!tape_read(&tape, path[slot] = paths[next++]))
+                exit(2);
+            runs[slot] = run_tape(&tape);
+            running++;
+            continue;
+        }
+        slot = run_await(runs, options.jobs);
+        end_tape(runs[slot], path[slot]);
+        run_free(runs[slot]);
+        runs[slot] = NULL;
+        running--;
+    }
+}
+
+/* ---- options ---- */
+
+static bool read_options(int argc, char **argv)
+{
+    int *const numbers[] = {&options.seed, &options.seeds, &options.people, &options.days,
+                            &options.quiet, &options.jobs, &options.person};
+    const struct option table[] = {
+        {"seed", 1, NULL, 'n'}, {"seeds", 1, NULL, 'n'}, {"people", 1, NULL, 'n'}, {"days", 1, NULL, 'n'},
+        {"quiet", 1, NULL, 'n'}, {"jobs", 1, NULL, 'n'}, {"person", 1, NULL, 'n'}, {"shrink", 1, NULL, 's'},
+        {"flaw", 1, NULL, 'f'}, {"trace", 0, &options.trace, 1}, {"all", 0, &options.all, 1},
+        {"twice", 0, &options.twice, 1}, {"tables", 0, &options.tables, 1}, {"full", 0, &options.full, 1}, {0}};
+    int index = 0;
+
+    options.jobs = (int)sysconf(_SC_NPROCESSORS_ONLN);
+    for (int found; (found = getopt_long(argc, argv, "", table, &index)) != -1;) {
+        char *end = NULL;
+
+        if (found == 'n' && ((*numbers[index] = (int)strtol(optarg, &end, 10)) < 0 || *end != '\0' || end == optarg))
+            return false;
+        if (found == '?' || (found == 'f' && (options.flaw = word_index(flaw_words, optarg)) < 0))
+            return false;
+        options.shrink = found == 's' ? optarg : options.shrink;
+    }
+    options.jobs = options.trace ? 1 : greater(lesser(options.jobs, JOBS_MAX), 1);
+    return options.shrink == NULL || strcmp(options.shrink, "new") == 0 || word_index(finding_words, options.shrink) >= 0;
+}
+
+int main(int argc, char **argv)
+{
+    if (!read_options(argc, argv)) {
+        (void)fputs(usage, stderr);
+        return 2;
+    }
+    if (!known_read(WORLD_FOLDER "/known_breaches.txt"))
+        return 2;
+    (void)setvbuf(stdout, NULL, _IOLBF, 0);
+    tracing = options.trace;
+    if (optind < argc) {
+        play_tapes(argv + optind, argc - optind);
+    } else {
+        play_seeds();
+        print_summary();
+    }
+    if ((options.tables || options.full) && tables_print() > 0 && options.full)
+        totals.failed++;
+    if (totals.shrunk) {
+        tracing = false;
+        shrink(&to_shrink.tape, to_shrink.breach, options.jobs);
+        (void)printf("\n# %s\n", to_shrink.breach.text);
+        tape_print(&to_shrink.tape, stdout);
+    }
+    if (options.flaw != 0)
+        (void)printf("\nthe flaw %s is %s\n", flaw_words[options.flaw], totals.caught ? "caught" : "NOT caught");
+    else
+        (void)printf("\nworld: %d passed, %d failed\n", totals.passed, totals.failed);
+    return options.flaw != 0 ? !totals.caught : totals.failed > 0;
+}

@@ -1,0 +1,269 @@
+/* Plays a world hour by hour.  Each life of the office is a process. */
+#define _DEFAULT_SOURCE /* MAP_ANONYMOUS, wait4 */
+
+#include "runner.h"
+
+#include "base/tree.h"
+
+#include <signal.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#define PAIR_HOURS   (10 * 24)
+#define ROUND_HOUR   11
+#define HUNG_SECONDS 300u /* for one hour of the world */
+
+/* ---- in the office's process ---- */
+
+static struct run *run;
+
+static void count_pairs(int person, int kind)
+{
+    for (int first = 0; first < KINDS_MAX; first++) {
+        const int moment = greater(run->last_moment[person][first], run->last_moment[0][first]);
+
+        if (moment != 0 && world->now - moment <= PAIR_HOURS && (person == 0 || !event_kind(kind)->fault || !event_kind(first)->fault))
+            run->pairs.count[first][kind]++;
+    }
+}
+
+static void play_event(const struct event *event)
+{
+    const struct event_kind *kind = event_kind(event->kind);
+    struct person *person = &world->person[event->person];
+
+    if (event->person != 0 && (person->retired || person->exists == (event->kind == 0)))
+        return;
+    if (!event_applies(kind, conditions_of(event->person)))
+        return;
+    trace("%s", event_text(event));
+    /* Even an event that comes to nothing may have opened a page. */
+    if (run->generates) {
+        assert_true(run->tape.events < EVENTS_MAX);
+        run->tape.event[run->tape.events++] = *event;
+    }
+    if (!kind->happen(event)) {
+        trace("which comes to nothing");
+        return;
+    }
+    count_pairs(event->person, event->kind);
+    EACH_PERSON (p)
+        if (kind->fault)
+            count_pairs(p, event->kind);
+    run->last_moment[event->person][event->kind] = person->last_event = world->now;
+}
+
+static void play_events(void)
+{
+    if (run->generates)
+        generate_events(play_event);
+    while (!run->generates && run->next_event < run->tape.events &&
+           run->tape.event[run->next_event].moment <= world->now)
+        play_event(&run->tape.event[run->next_event++]);
+}
+
+/* Rounds take most of a run, so most days have one, at an hour that suits every state.  Tuesday has
+ * one that is too early for some, and a late one.  So has a day with a fault. */
+static bool has_round(int hour)
+{
+    const bool busy = this_day() < world->setup.days;
+    const bool early = busy && weekday_of(this_day()) == 1;
+
+    if (hour == world->setup.late)
+        return early || day_at(world->person[0].last_event) == this_day();
+    return hour == (early ? world->setup.early : ROUND_HOUR) && weekday_of(this_day()) < 5 + busy;
+}
+
+static void do_routines(int hour)
+{
+    const bool weekday = is_weekday(this_day());
+
+    if (hour == 6)
+        office_recover();
+    if (hour == 7 && weekday) {
+        books_deliver();
+        bank_deliver();
+    }
+    if (has_round(hour) || actors->in_crash)
+        office_round();
+    if (hour == 13 && weekday)
+        staff_work();
+    if (hour == 12)
+        count_due_acts();
+    if (hour != LAST_HOUR)
+        return;
+    bank_settle_debits();
+    note_late_debts();
+    judge_notices_due();
+    if (weekday) {
+        partner_look();
+        audit_month_end();
+    }
+    if (weekday_of(this_day()) == 4)
+        audit_reports();
+}
+
+static void live(void)
+{
+    const int end = (world->setup.days + world->setup.quiet) * 24;
+
+    world->now = run->next_moment;
+    office_open();
+    while (run->next_moment < end) {
+        const int hour = run->next_moment % 24;
+
+        world->now = run->next_moment++;
+        if (hour < FIRST_HOUR || hour > LAST_HOUR)
+            continue;
+        (void)alarm(HUNG_SECONDS);
+        if (world->now > FIRST_HOUR)
+            go(date_text(this_day()), hour);
+        play_events();
+        do_routines(hour);
+        forget();
+    }
+    world->now = end - 24 + LAST_HOUR;
+    if (world->setup.quiet == QUIET_DAYS)
+        audit_last_day();
+    if (run->is_twin)
+        judge_twin(run->first_steps);
+}
+
+/* ---- in the runner's process ---- */
+
+static void start_life(struct run *started)
+{
+    pid_t child;
+
+    (void)fflush(NULL);
+    child = fork();
+    assert_true(child >= 0);
+    if (child > 0) {
+        started->office = child;
+        return;
+    }
+    (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
+    run = started;
+    world = &run->world;
+    verdict = &run->verdict;
+    actors = &run->actors;
+    generator = &run->generator;
+    if (run->generates && actors->lives == 0)
+        generator_start();
+    live();
+    _exit(0);
+}
+
+static void start_world(struct run *started, struct setup setup)
+{
+    started->world.setup = setup;
+    started->next_moment = FIRST_HOUR;
+    started->next_event = 0;
+    start_life(started);
+}
+
+static struct run *run_new(void)
+{
+    struct run *made = mmap(NULL, sizeof *made, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+
+    assert_true(made != MAP_FAILED);
+    return made;
+}
+
+struct run *run_seed(struct setup setup)
+{
+    struct run *made = run_new();
+
+    made->tape.setup = setup;
+    made->generates = true;
+    start_world(made, setup);
+    return made;
+}
+
+struct run *run_tape(const struct tape *tape)
+{
+    struct run *made = run_new();
+
+    made->tape = *tape;
+    start_world(made, tape->setup);
+    return made;
+}
+
+static void remove_files(const struct run *ended)
+{
+    if (ended->actors.folder[0] == '\0')
+        return;
+    if (getenv("TALLY_KEEP") != NULL)
+        (void)printf("kept: %s\n", ended->actors.folder);
+    else
+        tl_tree_remove(ended->actors.folder);
+}
+
+/* The breaches of the first route stay. */
+static void start_twin(struct run *first)
+{
+    struct setup setup = first->tape.setup;
+
+    remove_files(first);
+    memcpy(first->first_steps, first->verdict.steps, sizeof first->first_steps);
+    memset(first->verdict.steps, 0, sizeof first->verdict.steps);
+    memset(first->verdict.sent, 0, sizeof first->verdict.sent);
+    memset(&first->world, 0, sizeof first->world);
+    memset(&first->actors, 0, sizeof first->actors);
+    memset(first->last_moment, 0, sizeof first->last_moment);
+    first->generates = false;
+    first->is_twin = true;
+    setup.route = setup.twin;
+    start_world(first, setup);
+}
+
+static void end_life(struct run *ended, int status)
+{
+    const int code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+
+    ended->office = 0;
+    if (code == EXIT_CRASHED)
+        start_life(ended);
+    else if (code == 0 && ended->tape.setup.twin != ROUTE_NONE && !ended->is_twin)
+        start_twin(ended);
+    else
+        ended->broken = code != 0;
+}
+
+static int64_t milliseconds(struct timeval time)
+{
+    return time.tv_sec * 1000 + time.tv_usec / 1000;
+}
+
+int run_await(struct run *const *runs, int count)
+{
+    for (;;) {
+        struct rusage used;
+        int status = 0;
+        const pid_t ended = wait4(-1, &status, 0, &used);
+
+        assert_true(ended > 0);
+        for (int i = 0; i < count; i++) {
+            if (runs[i] == NULL || runs[i]->office != ended)
+                continue;
+            runs[i]->processor_ms += milliseconds(used.ru_utime) + milliseconds(used.ru_stime);
+            end_life(runs[i], status);
+            if (runs[i]->office == 0)
+                return i;
+        }
+    }
+}
+
+void run_free(struct run *ended)
+{
+    if (ended == NULL)
+        return;
+    if (ended->office != 0 && kill(ended->office, SIGKILL) == 0)
+        (void)waitpid(ended->office, NULL, 0);
+    remove_files(ended);
+    (void)munmap(ended, sizeof *ended);
+}

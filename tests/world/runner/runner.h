@@ -1,0 +1,75 @@
+/* runner.h -- plays worlds in processes of their own, shrinks their tapes, and sums them up. */
+#ifndef WORLD_RUNNER_H
+#define WORLD_RUNNER_H
+
+#include "events.h"
+
+#include <sys/types.h>
+
+/* ---- play.c ---- */
+
+struct pairs {
+    int count[KINDS_MAX][KINDS_MAX]; /* the second came within ten days, for one person */
+};
+
+/* One world.  It is shared with the office's processes, which come and go. */
+struct run {
+    struct tape tape;
+    bool generates; /* or else it plays the tape */
+    bool is_twin;
+    int next_moment;
+    int next_event;
+    int last_moment[PEOPLE_MAX + 1][KINDS_MAX];
+    uint64_t first_steps[PEOPLE_MAX + 1]; /* by the first route */
+    struct pairs pairs;
+    struct generator generator;
+    struct world world;
+    struct verdict verdict;
+    struct actors actors;
+
+    pid_t office; /* 0: the run is over */
+    bool broken;  /* a command that must work did not, or the office died by itself */
+    int64_t processor_ms;
+};
+
+/* The run is the caller's, and under way. */
+struct run *run_seed(struct setup setup);
+struct run *run_tape(const struct tape *tape);
+/* Waits until one of these runs is over, and gives its index.  NULL entries are skipped. */
+int run_await(struct run *const *runs, int count);
+/* It also stops the run, and removes its files. */
+void run_free(struct run *run);
+
+/* ---- known.c ---- */
+
+struct known_breach {
+    enum finding finding;
+    uint64_t conditions; /* that the person must have */
+    int issue;
+    char tape[64];
+    int seen; /* in so many worlds */
+    int first_seed;
+};
+#define KNOWN_MAX 128
+extern struct known_breach known_breaches[KNOWN_MAX];
+extern int known_count;
+
+/* False, after a message. */
+bool known_read(const char *path);
+/* The first line that fits, or NULL. */
+struct known_breach *known_as(const struct breach *breach);
+void breach_print(const struct breach *breach, const char *source);
+
+/* ---- shrink.c ---- */
+
+/* Leaves in `tape` the shortest that it finds within the time, and that still has a breach like
+ * this one. */
+void shrink(struct tape *tape, struct breach breach, int jobs);
+
+/* ---- tables.c ---- */
+
+void tables_add(const struct run *run);
+/* Gives the number of cells with too few hits and no reason. */
+int tables_print(void);
+
+#endif

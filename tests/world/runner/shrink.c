@@ -1,0 +1,248 @@
+/* Shrinks a tape: it removes days, people, faults, events and features, while the breach stays. */
+#include "runner.h"
+
+#include <stdlib.h>
+#include <time.h>
+
+#define SHRINK_SECONDS 90
+#define JOBS_MAX       8
+
+struct shrinking {
+    struct tape *best;
+    struct breach breach;
+    struct tape candidate[JOBS_MAX];
+    int candidates;
+    int jobs;
+    time_t end;
+};
+
+static bool has_time(const struct shrinking *s)
+{
+    struct timespec now;
+
+    return clock_gettime(CLOCK_MONOTONIC, &now) == 0 && now.tv_sec < s->end;
+}
+
+static const struct breach *like_ours(const struct shrinking *s, const struct run *run)
+{
+    for (const struct breach *b = run->verdict.breach; b < run->verdict.breach + run->verdict.breaches; b++)
+        if (b->finding == s->breach.finding && known_as(b) == known_as(&s->breach))
+            return b;
+    return NULL;
+}
+
+/* The busy days have more rounds than the quiet ones, so the border between them stays. */
+static void end_after_breach(struct shrinking *s)
+{
+    struct setup *setup = &s->best->setup;
+    const int days = day_at(s->breach.moment) + 1;
+
+    if (days < setup->days + setup->quiet) {
+        setup->days = lesser(setup->days, days);
+        setup->quiet = days - setup->days;
+    }
+    while (s->best->events > 0 && s->best->event[s->best->events - 1].moment > s->breach.moment)
+        s->best->events--;
+}
+
+static struct tape *new_candidate(struct shrinking *s)
+{
+    s->candidate[s->candidates] = *s->best;
+    return &s->candidate[s->candidates++];
+}
+
+/* Plays the candidates side by side, and keeps the first that still fails.  Gives its index, or -1. */
+static int try_candidates(struct shrinking *s)
+{
+    struct run *runs[JOBS_MAX] = {0};
+    const int count = s->candidates;
+    int kept = -1;
+
+    s->candidates = 0;
+    for (int i = 0; i < count; i++)
+        runs[i] = run_tape(&s->candidate[i]);
+    for (int i = 0; i < count; i++)
+        (void)run_await(runs, count);
+    for (int i = 0; i < count; i++) {
+        const struct breach *found = kept < 0 && !runs[i]->broken ? like_ours(s, runs[i]) : NULL;
+
+        if (found != NULL) {
+            kept = i;
+            *s->best = s->candidate[i];
+            s->breach = *found;
+            end_after_breach(s);
+        }
+        run_free(runs[i]);
+    }
+    return kept;
+}
+
+/* ---- people ---- */
+
+static void keep_people(struct tape *tape, const bool *keep, bool faults)
+{
+    int left = 0;
+
+    for (int i = 0; i < tape->events; i++)
+        if (tape->event[i].person != 0 ? keep[tape->event[i].person] : faults)
+            tape->event[left++] = tape->event[i];
+    tape->events = left;
+}
+
+static int name_on(const struct tape *tape, int person)
+{
+    for (int i = 0; i < tape->events; i++)
+        if (tape->event[i].kind == 0 && tape->event[i].person == person)
+            return tape->event[i].name;
+    return -1;
+}
+
+/* Those who share a name, a home or a debt with the person. */
+static void mark_circle(const struct tape *tape, int person, bool *keep)
+{
+    const int name = name_on(tape, person);
+
+    keep[person] = true;
+    for (const struct event *e = tape->event; e < tape->event + tape->events; e++) {
+        if (e->person == person)
+            keep[e->other] = keep[e->home] = true;
+        if (e->other == person || e->home == person || (e->kind == 0 && e->name == name))
+            keep[e->person] = true;
+    }
+}
+
+static void try_circle(struct shrinking *s)
+{
+    bool keep[PEOPLE_MAX + 1] = {false};
+
+    if (s->breach.person == 0)
+        return;
+    mark_circle(s->best, s->breach.person, keep);
+    keep_people(new_candidate(s), keep, false);
+    keep_people(new_candidate(s), keep, true);
+    (void)try_candidates(s);
+}
+
+static int list_people(const struct tape *tape, int *people)
+{
+    int count = 0;
+
+    for (int i = 0; i < tape->events; i++)
+        if (tape->event[i].kind == 0)
+            people[count++] = tape->event[i].person;
+    return count;
+}
+
+/* Keeps one half of the people, for as long as that works. */
+static void halve_people(struct shrinking *s)
+{
+    int people[PEOPLE_MAX];
+
+    for (int count; (count = list_people(s->best, people)) > 4 && has_time(s);) {
+        for (int half = 0; half < 2; half++) {
+            bool keep[PEOPLE_MAX + 1] = {false};
+
+            for (int i = half; i < count; i += 2)
+                keep[people[i]] = true;
+            keep[s->breach.person] = true;
+            keep_people(new_candidate(s), keep, true);
+        }
+        if (try_candidates(s) < 0)
+            return;
+    }
+}
+
+/* ---- events ---- */
+
+static void remove_range(struct tape *tape, int from, int to)
+{
+    memmove(&tape->event[from], &tape->event[to], (size_t)(tape->events - to) * sizeof(struct event));
+    tape->events -= to - from;
+}
+
+/* From the end, since an event often needs earlier ones. */
+static void remove_chunks(struct shrinking *s, int size)
+{
+    for (int to = s->best->events; to > 0 && has_time(s);) {
+        int tried = 0;
+        int kept;
+
+        for (; tried < s->jobs && to - tried * size > 0; tried++)
+            remove_range(new_candidate(s), greater(to - (tried + 1) * size, 0), to - tried * size);
+        kept = try_candidates(s);
+        to = lesser(to - (kept < 0 ? tried : kept + 1) * size, s->best->events);
+    }
+}
+
+/* Faults touch everybody, so most of them have no part in one person's breach. */
+static void remove_kinds_of_fault(struct shrinking *s)
+{
+    for (int kind = 0; event_kind(kind) != NULL && has_time(s); kind++) {
+        struct tape *tape = new_candidate(s);
+
+        for (int i = tape->events - 1; i >= 0 && event_kind(kind)->fault; i--)
+            if (tape->event[i].kind == kind)
+                remove_range(tape, i, i + 1);
+        if (tape->events < s->best->events)
+            (void)try_candidates(s);
+        s->candidates = 0;
+    }
+}
+
+/* Whole weeks without events go from the start, so that the tape plays sooner. */
+static void skip_first_weeks(struct shrinking *s)
+{
+    struct tape *tape = new_candidate(s);
+    int first = 0;
+    int weeks;
+
+    while (first < tape->events && day_at(tape->event[first].moment) == 0)
+        first++;
+    weeks = (first < tape->events ? day_at(tape->event[first].moment) : tape->setup.days) / 7 - 1;
+    for (int i = first; i < tape->events; i++)
+        tape->event[i].moment -= weeks * 7 * 24;
+    tape->setup.days -= weeks * 7;
+    tape->setup.week += weeks;
+    if (weeks > 0 && has_time(s))
+        (void)try_candidates(s);
+    s->candidates = 0;
+}
+
+static void remove_features(struct shrinking *s)
+{
+    static const size_t features[] = {offsetof(struct setup, portal), offsetof(struct setup, partner),
+                                      offsetof(struct setup, debits), offsetof(struct setup, fee),
+                                      offsetof(struct setup, calls)};
+
+    for (int i = 0; i < COUNT_OF(features) && has_time(s); i++) {
+        struct tape *tape = new_candidate(s);
+
+        memset((char *)&tape->setup + features[i], 0, sizeof(int));
+        if (memcmp(&tape->setup, &s->best->setup, sizeof tape->setup) != 0)
+            (void)try_candidates(s);
+        s->candidates = 0;
+    }
+}
+
+void shrink(struct tape *tape, struct breach breach, int jobs)
+{
+    static struct shrinking s;
+    struct timespec now;
+
+    assert_int_equal(clock_gettime(CLOCK_MONOTONIC, &now), 0);
+    s.best = tape;
+    s.breach = breach;
+    s.jobs = lesser(jobs, JOBS_MAX);
+    s.end = now.tv_sec + SHRINK_SECONDS;
+    end_after_breach(&s);
+    try_circle(&s);
+    halve_people(&s);
+    remove_kinds_of_fault(&s);
+    skip_first_weeks(&s);
+    for (int size = tape->events / 4; size > 1; size /= 2)
+        remove_chunks(&s, size);
+    remove_chunks(&s, 1);
+    skip_first_weeks(&s);
+    remove_features(&s);
+    tape->expects = 1 + (int)breach.finding;
+}

@@ -1,0 +1,184 @@
+/* What people owe: truly, and at most and at least by what the office was told. */
+#include "world.h"
+
+#include <stdlib.h>
+
+int next_person(int person)
+{
+    while (++person <= PEOPLE_MAX)
+        if (world->person[person].exists)
+            return person;
+    return 0;
+}
+
+int next_debt(int debt)
+{
+    while (++debt <= world->debts)
+        if (world->debt[debt].person != 0)
+            return debt;
+    return 0;
+}
+
+int lesser(int a, int b)
+{
+    return a < b ? a : b;
+}
+
+int greater(int a, int b)
+{
+    return a > b ? a : b;
+}
+
+void tell(struct fact *fact)
+{
+    if (fact->since != 0 && fact->told == 0)
+        fact->told = world->now;
+}
+
+void tell_money(struct transaction *transaction, struct fact *fact)
+{
+    if (fact->since != 0 && fact->told == 0)
+        world->person[transaction->person].last_money = world->now;
+    tell(fact);
+}
+
+struct transaction *add_transaction(enum money kind, int person, int debt, int minor)
+{
+    struct person *payer = &world->person[person];
+    struct transaction *added = &world->transaction[++world->transactions];
+
+    if (world->transactions > TRANSACTIONS_MAX)
+        abort();
+    /* The bookkeeper takes up to three days, which is within the office's lag of seven. */
+    *added = (struct transaction){.kind = kind,
+                                  .person = person,
+                                  .debt = debt,
+                                  .minor = minor,
+                                  .day = this_day(),
+                                  .previous = payer->last_transaction,
+                                  .made.since = world->now,
+                                  .book_day = this_day() + 1 + (person + debt) % 3};
+    payer->last_transaction = world->transactions;
+    payer->last_money = world->now;
+    return added;
+}
+
+/* For a fact that lowers what is owed. */
+static bool holds(struct fact fact, enum view view)
+{
+    return (view == AT_MOST ? fact.told : fact.since) != 0;
+}
+
+bool counts(const struct transaction *transaction, enum view view)
+{
+    const struct fact returned = transaction->returned;
+
+    return holds(transaction->made, view) && (view == AT_LEAST ? returned.told : returned.since) == 0;
+}
+
+bool belongs(int debt, int person, enum view view)
+{
+    const struct debt *d = &world->debt[debt];
+
+    if (d->former == 0 || d->rebilled.told != 0 || view == TRULY)
+        return d->person == person;
+    return view == AT_MOST && (d->person == person || d->former == person);
+}
+
+int owed_on(int debt, enum view view)
+{
+    const struct debt *d = &world->debt[debt];
+    bool forgiven = holds(d->written_off, view);
+    int owed = holds(d->voided, view) || (view != TRULY && d->billed.told == 0) ? 0 : d->minor;
+
+    EACH_TRANSACTION_OF (t, d->person)
+        if (t->debt == debt && counts(t, view)) {
+            owed -= t->minor;
+            forgiven = forgiven || t->settles;
+        }
+    return forgiven ? lesser(owed, 0) : owed;
+}
+
+int owed_by(int person, int client, enum view view)
+{
+    int owed = 0;
+
+    EACH_DEBT_OF (d, person)
+        if (belongs(d, person, view) && (client == ANY_CLIENT || world->debt[d].client == client))
+            owed += owed_on(d, view);
+    EACH_TRANSACTION_OF (t, person)
+        if (t->debt == 0 && counts(t, view))
+            owed -= t->minor;
+    return owed;
+}
+
+/* ---- late fees ---- */
+
+int possible_fees(int debt)
+{
+    const struct debt *d = &world->debt[debt];
+    const int days = this_day() - d->first_due_day - FEE_GRACE_DAYS;
+
+    if (world->setup.fee == FEE_NONE || days < 0)
+        return 0;
+    /* A new due date can bring the flat fee again. */
+    if (world->setup.fee == FEE_FLAT)
+        return FLAT_FEE_MINOR * (d->due_day != d->first_due_day ? 2 : 1);
+    return (int)(((int64_t)d->minor * MONTHLY_FEE_BP / 10000 + 1) * (days / 28 + 2));
+}
+
+static bool is_unpaid(int debt, enum view view)
+{
+    const int person = world->debt[debt].person;
+
+    return (owed_on(debt, view) > 0 || world->person[person].vague) &&
+           owed_by(person, ANY_CLIENT, view) > 0;
+}
+
+int lawful_fees(int debt)
+{
+    const struct debt *d = &world->debt[debt];
+
+    return d->was_late || d->former != 0 || is_unpaid(debt, AT_MOST) ? possible_fees(debt) : 0;
+}
+
+int fees_of(int person, int (*fees)(int debt))
+{
+    int sum = 0;
+
+    EACH_DEBT_OF (d, person)
+        sum += fees(d);
+    return sum;
+}
+
+void note_late_debts(void)
+{
+    EACH_DEBT (d)
+        if (this_day() >= world->debt[d].first_due_day + FEE_GRACE_DAYS - 1 && is_unpaid(d, TRULY))
+            world->debt[d].was_late = true;
+}
+
+/* ---- plans ---- */
+
+int plan_due(int person, int day)
+{
+    const struct plan *plan = &world->person[person].plan;
+    int due = 0;
+
+    for (int i = 0; i < plan->parts && plan->due_day[i] <= day; i++)
+        due += plan->minor[i];
+    return due;
+}
+
+int plan_paid(int person, int day, enum view view)
+{
+    const struct plan *plan = &world->person[person].plan;
+    int paid = 0;
+
+    /* The office knows of what it took itself, even before that settles. */
+    EACH_TRANSACTION_OF (t, person)
+        if (t->debt == plan->debt && t->kind != CREDIT_MEMO && t->made.since > plan->agreed &&
+            t->day <= day && counts(t, t->automatic ? TRULY : view))
+            paid += t->minor;
+    return paid;
+}

@@ -1,0 +1,337 @@
+/* world.h -- the truth about a business, its customers and their money.
+ *
+ * It is plain data in shared memory, so it outlives a crash of the office.  Nothing here or in the
+ * judge includes a header of the office.  Amounts are US cents.  Days count from the first Monday,
+ * and a moment is day * 24 + the hour in Chicago.  No moment is 0, which means "not yet".  People,
+ * debts and transactions are numbered from 1. */
+#ifndef WORLD_H
+#define WORLD_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#define PEOPLE_MAX       400
+#define DEBTS_MAX        3000
+#define TRANSACTIONS_MAX 6000
+#define PERSON_DEBTS_MAX 12
+#define INSTALLMENTS_MAX 24
+#define CLIENTS          3
+#define QUIET_DAYS       45
+#define FIRST_HOUR       5
+#define LAST_HOUR        19
+#define NO_DAY           100000
+
+#define COUNT_OF(array) ((int)(sizeof(array) / sizeof((array)[0])))
+#define FORMAT(place)   __attribute__((__format__(__printf__, place, place + 1)))
+
+/* ---- the setup: the first line of a tape ---- */
+
+enum role { ROLE_SUPPLIER, ROLE_LENDER, ROLE_AGENCY };
+enum route { ROUTE_NONE, ROUTE_LISTS, ROUTE_CONNECTION, ROUTE_COMMANDS, ROUTE_UPLOADS };
+/* How checks reach the office, besides through the books. */
+enum receipts { RECEIPTS_BANK_FILES, RECEIPTS_TYPED, RECEIPTS_BOOKS_ONLY };
+enum fee { FEE_NONE, FEE_FLAT, FEE_MONTHLY };
+
+#define FLAT_FEE_MINOR     2500
+#define MONTHLY_FEE_BP     150
+#define FEE_GRACE_DAYS     10
+#define PLAN_GRACE_DAYS    5
+#define SMALLEST_MINOR     500
+#define PLACED_FROM_MINOR  25000
+#define COMMISSION_PERCENT 25
+#define LIST_MAX_AGE       10
+#define BANK_MAX_AGE       5
+#define REPORTING_DAY      10
+#define HOUSE_MINOR_MAX    2000 /* the one invoice that is on every list */
+
+struct setup {
+    int seed;
+    int people;
+    int days;  /* with events; QUIET_DAYS follow */
+    int quiet; /* how many of those are played */
+    int week;  /* of the year, in which day 0 lies */
+    int role;
+    int consumers;
+    int route;
+    int twin;   /* another route, by which the tape is played again */
+    int weekly; /* lists come on Mondays only */
+    int receipts;
+    int fee;
+    int partner;  /* an agency with a voting node */
+    int itemized; /* it remits each payment by a transfer of its own */
+    int portal;
+    int debits;
+    int unlicensed; /* the state in which the agency has no license */
+    int delay;      /* days until staff act on a problem */
+    int calls;      /* staff make the calls */
+    int early;      /* the hour of the first round */
+    int late;       /* and of the second */
+    int weekly_cap;
+    int flaw; /* that is switched on in the office */
+};
+
+/* ---- facts ---- */
+
+/* Between the two moments, the office may act either way. */
+struct fact {
+    int since; /* it became true */
+    int told;  /* the office was handed it, in any column or reply */
+};
+
+/* Which facts a sum counts: the true ones, or those that make it largest or smallest for an office
+ * that knows at least what it was told. */
+enum view { TRULY, AT_MOST, AT_LEAST };
+
+enum state { TX, OH, CA, NY, MA, MD, CT, WI, STATES };
+
+/* Mailboxes and homes are numbers, so that the judge compares no spellings. */
+enum { NO_MAILBOX, FILLER_MAILBOX, CLIENT_MAILBOX /* + the client */ };
+#define VERSIONS 10 /* a person's mailboxes and homes are person * VERSIONS + 0, 1, ... */
+
+struct contact {
+    int mailbox;
+    int home;
+    int state;
+};
+
+enum protection { BANKRUPTCY, DEATH, ATTORNEY, CEASE, OPT_OUT, HOLD, PROTECTIONS };
+
+struct protection_fact {
+    struct fact fact;
+    int debt;     /* the one about which the office heard it */
+    int mailbox;  /* of an opt-out */
+    int recorded; /* when staff entered it */
+};
+
+enum autopay { NO_AUTOPAY, BY_CARD, BY_DEBIT };
+
+/* A person agrees to one plan at most. */
+struct plan {
+    int debt;
+    int agreed;
+    int parts;
+    int due_day[INSTALLMENTS_MAX];
+    int minor[INSTALLMENTS_MAX];
+    enum autopay autopay;
+    struct fact revoked;
+    bool ended; /* the office has said so */
+};
+
+struct person {
+    bool exists;
+    bool retired; /* after a breach that would cause others */
+    bool lost_before; /* in an earlier restore */
+    bool vague;   /* has paid without saying for what, so only the total is certain */
+    int name;
+    int age;
+    int first_state;
+    int versions;
+    struct contact contact;
+    struct contact booked;
+    int changed; /* that */
+    int debt[PERSON_DEBTS_MAX];
+    int debts;
+    int last_transaction;
+    struct protection_fact protection[PROTECTIONS];
+    struct plan plan;
+    uint64_t marks; /* conditions that nothing else records */
+    int last_event;
+    int last_money; /* a moment at which a balance changed, or the office learned of it */
+    int last_asked;
+    int last_online; /* something happened that staff could not enter again */
+    int reminded_day[7]; /* the latest first */
+    int reminders;
+    int texted_day[2];
+    int texts;
+};
+
+enum product { TRADE, CARD_ACCOUNT, MEDICAL_BILL, RENT };
+
+/* An invoice as the bookkeeper has entered it. */
+struct booked_invoice {
+    int person; /* 0: not yet */
+    int due_day;
+    int open_minor;
+    int written_off_minor;
+    bool voided;
+    bool written_off;
+    int changed;
+};
+
+struct debt {
+    int person; /* 0: there is no such debt */
+    int former; /* who was billed by mistake */
+    int joint;
+    int client;
+    int product;
+    int minor;
+    int issued_day;
+    int due_day;
+    int first_due_day;
+    int delinquent_day; /* can be years before the due date that the file gives */
+    struct contact known;
+    struct fact billed, voided, written_off, rebilled, disputed, recalled;
+    int dispute_recorded;
+    int joint_told;
+    int joint_home; /* as staff entered it */
+    bool was_late; /* past the grace of a late fee */
+    int placed;    /* when the partner got it */
+    bool with_partner;
+    bool recovered; /* after its write-off */
+    int first_contact; /* that needs a validation notice */
+    bool validated;
+    int offer_minor;
+    int offer_day; /* the last one to pay it */
+    int offered;
+    struct booked_invoice booked;
+    int told_due_day;
+    int stated_minor; /* collected, on the remittance statements so far */
+    uint64_t closed_row; /* a hash of its aging row in the last closed month */
+};
+
+enum money { CHECK, CARD, DEBIT, PAID_TO_AGENCY, PAID_TO_CLIENT, CREDIT_MEMO, REFUND };
+enum memo { MEMO_INVOICE, MEMO_NAME, MEMO_NOTHING };
+
+struct transaction {
+    enum money kind;
+    enum memo memo;
+    int person;
+    int debt;  /* 0: a retainer or a refund */
+    int minor; /* below zero for a refund */
+    int day;
+    int previous; /* the person's */
+    bool automatic;
+    bool with_fees; /* the office named the amount */
+    bool settles;
+    struct fact made, returned;
+
+    int book_day; /* on which the bookkeeper enters it */
+    int booked, return_booked, listed, changed;
+    int applied_minor, unapplied_minor, refunded_minor;
+    char mark[24]; /* the office wrote it to the books */
+
+    int banked, return_banked; /* a sound bank file had it */
+    int charge;                /* the card processor's */
+    int remitted;
+};
+
+struct world {
+    struct setup setup;
+    int now;
+    uint64_t marks; /* the office's conditions */
+    int last_doubt;
+    int list_day;
+    int bank_day; /* of the newest entry that the office has */
+    struct person person[PEOPLE_MAX + 1];
+    struct debt debt[DEBTS_MAX + 1];
+    struct transaction transaction[TRANSACTIONS_MAX + 1];
+    int debts; /* the highest number */
+    int transactions;
+};
+extern struct world *world;
+
+/* The next that exists, or 0. */
+int next_person(int person);
+int next_debt(int debt);
+#define EACH_PERSON(p) for (int p = next_person(0); p != 0; p = next_person(p))
+#define EACH_DEBT(d)   for (int d = next_debt(0); d != 0; d = next_debt(d))
+/* It includes those that were billed to the person by mistake. */
+#define EACH_DEBT_OF(d, p)                                                                         \
+    for (int d##_at = 0, d = 0;                                                                    \
+         d##_at < world->person[p].debts && (d = world->person[p].debt[d##_at]) != 0; d##_at++)
+#define EACH_TRANSACTION(t)                                                                        \
+    for (struct transaction *t = &world->transaction[1];                                           \
+         t <= &world->transaction[world->transactions]; t++)
+/* The newest comes first. */
+#define EACH_TRANSACTION_OF(t, p)                                                                  \
+    for (struct transaction *t = &world->transaction[world->person[p].last_transaction];           \
+         t != world->transaction; t = &world->transaction[t->previous])
+
+/* ---- calendar.c ---- */
+
+int this_day(void);
+int day_at(int moment);
+bool is_weekday(int day);
+int weekday_of(int day); /* Monday is 0 */
+int day_of_month(int day);
+/* YYYY-MM-DD.  This and the other short texts below live until 32 more are made. */
+const char *date_text(int day);
+/* Reads that form, or "March 3, 2031". */
+int day_named(const char *date);
+const char *short_text(const char *pattern, ...) FORMAT(1);
+
+/* ---- names.c ---- */
+
+#define NAMES 400
+extern const char *const state_words[];
+extern const char *const product_titles[];
+extern const char *const client_names[2][CLIENTS]; /* by setup.consumers */
+const char *first_name(int person);
+const char *last_name(int person);
+const char *name_of(int person);
+const char *birth_date(int person);
+const char *ssn_of(int person);
+const char *phone_of(int person); /* ten digits */
+const char *email_text(int mailbox);
+const char *street_text(int home);
+const char *city_of(int state);
+const char *zip_of(int state);
+const char *customer_number(int person);
+const char *account_of(int person); /* at a bank */
+const char *debt_number(int debt);
+const char *money_text(int minor);
+int check_number(const struct transaction *transaction);
+/* The reverse.  Each gives 0 or NULL for a text that is none. */
+int mailbox_named(const char *email);
+int person_with_phone(const char *phone);
+int person_with_number(const char *customer);
+int debt_named(const char *text); /* which begins with its number */
+struct transaction *transaction_named(const char *text); /* which has its check number */
+
+/* ---- money.c ---- */
+
+int lesser(int a, int b);
+int greater(int a, int b);
+void tell(struct fact *fact);
+/* The office learns of a payment or its return. */
+void tell_money(struct transaction *transaction, struct fact *fact);
+struct transaction *add_transaction(enum money kind, int person, int debt, int minor);
+bool counts(const struct transaction *transaction, enum view view);
+bool belongs(int debt, int person, enum view view);
+/* Without fees, and below zero after an overpayment. */
+int owed_on(int debt, enum view view);
+#define ANY_CLIENT (-1)
+int owed_by(int person, int client, enum view view);
+/* The most that late fees can be by now: if the debt was late, and as far as the office knows. */
+int possible_fees(int debt);
+int lawful_fees(int debt);
+int fees_of(int person, int (*fees)(int debt));
+/* What the plan asks for through a day, and what was paid on it by then. */
+int plan_due(int person, int day);
+int plan_paid(int person, int day, enum view view);
+/* Call it as each day ends. */
+void note_late_debts(void);
+
+/* ---- conditions.c ---- */
+
+enum condition_bit {
+#define CONDITION(name, word) CONDITION_##name,
+#include "conditions.def"
+#undef CONDITION
+    CONDITIONS
+};
+#define IS(name) (UINT64_C(1) << CONDITION_##name)
+#define IN_DOUBT (IS(FAILED_FILE) | IS(OLD_SOURCE) | IS(STALLED) | IS(RESTORED))
+#define SETUP_CONDITIONS (IS(FAILED_FILE) - 1u)
+
+extern const char *const condition_words[];
+uint64_t setup_conditions(const struct setup *setup);
+/* Those of the setup and the office too.  Person 0 has only those. */
+uint64_t conditions_of(int person);
+/* The office was told of the protection, in a way that reaches this debt. */
+bool is_protected(int debt, enum protection protection);
+/* It is with the office, and truly owed. */
+bool is_open(int debt);
+
+#endif
