@@ -12,7 +12,7 @@ CTEST  = ctest --parallel $$(($(JOBS) + 3)) --output-on-failure --no-tests=error
   --output-junit Testing/Temporary/junit.xml $(CTEST_ARGS)
 
 # The commits of the releases, oldest first.
-RELEASES = 7a17442 bba9788 d0711702
+RELEASES = 7a17442 bba9788 d0711702 83a236f0
 # All files passed clang-tidy at this commit; `make lint` gives it those changed since.  Move it to a later commit whose
 # CI passed when lint grows slow.
 TIDY_PASSED = 550b4da2

@@ -1,4 +1,4 @@
-"""What the last release recorded of payments and bank lines still counts once."""
+"""What release 0.3.0 recorded of payments and bank lines still counts once."""
 import datetime
 import os
 import pathlib
@@ -10,7 +10,7 @@ from test_rules_released import Stored, owed
 
 
 def payments_released(build, _):
-    old = upgrade.released(upgrade.EARLIER.commit)
+    old = upgrade.released(upgrade.RELEASES["0.3.0"].commit)
     today = datetime.date.today()
     with Stored(old, shared("released/v3-d071170/alone.tar.xz")) as ledger:
         node = ledger["acme"]
@@ -32,7 +32,7 @@ def payments_released(build, _):
         bank(*first)
         for row in node.ask("bank", "inbox"):
             node.run("bank", "assign", row["entry"], candidate=1)
-        same(paid(), [1100, 1200, 1300], "what the last release has paid")
+        same(paid(), [1100, 1200, 1300], "what 0.3.0 has paid")
         same(sorted(row["state"] for row in node.ask("bank", "list", since=str(today))), ["posted", "recorded"], "its entries")
         node.stop()
         node.program = os.path.join(os.path.abspath(build), "node", "tallyd")
