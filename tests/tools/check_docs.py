@@ -134,9 +134,11 @@ def shared_numbers() -> Iterator[str]:
 
 def excess_words() -> Iterator[str]:
     """Words are counted as `wc -w` does."""
-    counted = [page for page in PAGES if not page.is_relative_to(DOCS / "reference") and not page.is_relative_to(DECISIONS)]
+    # Nobody reads these from end to end, and the changelog can only grow.
+    looked_up = (DOCS / "reference", DECISIONS, DOCS / "CHANGELOG.md")
+    counted = [page for page in PAGES if not any(page.is_relative_to(path) for path in looked_up)]
     for what, pages, most in (("README.md", [README], README_WORDS_MAX),
-                              ("the manual without reference pages and decision records", counted, MANUAL_WORDS_MAX)):
+                              ("the manual without reference pages, decision records and changelog", counted, MANUAL_WORDS_MAX)):
         words = sum(len(text(page).split()) for page in pages)
         if words > most:
             yield f"{what} has {words:,} words; cut it to {most:,}"
