@@ -18,9 +18,10 @@ MEMBERS = (("creditor", "creditor,servicer"), ("agency-a", "agency"), ("agency-b
 ALONE = MEMBERS[:1]  # for tests in which neither agreement nor an agency is the subject
 PAIR = MEMBERS[:2]  # a creditor and an agency; neither goes on without the other
 TRIO = MEMBERS[:3]  # the shipped policies name two agencies; nothing is final while one of the three is down
-READY_SECONDS = 30
+READY_SECONDS = 60
 COMMAND_SECONDS = 300
 large = False  # set by `run.py --large`, before it imports a test
+port_claims = []
 
 
 class Failure(AssertionError):
@@ -51,23 +52,36 @@ def shared(name):
     return os.path.realpath(path)
 
 
-def free_ports(count):
-    """Ports nobody listens on now.  All are held open together so that none comes twice.
+def claims(port):
+    """Whether the port is free and now this program's, until it ends.
 
-    They lie below those a system takes for connections going out: a node that lets go of its port
-    for a moment, as at a restart or a new epoch, must find it free again. The stored ledgers of
-    earlier releases have fixed ports from 17101 on.
+    A port is unused until its server starts, and during each restart.  A name that only one program can bind keeps
+    the tests that run meanwhile away from it.  tests/node/scratch.c binds the same names.
     """
-    with contextlib.ExitStack() as stack:
-        ports = []
-        while len(ports) < count:
-            held, port = stack.enter_context(socket.socket()), random.SystemRandom().randrange(10000, 32768)
-            if 17100 <= port < 17300:
-                continue
-            with contextlib.suppress(OSError):
-                held.bind(("127.0.0.1", port))
-                ports.append(port)
-        return ports
+    claim = socket.socket(socket.AF_UNIX)
+    try:
+        claim.bind(f"\0tally-test-port-{port}")
+        with socket.socket() as probe:
+            probe.bind(("127.0.0.1", port))
+    except OSError:
+        claim.close()
+        return False
+    port_claims.append(claim)
+    return True
+
+
+def free_ports(count):
+    """Ports that nobody listens on, and that no other test will take.
+
+    They lie below the fixed ports of earlier releases' stored ledgers, those that the demos draw, and those that
+    the system takes for outgoing connections.
+    """
+    ports = []
+    while len(ports) < count:
+        port = random.SystemRandom().randrange(10100, 17100)
+        if claims(port):
+            ports.append(port)
+    return ports
 
 
 def wait_until(condition, seconds, what):
@@ -121,7 +135,7 @@ class Node:
         self.process.send_signal(signal.SIGKILL)
         self.process.wait()
 
-    def stop(self, seconds=20):
+    def stop(self, seconds=60):
         """A graceful stop; its exit code."""
         if not self.running():
             return self.process.returncode if self.process else 0

@@ -12,6 +12,7 @@
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
+#include <sys/un.h>
 #include <unistd.h>
 
 enum { PATH_BYTES = 1024 };
@@ -98,17 +99,35 @@ static bool is_free(uint16_t port)
     return bound;
 }
 
-/* The range lies below the ports that the system takes for outgoing connections. */
+/* Binds a name for the port until this program ends, so that tests that run meanwhile leave the
+ * port alone while its server is down.  tests/e2e/consortium.py binds the same names. */
+static bool claim(uint16_t port)
+{
+    struct sockaddr_un address = {.sun_family = AF_UNIX};
+    const int len = snprintf(address.sun_path + 1, sizeof address.sun_path - 1,
+                             "tally-test-port-%u", (unsigned)port);
+    const size_t size = offsetof(struct sockaddr_un, sun_path) + 1 + (size_t)len;
+    const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+
+    if (fd < 0)
+        abort();
+    if (bind(fd, (const struct sockaddr *)&address, (socklen_t)size) == 0 && is_free(port))
+        return true;
+    (void)close(fd);
+    return false;
+}
+
+/* The range is that of free_ports in tests/e2e/consortium.py. */
 uint16_t scratch_port(void)
 {
-    enum { FIRST = 20000, COUNT = 12000 };
-    static uint16_t port;
+    enum { FIRST = 10100, COUNT = 7000 };
 
-    if (port == 0)
-        tl_random(&port, sizeof port);
     for (int tries = 0; tries < COUNT; tries++) {
-        port = (uint16_t)(FIRST + (port + COUNT - FIRST % COUNT + 1) % COUNT);
-        if (is_free(port))
+        uint16_t port;
+
+        tl_random(&port, sizeof port);
+        port = (uint16_t)(FIRST + port % COUNT);
+        if (claim(port))
             return port;
     }
     abort();

@@ -11,7 +11,7 @@ int scratch_setup(void **state);
 int scratch_teardown(void **state);
 /* A path in it; the text is good until the eighth call from here. */
 const char *scratch_path(void **state, const char *name);
-/* A loopback port that nobody listens on, and that this program was not given before. */
+/* A loopback port that nobody listens on, and that no running test was given before. */
 uint16_t scratch_port(void);
 
 #endif
