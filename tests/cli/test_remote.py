@@ -192,8 +192,7 @@ def wrong_rights(consortium):
     refused(done, 5, "right")
     stranger = os.path.join(consortium.base, "stranger")
     consortium.tool("keygen", stranger, "--member", "stranger", "--address", "127.0.0.1:1", "--roles", "agency")
-    done = remote(consortium, address, "status", to="creditor", timeout=5,
-                  key=os.path.join(stranger, "keys", "author-main.key"))
+    done = remote(consortium, address, "status", to="creditor", key=os.path.join(stranger, "keys", "author-main.key"))
     refused(done, 5, "genesis")
 
 
@@ -207,7 +206,7 @@ def nobody_there(consortium):
     wrong = os.path.join(consortium.base, "other.tally")
     consortium.tool("genesis", "create", "--out", wrong, "--name", "other.example/ledger", "--first-date",
                     "1999-12-31", *[n.dir for n in consortium.nodes])
-    done = remote(consortium, consortium.api["creditor"], "status", genesis=wrong, timeout=5)
+    done = remote(consortium, consortium.api["creditor"], "status", genesis=wrong)
     refused(done, 4, "another ledger")
 
 

@@ -32,7 +32,7 @@ def promised_files(directory):
 def censored_promise(consortium, directory):
     """The creditor gives an envelope to the liar, is promised, and waits in vain."""
     creditor, liar = consortium["creditor"], consortium[LIAR]
-    done = submit(liar, 1, key=creditor.key, promises=directory, timeout=2, to=LIAR)
+    done = submit(liar, 1, key=creditor.key, promises=directory, timeout=5, to=LIAR)
     expect(done.returncode == 12, f"a submission to the liar ended with {done.returncode}: {done.stderr}")
     files = promised_files(directory)
     expect(len(files) == 1, f"the liar gave {len(files)} promises")

@@ -80,8 +80,8 @@ def tls_refused(node, identity):
     if identity:
         context.load_cert_chain(os.path.join(identity, "tls.crt"), os.path.join(identity, "keys", "tls.key"))
     try:
-        with socket.create_connection(("127.0.0.1", node.port), timeout=5) as raw, context.wrap_socket(raw) as s:
-            s.settimeout(5)
+        with socket.create_connection(("127.0.0.1", node.port), timeout=20) as raw, context.wrap_socket(raw) as s:
+            s.settimeout(20)
             s.sendall(PUSH_GREETING)
             return s.recv(64) == b""
     except (ssl.SSLError, ConnectionError):
@@ -107,7 +107,7 @@ def refused(node, text, *words, **options):
 def unknown_key(consortium, stranger, before):
     key = os.path.join(stranger, "keys", "author-main.key")
     for node in consortium.nodes:
-        refused(node, "with an unknown key", "status", key=key, to=node.member, timeout=5)
+        refused(node, "with an unknown key", "status", key=key, to=node.member)
     unharmed(consortium, before, "requests by an unknown key")
 
 

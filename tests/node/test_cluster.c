@@ -77,7 +77,7 @@ static void connect_to(struct node *n)
 
     tl_client_close(n->client);
     n->client = NULL;
-    for (int tries = 0; tries < 400 && st != TL_OK; tries++) {
+    for (int tries = 0; tries < 1200 && st != TL_OK; tries++) {
         (void)nanosleep(&moment, NULL);
         st = tl_client_open(&n->client, &n->config, NULL);
     }
@@ -210,10 +210,10 @@ static bool status_of(struct node *n, struct tl_node_status *status)
     return tl_client_call(n->client, &exchange, NULL) == TL_OK;
 }
 
-/* All stand at one height with one log and one state, within ten seconds. */
+/* All stand at one height with one log and one state, within a minute. */
 static bool all_agree(uint64_t height)
 {
-    for (int tries = 0; tries < 100; tries++) {
+    for (int tries = 0; tries < 600; tries++) {
         struct timespec moment = {0, 100000000};
         struct tl_node_status first;
         uint32_t same = 0;

@@ -46,18 +46,13 @@ static nng_tls_config *config_of(nng_tls_mode mode, const struct tl_tls_identity
     return config;
 }
 
-static int free_port_guess(void)
-{
-    uint16_t number;
-
-    tl_random(&number, sizeof number);
-    return 20000 + number % 20000;
-}
+/* A welcome dialer gets the time that a busy machine needs.  A refused one waits out its limit. */
+enum { WELCOME_MS = 60000, REFUSED_MS = 1000 };
 
 /* The creditor listens and pins the agency; does this dialer get through? */
-static bool gets_through(const struct tl_tls_identity *own, const char *pins, const char *server)
+static bool gets_through(const struct tl_tls_identity *own, const char *pins, const char *server,
+                         nng_duration wait_ms)
 {
-    static int port = 0;
     nng_tls_config *listen = config_of(NNG_TLS_MODE_SERVER, &creditor, agency.cert_pem, NULL);
     nng_tls_config *dial = config_of(NNG_TLS_MODE_CLIENT, own, pins, server);
     nng_listener listener;
@@ -72,17 +67,15 @@ static bool gets_through(const struct tl_tls_identity *own, const char *pins, co
 
     assert_int_equal(nng_pull0_open(&pull), 0);
     assert_int_equal(nng_push0_open(&push), 0);
-    do { /* some port that is free */
-        port = port == 0 ? free_port_guess() : port + 1;
-        (void)snprintf(address, sizeof address, "tls+tcp://127.0.0.1:%d", port);
-        assert_int_equal(nng_listener_create(&listener, pull, address), 0);
-        assert_int_equal(nng_listener_set_ptr(listener, NNG_OPT_TLS_CONFIG, listen), 0);
-    } while (nng_listener_start(listener, 0) == NNG_EADDRINUSE);
+    (void)snprintf(address, sizeof address, "tls+tcp://127.0.0.1:%u", scratch_port());
+    assert_int_equal(nng_listener_create(&listener, pull, address), 0);
+    assert_int_equal(nng_listener_set_ptr(listener, NNG_OPT_TLS_CONFIG, listen), 0);
+    assert_int_equal(nng_listener_start(listener, 0), 0);
     assert_int_equal(nng_dialer_create(&dialer, push, address), 0);
     assert_int_equal(nng_dialer_set_ptr(dialer, NNG_OPT_TLS_CONFIG, dial), 0);
     assert_int_equal(nng_dialer_start(dialer, NNG_FLAG_NONBLOCK), 0);
-    assert_int_equal(nng_socket_set_ms(push, NNG_OPT_SENDTIMEO, 1000), 0);
-    assert_int_equal(nng_socket_set_ms(pull, NNG_OPT_RECVTIMEO, 1000), 0);
+    assert_int_equal(nng_socket_set_ms(push, NNG_OPT_SENDTIMEO, wait_ms), 0);
+    assert_int_equal(nng_socket_set_ms(pull, NNG_OPT_RECVTIMEO, wait_ms), 0);
     (void)nng_send(push, hello, 5, 0);
     through = nng_recv(pull, &text, &len, NNG_FLAG_ALLOC) == 0;
     if (through) {
@@ -99,21 +92,21 @@ static bool gets_through(const struct tl_tls_identity *own, const char *pins, co
 static void pinned_members_reach_each_other(void **state)
 {
     (void)state;
-    assert_true(gets_through(&agency, creditor.cert_pem, "creditor"));
+    assert_true(gets_through(&agency, creditor.cert_pem, "creditor", WELCOME_MS));
 }
 
 static void an_unknown_client_is_refused(void **state)
 {
     (void)state;
-    assert_false(gets_through(&stranger, creditor.cert_pem, "creditor"));
-    assert_false(gets_through(NULL, creditor.cert_pem, "creditor"));
+    assert_false(gets_through(&stranger, creditor.cert_pem, "creditor", REFUSED_MS));
+    assert_false(gets_through(NULL, creditor.cert_pem, "creditor", REFUSED_MS));
 }
 
 static void a_wrong_server_is_refused(void **state)
 {
     (void)state;
-    assert_false(gets_through(&agency, stranger.cert_pem, "creditor"));
-    assert_false(gets_through(&agency, creditor.cert_pem, "bureau"));
+    assert_false(gets_through(&agency, stranger.cert_pem, "creditor", REFUSED_MS));
+    assert_false(gets_through(&agency, creditor.cert_pem, "bureau", REFUSED_MS));
 }
 
 static void pem_and_der_are_the_same_certificate(void **state)

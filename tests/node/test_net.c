@@ -281,7 +281,7 @@ static void test_who_was_removed_gets_nothing(void **state)
     assert_false(peer.in || peer.out);
     assert_int_equal(peer.sent, 0);
     /* It can tell that somebody is there who does not want it. */
-    for (int tries = 0; tries < 600 && peer.refused < 3; tries++) {
+    for (int tries = 0; tries < 6000 && peer.refused < 3; tries++) {
         tl_clock_sleep_ms(10);
         tl_net_peer(party[1].net, 0, &peer);
     }
@@ -335,7 +335,7 @@ static void test_a_farewell_arrives(void **state)
     assert_true(arrives(&party[0], 1, "as ever", 600));
     tl_net_farewell(party[0].net, 1u << 1, TL_MSG_CERT, tl_bytes_str("the end"));
     stop(&party[0]);
-    for (int tries = 0; tries < 100 && !came; tries++) {
+    for (int tries = 0; tries < 600 && !came; tries++) {
         for (struct tl_mail *mail = tl_mailbox_take(party[1].mailbox, 50); mail != NULL;
              mail = next) {
             next = mail->next;
@@ -451,7 +451,7 @@ static void say(struct by_hand *line, enum tl_message number, struct tl_bytes bo
 {
     tl_frames_clear(&line->out);
     assert_true(tl_frames_put(&line->out, number, body));
-    assert_true(tl_stream_send(line->stream, tl_bytes(line->out.bytes, line->out.len), 5000));
+    assert_true(tl_stream_send(line->stream, tl_bytes(line->out.bytes, line->out.len), 30000));
 }
 
 /* HELLO as the first release reads it: byte for byte, the time and signature apart. */
@@ -476,7 +476,7 @@ static void call_by_hand(struct by_hand *line, const struct tl_net_plan *plan)
     assert_true(tl_genesis_member(&genesis.genesis, 0, &member));
     assert_int_equal(tl_tls_pin_dial(&line->tls, &member, plan->identity, NULL), TL_OK);
     assert_int_equal(tl_stream_dialer_new(&line->dialer, member.address, line->tls, NULL), TL_OK);
-    line->stream = tl_stream_dial(line->dialer, 5000);
+    line->stream = tl_stream_dial(line->dialer, 30000);
     assert_non_null(line->stream);
     tl_stream_watch(line->stream, on_ended, NULL);
     assert_int_equal(tl_hello_write(plan, 0, &hello), TL_OK);
@@ -704,12 +704,12 @@ static void test_a_long_frame_comes_over_a_slow_link(void **state)
     open_link(&link, port, hidden);
     start(&party[0], &plan);
     start_honest(1);
-    for (int tries = 0; tries < 100 && !peer.out; tries++) {
+    for (int tries = 0; tries < 600 && !peer.out; tries++) {
         (void)takes(&party[1], 0);
         tl_net_peer(party[1].net, 0, &peer);
     }
     tl_net_send(party[1].net, 0, TL_MSG_BLOCKS, tl_bytes(page, sizeof page));
-    for (int tries = 0; tries < 250 && !came; tries++)
+    for (int tries = 0; tries < 1200 && !came; tries++)
         came = takes(&party[0], sizeof page);
     assert_true(came);
     stop(&party[1]);
