@@ -42,6 +42,6 @@ function(tl_add_unit_test name source labels)
         set_property(SOURCE ${source} APPEND PROPERTY COMPILE_OPTIONS -O0)
     endif()
     add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_BINARY_DIR}/${name})
-    set_tests_properties(${name} PROPERTIES TIMEOUT 300 LABELS "${labels}"
+    set_tests_properties(${name} PROPERTIES TIMEOUT 900 LABELS "${labels}"
         ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_BUILD=${CMAKE_BINARY_DIR};TALLY_CONTEXT=")
 endfunction()

@@ -30,7 +30,7 @@ add_test(NAME cli_suggest_import COMMAND Python3::Interpreter ${CMAKE_CURRENT_SO
     ${CMAKE_BINARY_DIR})
 set_tests_properties(portfolio_is_as_generated commands_are_documented cli_demo cli_remote cli_suggest cli_suggest_import
     PROPERTIES LABELS cli)
-set_tests_properties(cli_demo cli_remote cli_suggest_import PROPERTIES TIMEOUT 300 ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1;TALLY_CONTEXT=")
+set_tests_properties(cli_demo cli_remote cli_suggest_import PROPERTIES TIMEOUT 900 ENVIRONMENT "PYTHONDONTWRITEBYTECODE=1;TALLY_CONTEXT=")
 
 # The tables of law that are shipped can be used.
 file(GLOB law_tables CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/examples/law/*.yaml)

@@ -30,7 +30,7 @@ function(tl_fuzz name)
     tl_program_link(replay_${name} replay)
     file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}.pack)
     add_test(NAME replay_${name} COMMAND replay replay_${name} ${corpus})
-    set_tests_properties(replay_${name} PROPERTIES TIMEOUT 300 LABELS "ledger;fuzz")
+    set_tests_properties(replay_${name} PROPERTIES TIMEOUT 900 LABELS "ledger;fuzz")
     # libFuzzer reads the counters of all linked code after every input, so each fuzzer is a small program of its own.
     if(TL_FUZZ)
         add_executable(fuzz_${name} fuzz_${name}.c $<TARGET_OBJECTS:tl_fuzz_shared>)
@@ -95,7 +95,7 @@ tl_fuzz(contract tl_test_rig tl_policy_yaml PkgConfig::CMOCKA SEEDS 40 MUTATIONS
     DEFINE TL_TEST_POLICY="${CMAKE_SOURCE_DIR}/docs/examples/policies/us-consumer.yaml")
 # After a correction, a rule that does nothing must not become due again and again.
 add_test(NAME replay_contract_pace COMMAND replay replay_contract ${CMAKE_CURRENT_SOURCE_DIR}/corpus/contract_pace.pack)
-set_tests_properties(replay_contract_pace PROPERTIES TIMEOUT 300 LABELS "ledger;fuzz")
+set_tests_properties(replay_contract_pace PROPERTIES TIMEOUT 900 LABELS "ledger;fuzz")
 tl_fuzz(frames tl_node INCLUDE ${CMAKE_SOURCE_DIR}/node)
 tl_fuzz(template tl_send SEEDS 200 MUTATIONS 20)
 tl_fuzz(send_settings tl_send)

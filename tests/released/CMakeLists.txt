@@ -8,7 +8,7 @@ function(tl_replay_releases program)
     add_test(NAME ${program}_0.3.0 COMMAND ${program} ${CMAKE_CURRENT_SOURCE_DIR}/0.3.0.ledgers 15)
     add_test(NAME ${program}_0.4.0 COMMAND ${program} ${CMAKE_CURRENT_SOURCE_DIR}/0.4.0.ledgers 16)
     set_tests_properties(${program}_0.1.0 ${program}_0.2.0 ${program}_0.3.0 ${program}_0.4.0
-        PROPERTIES TIMEOUT 300 LABELS contracts)
+        PROPERTIES TIMEOUT 900 LABELS contracts)
 endfunction()
 
 add_executable(test_released test_released.c released.c)

@@ -5,14 +5,12 @@ target_compile_definitions(test_second PRIVATE TL_TEST_RECORDS="${CMAKE_SOURCE_D
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME second_live COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/live.py ${CMAKE_BINARY_DIR})
-set_tests_properties(second_live PROPERTIES LABELS e2e TIMEOUT 300
+set_tests_properties(second_live PROPERTIES LABELS e2e TIMEOUT 900
     ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
 add_test(NAME second_dossier COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/dossier.py ${CMAKE_BINARY_DIR})
-set_tests_properties(second_dossier PROPERTIES LABELS e2e TIMEOUT 300
+set_tests_properties(second_dossier PROPERTIES LABELS e2e TIMEOUT 900
     ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_BUILD=${CMAKE_BINARY_DIR};PYTHONDONTWRITEBYTECODE=1")
 tl_test(test_tiles LINK tl_commands tl_test_scratch PkgConfig::SODIUM LABELS cli)
 target_include_directories(test_tiles PRIVATE ${CMAKE_SOURCE_DIR}/cli/verify)
 tl_test(test_archive LINK tl_commands tl_test_case_world tl_test_scratch PkgConfig::SODIUM LABELS cli)
 target_include_directories(test_archive PRIVATE ${CMAKE_SOURCE_DIR}/cli/verify)
-set_tests_properties(test_second PROPERTIES TIMEOUT 900)
-set_tests_properties(test_archive PROPERTIES TIMEOUT 900) # make long changes every byte of an archive

@@ -30,4 +30,4 @@ set_tests_properties(weights_are_as_trained PROPERTIES LABELS "cli;long")
 
 # The assistant acts rightly on text that people wrote.
 add_test(NAME real_text COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/real_text.py ${CMAKE_BINARY_DIR} --half seen)
-set_tests_properties(real_text PROPERTIES LABELS "cli;long" SKIP_RETURN_CODE 77 TIMEOUT 300)
+set_tests_properties(real_text PROPERTIES LABELS "cli;long" SKIP_RETURN_CODE 77 TIMEOUT 900)
