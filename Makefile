@@ -13,12 +13,12 @@ CTEST  = ctest --parallel $$(($(JOBS) + 3)) --output-on-failure --no-tests=error
 
 # The commits of the releases, oldest first.
 RELEASES = 7a17442 bba9788 d0711702 83a236f0
-# All files passed clang-tidy at this commit; `make lint` gives it those changed since.  Move it to a later commit whose
-# CI passed when lint grows slow.
-TIDY_PASSED = 550b4da2
+# A commit whose CI passed.  clang-tidy gets only the files changed since, and .ci/run runs the core's slow steps only if
+# the core has changed since.  Move it on once CI has passed such a change, or those steps run every time.
+CI_PASSED = 83a236f0
 
 .DEFAULT_GOAL := help
-.PHONY: help build check ahead more long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres dovecot api connections stripe browser demo demo-stop deb clean
+.PHONY: help build check ahead more core long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres dovecot api connections stripe browser demo demo-stop deb clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1|\2/p' Makefile | column -t -s '|' 2>/dev/null \
@@ -40,16 +40,20 @@ build: ## build the programs (release): build/release/cli/tally, build/release/n
 
 check: ## build with every check on and test every feature at a small size
 	$(call built,dev)
-	cd build/dev && $(CTEST) --label-exclude long
+	cd build/dev && $(CTEST) --label-exclude 'long|part-core'
 
-more: ## the longer end-to-end tests that CI adds to check, with upgrades from every release
+more: ## the longer end-to-end tests that CI adds to check
 	$(call built,dev)
-	for release in $(RELEASES); do $(call released,$$release) || exit; done
 	cd build/dev && $(CTEST) --label-regex '^more$$'
+
+core: ## the longer tests of ledger/, contracts/ and node/, with the upgrade from the last release
+	$(call built,dev)
+	$(call released,$(lastword $(RELEASES)))
+	cd build/dev && $(CTEST) --label-regex '^part-core$$'
 
 long: ## all that takes too long for check, in parts of under 30 minutes; PART=NAME runs one
 	$(call built,release,postgres dovecot api browser tryton openssh)
-	$(if $(filter more releases-%,$(or $(PART),more)),for release in $(RELEASES); do $(call released,$$release) || exit; done)
+	$(if $(filter upgrades,$(or $(PART),upgrades)),for release in $(RELEASES); do $(call released,$$release) || exit; done)
 	CTEST="$(CTEST)" RELEASES="$(RELEASES)" tests/tools/long.sh build/release $(PART)
 
 long-parts: ## list the parts of make long
@@ -61,14 +65,14 @@ test: ## the unit tests only: fast
 
 lint: ## house rules, layout, static checks, spelling; TIDY=all runs clang-tidy on unchanged files too
 	$(call built,dev,lint)
-	BASE=$(or $(BASE),$(TIDY_PASSED)) tests/tools/lint.sh
+	BASE=$(or $(BASE),$(CI_PASSED)) tests/tools/lint.sh
 
 # The unit tests, and the quicker ones of the simulator and of real nodes.
 SANITIZED = ^(test_|replay_|story_|oracle_|format_|law_|sim_(kept|backlog)|second_dossier|cli_(remote|suggest$$)|e2e_(crash|censor|closed|collector|library)$$)
-asan: ## build all with the second compiler, clang; unit tests under AddressSanitizer and UndefinedBehaviorSanitizer
+asan: ## build all with the second compiler, clang; unit tests under AddressSanitizer and UndefinedBehaviorSanitizer; QUICK=1 leaves out the core's and the slowest
 	$(call built,asan,fuzz)
 	cd build/asan && LSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/lsan.supp print_suppressions=0" \
-	  $(CTEST) --label-exclude 'slow|long' --tests-regex '$(SANITIZED)'
+	  $(CTEST) --label-exclude 'slow|long$(if $(QUICK),|core|heavy)' --tests-regex '$(SANITIZED)'
 
 THREADED = $(addprefix test_,mailbox mempool net guests resolve cluster signer api_request host_files host_store store_behind host_tls host_yaml db)
 THREADED_PROGRAMS = node_tests test_resolve cli_tests library_user queue_user tally tallyd
@@ -77,19 +81,18 @@ tsan: ## the threaded tests under ThreadSanitizer
 	cd build/tsan && TSAN_OPTIONS="suppressions=$(CURDIR)/tests/tools/tsan.supp atexit_sleep_ms=0" \
 	  $(CTEST) --tests-regex '^($(subst $() ,|,$(THREADED))|e2e_library|e2e_shared_envelopes)$$'
 
-# What more, asan and tsan compile outside build/dev.  CI does this while its other tests wait for their servers.
+# What CI compiles outside build/dev in every run.  It does this while its other tests wait for their servers.
 ahead:
-	for release in $(RELEASES); do $(call released,$$release) || exit; done
 	$(call built,asan,fuzz)
-	$(call built,tsan,,,$(THREADED_PROGRAMS))
+	$(call built,release,,,tallysim)
 
 valgrind: ## the unit tests under valgrind; ONLY=REGEX those alone
 	$(call built,release,valgrind)
 	tests/tools/run_valgrind.sh build/release $(ONLY)
 
-fuzz: ## every fuzzer for FUZZ_SECONDS each (default 60)
+fuzz: ## every fuzzer for FUZZ_SECONDS each (default 60); QUICK=1 leaves out the core's
 	$(call built,$(FUZZ_PRESET),fuzz,,fuzzers)
-	tests/tools/run_fuzz.sh build/$(FUZZ_PRESET) $(FUZZ_SECONDS)
+	tests/tools/run_fuzz.sh build/$(FUZZ_PRESET) $(FUZZ_SECONDS) $(if $(QUICK),$$(cat build/$(FUZZ_PRESET)/tests/fuzz/cli_fuzzers))
 
 fuzz-keep: ## keep in tests/fuzz/corpus what the fuzzers have found since
 	tests/tools/fuzz_corpus.py keep build/fuzz

@@ -14,3 +14,6 @@ foreach(story IN LISTS STORIES)
     add_test(NAME story_${name} COMMAND test_stories ${story})
     set_tests_properties(story_${name} PROPERTIES LABELS consensus)
 endforeach()
+
+# `make core` runs the longest suites, in place of `make check`.
+set_property(TEST test_cluster_flaws test_cluster_sim APPEND PROPERTY LABELS part-core)

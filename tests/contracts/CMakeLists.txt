@@ -78,3 +78,6 @@ tl_long_histories(verdict 100000 10 histories)
 tl_long_histories(any_order 100000 50 any-order-1 any-order-2)
 tl_long_histories(properties 100000 400 properties-1 properties-2)
 tl_long_histories(oracle 5000 20 properties-1 properties-2)
+
+# `make core` runs the longest suites, in place of `make check`.
+set_property(TEST test_histories test_list_order test_oracle test_properties APPEND PROPERTY LABELS part-core)

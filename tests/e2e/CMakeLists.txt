@@ -1,15 +1,27 @@
 # Process-level tests: real tallyd processes, real disks, real signals.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
-# Too slow for `make check`, which has a shorter test of each one's feature.  `make more` and CI run them.
-set(more better_hour trials joining pages_every_setting pages_words later_debts portal_contact portal_validation portal_links portal_autopay portal_recall plan_notices
-    upgrade clients governance growth procedures followepochs censorepochs repeated turns opinions
-    portfolio reimport remittances metro2_vault report_options run_consumers
-    powercuts bookkill prunekill list_crash send_crash debit_crash metro2 newcomer pages_successor portal_user
-    assistant_answers assistant_collector case_story meant_debts portal_card_charges
-    failed_payments paid_twice portal_card_returns report_figures second_words send_crossings tradelines two_creditors work_between
-    consent_histories joint_debtor portal_reach card_payouts rules_released payments_released rules_by_plan money_on_way
-    phone_line push hosts guests guest_walls large_ledger state_rules send_batches)
+# A test is in `make check` unless a list or a label here says otherwise.  `make check` has a shorter test of the
+# feature of each test in these three lists, often in tests/member.  `make long` runs them all.
+# `make more`, and every run of CI:
+set(more access api_rights api_rivals auditor demo_loop everyday_pages forecast_pages guests joining operations options
+    pages_customers pages_guards pages_money pages_settings pages_setup phone_line portal_cards portal_rights
+    portfolio_page released reviews risk run_days run_files send_faults)
+# `make core`, and CI when the core has changed:
+set(core chaos clients damaged fines flip fork governance history joined liars lostledger newkeys policydiff powercuts
+    pruned publishers rejoin removed replay rules_by_plan skeleton strangers tripwire twofaced unmounted upgrade
+    vaultkeys versions)
+# Only `make long`, in its parts features-N:
+set(features abandoned api_limits assistant_answers assistant_collector assistant_guesses better_hour book_bulk bookkill
+    card_payouts case_story censorepochs consent_histories day_end debit_crash dropped_relay everyday failed_payments
+    followepochs growth guest_walls hold_gaps hosts joint_debtor large_ledger later_debts letter_facts limits list_crash
+    lost_listed lost_people meant_debts message_links metro2 metro2_vault metro2_words money_on_way month_end_page
+    newcomer next_steps one_person opinions owner ownreports pages_every_setting pages_help pages_oauth pages_successor
+    pages_words paid_twice plan_notices portal_autopay portal_card_charges portal_card_returns portal_contact
+    portal_links portal_reach portal_recall portal_user portal_validation portfolio procedures prunekill push
+    records_long_file reimport remittances repeated report_figures report_options restored_links result_debts
+    reused_numbers run_consumers run_stops second_words segments send_batches send_crash send_crossings shared_mailbox
+    split_names state_rules tradelines trials turns two_creditors undone_figures work_between)
 
 # tl_e2e([LARGE] [COST seconds] [LABELS label...] TESTS name...)
 # CTest starts tests with a higher COST first. LARGE adds e2e_NAME_large, which runs with --large in `make long`.
@@ -26,6 +38,10 @@ function(tl_e2e)
             list(APPEND labels long)
         elseif(name IN_LIST more)
             list(APPEND labels long more)
+        elseif(name IN_LIST core)
+            list(APPEND labels long part-core)
+        elseif(name IN_LIST features)
+            list(APPEND labels long part-features)
         endif()
         add_test(NAME ${test} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run.py
                  --build ${CMAKE_BINARY_DIR} ${size} ${name})
@@ -45,15 +61,17 @@ tl_e2e(COST 8 LABELS slow TESTS reimport)
 tl_e2e(COST 4 TESTS demo fines policydiff outcome understood openitems begin owner alone busy ownreports accounts rivals
        allowance heartbeat inventory segments flip replay work approvals collector booktables vault vaultkeys states
        join liars damaged auditor deferred closed)
-# These need a PostgreSQL server, and the programs of 0.1.0, which take minutes to build.
+# These need a PostgreSQL server.
 tl_e2e(COST 60 LABELS long part-servers TESTS postgres bank_postgres webhooks_postgres send_postgres staff_postgres
        machines_postgres machines_month)
-tl_e2e(COST 60 LABELS long more TESTS feedpast)
+# These start from releases before the last, whose programs take minutes to build.
+tl_e2e(COST 60 LABELS long part-upgrades TESTS feedpast payments_released rules_released)
 
 # A file test_NAME.py is the test NAME, and needs no line above.
 file(GLOB found CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} test_*.py)
 list(TRANSFORM found REPLACE "^test_(.*)\\.py$" "\\1")
-list(REMOVE_ITEM found bank_postgres webhooks_postgres send_postgres staff_postgres machines_postgres machines_month options growth lost_people)
+list(REMOVE_ITEM found bank_postgres webhooks_postgres send_postgres staff_postgres machines_postgres machines_month options growth lost_people
+    payments_released rules_released)
 # These run only at the large size.  agency_day, furnisher, month_end, and the tests of the bank and the routine cover their features.
 list(REMOVE_ITEM found half_year quarter portal_half_year bank_quarter run_quarter)
 # It walks every page on two ledgers.
@@ -81,8 +99,7 @@ tl_e2e(COST 60 LABELS long connections part-servers TESTS ${with_tryton})
 # The acceptance cases, against the imitations.
 set(with_imitations quickbooks_connection xero_connection stripe_connection)
 list(REMOVE_ITEM found ${with_imitations})
-tl_e2e(COST 60 LABELS long more connections TESTS quickbooks_connection)
-tl_e2e(COST 60 LABELS long connections part-walks TESTS xero_connection stripe_connection)
+tl_e2e(COST 60 LABELS long connections part-walks TESTS ${with_imitations})
 # These need the vendors' specifications in TALLY_SPECS.
 list(REMOVE_ITEM found xero_spec quickbooks_schemas)
 tl_e2e(COST 10 LABELS long connections TESTS xero_spec quickbooks_schemas)
@@ -92,7 +109,7 @@ tl_e2e(COST 10 LABELS long connections TESTS stripe_specification)
 # The bank feeds.  The first two need an OpenSSH server, which `make connections` unpacks.
 list(REMOVE_ITEM found credit_routine sftp_feed simplefin_feed)
 tl_e2e(COST 30 LABELS long connections part-servers TESTS sftp_feed credit_routine)
-tl_e2e(COST 30 LABELS long more connections TESTS simplefin_feed)
+tl_e2e(COST 30 LABELS long connections part-features TESTS simplefin_feed)
 # These use such tools where they are installed.
 list(REMOVE_ITEM found webhooks metrics)
 tl_e2e(COST 30 LABELS tools TESTS webhooks metrics)

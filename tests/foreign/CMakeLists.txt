@@ -3,7 +3,7 @@ add_executable(foreign_data foreign_data.c)
 target_link_libraries(foreign_data PRIVATE tl_flags tl_test_support)
 add_test(NAME foreign_go COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run.sh $<TARGET_FILE:foreign_data>
          ${CMAKE_CURRENT_BINARY_DIR}/data)
-set_tests_properties(foreign_go PROPERTIES LABELS foreign SKIP_RETURN_CODE 77 TIMEOUT 900 COST 50)
+set_tests_properties(foreign_go PROPERTIES LABELS "foreign;long;part-core" SKIP_RETURN_CODE 77 TIMEOUT 900 COST 50)
 
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 add_test(NAME foreign_debit_files COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/debit_files.py

@@ -28,9 +28,13 @@ endforeach()
 
 # Each shipped policy's whole course.  `make check` follows only its first days.
 add_test(NAME due_steps_whole COMMAND member_tests test_due_steps)
-set_tests_properties(due_steps_whole PROPERTIES TIMEOUT 1800 LABELS "long;more"
+set_tests_properties(due_steps_whole PROPERTIES TIMEOUT 1800 LABELS "long;part-features"
     ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_CONTEXT=;TALLY_CASES=60")
 
 add_test(NAME hosts_large COMMAND member_tests test_hosts)
 set_tests_properties(hosts_large PROPERTIES TIMEOUT 3600 LABELS long
     ENVIRONMENT "TALLY_SOURCE=${CMAKE_SOURCE_DIR};TALLY_CONTEXT=;TALLY_GUESTS=1000")
+
+# The longest suites, which `make asan QUICK=1` leaves out.
+set_property(TEST test_guest_work test_mirror test_outbox test_returns test_schedules test_sightings test_suggestions
+    test_true_stories APPEND PROPERTY LABELS heavy)

@@ -48,3 +48,6 @@ target_include_directories(test_disk_faults_member PRIVATE ${CMAKE_SOURCE_DIR}/n
 
 # CTest starts these early; much of their time is waiting for the network's timeouts.
 set_tests_properties(test_net test_cluster test_host_tls PROPERTIES COST 20)
+
+# `make core` runs the longest suites, in place of `make check`.
+set_property(TEST test_disk_faults test_store_behind APPEND PROPERTY LABELS part-core)

@@ -48,6 +48,8 @@ add_test(NAME sim_kept_seeds COMMAND tallysim -f ${CMAKE_CURRENT_SOURCE_DIR}/see
 add_test(NAME sim_few_seeds COMMAND tallysim 1000 8)
 add_test(NAME sim_same_history_twice COMMAND tallysim -r 2000 2)
 set_tests_properties(sim_kept_seeds sim_few_seeds sim_same_history_twice PROPERTIES TIMEOUT 900)
+# The other short runs stay in `make check`.
+set_tests_properties(sim_one_member_away sim_bound_of_safety PROPERTIES LABELS "long;part-core")
 # It tests the simulator, not a feature, and takes longer than any test of `make check`.
 set_tests_properties(sim_flaws_are_caught PROPERTIES COST 100 TIMEOUT 1800 LABELS long)
 # As in run_sim.sh: simulated machines boot all the time, and memory that goes back to the system is cleared again.
@@ -68,4 +70,4 @@ add_executable(exhaustive exhaustive.c)
 target_include_directories(exhaustive PRIVATE ${CMAKE_SOURCE_DIR}/node/consensus)
 target_link_libraries(exhaustive PRIVATE tl_flags tl_test_support tl_bft)
 add_test(NAME exhaustive_small_worlds COMMAND exhaustive 12000)
-set_tests_properties(exhaustive_small_worlds PROPERTIES TIMEOUT 900)
+set_tests_properties(exhaustive_small_worlds PROPERTIES TIMEOUT 900 LABELS "long;part-core")

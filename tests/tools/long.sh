@@ -9,9 +9,10 @@
 #   MINUTES=N of chaos in all (default 30)
 set -u
 
-PARTS='more walks servers api-schema large-1 large-2 large-3 half-year portal-half-year-1 portal-half-year-2
+PARTS='more core upgrades features-1 features-2 asan tsan fuzz
+walks servers api-schema large-1 large-2 large-3 half-year portal-half-year-1 portal-half-year-2
 histories stories any-order-1 any-order-2 properties-1 properties-2 every-byte sim-1 sim-2 sim-3 chaos-1 chaos-2
-releases-1 releases-2 tidy-1 tidy-2 tidy-3 tidy-4'
+releases-1 releases-2 releases-3 tidy-1 tidy-2 tidy-3 tidy-4'
 
 if [ "${1:-}" = --list ]; then
     echo "$PARTS" | tr ' ' '\n'
@@ -31,10 +32,13 @@ count_of() {
     echo "$PARTS" | tr ' ' '\n' | grep -c "^$1-[0-9]$"
 }
 
-# Every long test that no other part takes, dealt out in turn.
-large() {
-    names=$(cd "$build" && ctest --show-only --label-regex '^long$' --label-exclude '^(more|part-.*)$' |
-        awk -v part="$1" -v parts="$(count_of large)" '/^ *Test +#/ && n++ % parts == part - 1 { print $NF }' | paste -sd '|')
+# share_of PART CTEST_OPTION...: the tests that the options select, dealt out in turn to the parts of one name.
+share_of() {
+    number=${1##*-}
+    parts=$(count_of "${1%-*}")
+    shift
+    names=$(cd "$build" && ctest --show-only "$@" |
+        awk -v part="$number" -v parts="$parts" '/^ *Test +#/ && n++ % parts == part - 1 { print $NF }' | paste -sd '|')
     tests --tests-regex "^($names)\$"
 }
 
@@ -45,8 +49,9 @@ simulate() {
     HISTORIES_ONLY=$later SEED=${SEED:+$((SEED + ($1 - 1) * seeds))} tests/tools/run_sim.sh "$build" "$seeds"
 }
 
+# replay_releases FIELDS: those of RELEASES, as cut counts them.
 replay_releases() {
-    for release in $1; do
+    for release in $(echo "$RELEASES" | cut -d ' ' -f "$1"); do
         tests/tools/replay_release.sh "$release" "$build" && tests/tools/replay_exports.sh "$release" "$build" || return
     done
 }
@@ -54,12 +59,15 @@ replay_releases() {
 run_part() {
     case $1 in
     more) tests --label-regex '^more$' ;;
-    large-?) large "${1#large-}" ;;
+    features-?) share_of "$1" --label-regex '^part-features$' ;;
+    large-?) share_of "$1" --label-regex '^long$' --label-exclude '^(more|part-.*)$' ;; # what no other part takes
+    asan | tsan) make "$1" ;;
+    fuzz) make fuzz FUZZ_PRESET=asan FUZZ_SECONDS=20 ;;
     every-byte) TALLY_EVERY_BYTE=1 TMPDIR=${TMPDIR:-/tmp} tests --tests-regex '^(test|replay)_' --label-exclude long ;;
     sim-?) simulate "${1#sim-}" ;;
     chaos-?) TALLY_CHAOS_SECONDS=$((60 * ${MINUTES:-30} / $(count_of chaos))) tests/e2e/run.py --build "$build" chaos ;;
-    releases-1) tests/tools/check_same_root.sh all && replay_releases "${RELEASES% *}" ;;
-    releases-2) replay_releases "${RELEASES##* }" ;; # the newest has the most ledgers
+    releases-1) tests/tools/check_same_root.sh all && replay_releases 1,2 ;;
+    releases-?) replay_releases "$((${1#releases-} + 1))" ;; # each later release has enough ledgers for a part
     tidy-?) make lint TIDY=all TIDY_SHARE="${1#tidy-}/$(count_of tidy)" ;;
     *) tests --label-regex "^part-$1\$" ;;
     esac
