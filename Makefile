@@ -5,6 +5,7 @@
 JOBS  ?= $(shell nproc 2>/dev/null || echo 2)
 FUZZ_SECONDS ?= 60
 FUZZ_PRESET ?= fuzz
+WORLD_PRESET ?= release
 DATA  ?=
 MINUTES ?= 30
 # More at once than there are processors: tests of real nodes spend much of their time waiting.
@@ -18,7 +19,7 @@ RELEASES = 7a17442 bba9788 d0711702 83a236f0
 CI_PASSED = 83a236f0
 
 .DEFAULT_GOAL := help
-.PHONY: help build check ahead more core long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage chaos properties mutation bench coverage postgres dovecot api connections stripe browser demo demo-stop deb clean
+.PHONY: help build check ahead more core long long-parts test lint asan tsan valgrind fuzz fuzz-keep sim sim-coverage world chaos properties mutation bench coverage postgres dovecot api connections stripe browser demo demo-stop deb clean
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## \(.*\)/  make \1|\2/p' Makefile | column -t -s '|' 2>/dev/null \
@@ -106,6 +107,11 @@ sim-coverage: ## line and branch coverage of the core by SEEDS=500 simulated his
 	@test -f build/coverage/build.ninja || cmake --preset coverage
 	cmake --build build/coverage -j $(JOBS) --target tallysim
 	tests/tools/sim_coverage.sh build/coverage $(or $(SEEDS),500)
+
+world: ## the simulated office: SEEDS=6 worlds from SEED (default: drawn); a new breach is shrunk to a short tape
+	$(call built,$(WORLD_PRESET),,,world)
+	build/$(WORLD_PRESET)/tests/world/world --seed $(or $(SEED),$$(od -An -N3 -tu4 /dev/urandom | tr -d ' ')) \
+	  --seeds $(or $(SEEDS),6) --tables --shrink new $(WORLD_ARGS)
 
 properties: ## what holds of every history, over CASES=100000 random cases from SEED=1
 	$(call built,release)

@@ -86,7 +86,8 @@ static bool borrows(const struct tl_call *call)
         for (size_t k = 0; k < sizeof connection / sizeof connection[0]; k++)
             if (strcmp(call->args.opt[i]->name, connection[k]) == 0)
                 return false;
-    return always_borrow || last.lines % OWN_WORKSPACE_EVERY != 0 || tl_workspace_guest(member_workspace()) != 0;
+    return always_borrow || last.lines % OWN_WORKSPACE_EVERY != 0 ||
+           tl_workspace_guest(member_workspace()) != 0;
 }
 
 REPLACE(enum tl_status, tl_call_open, (struct tl_call * call))

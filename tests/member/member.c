@@ -211,7 +211,7 @@ void member_start(struct member_plan plan)
     assert_int_equal(scratch_setup(&member.folder), 0);
     enter_folder(&plan);
     wall_ms = 0;
-    go(FIRST_DAY, 6);
+    go(plan.clock_day != NULL ? plan.clock_day : FIRST_DAY, 6);
     make_ledger(&plan);
     start_nodes(&plan);
     if (plan.policy != NULL)

@@ -44,7 +44,7 @@ void transport_turn(struct tl_mailbox *node_mailbox)
 }
 
 #define LONG_PAUSE_MS 50u
-#define TIMEOUT_MS 600000u /* longer than any client waits */
+#define TIMEOUT_MS    600000u /* longer than any client waits */
 
 static bool stalled;
 static _Thread_local bool submitting;

@@ -1,5 +1,5 @@
 #!/bin/sh
-# clang-tidy over the product's C files, in parallel, remembering what passed.
+# clang-tidy over the C files of the product and of tests/world, in parallel, remembering what passed.
 #
 # Usage: run_tidy.sh BUILD_DIR
 #   BASE=REV   only files changed since REV; all when REV is not in this copy's history
@@ -19,12 +19,17 @@ mkdir -p "$marks"
 
 shared=$(git ls-files -co --exclude-standard '*.h' '*.def' '*.clang-tidy' '.clang-tidy' | sort | xargs cat | sha256sum)
 
+# Of the tests, only the world is younger than this check.
+checked() {
+    awk '!/^tests\// || /^tests\/world\//'
+}
+
 # changed PATTERN...: the product's new and changed files; one that only moved has no new code.
 changed() {
     {
         git diff --name-status --find-renames -l0 --diff-filter=d "$BASE" -- "$@" | awk '$1 != "R100" { print $NF }'
         git ls-files -o --exclude-standard "$@"
-    } | sed '/^tests\//d'
+    } | checked
 }
 
 # includer_of HEADER: a C file through which clang-tidy sees the header; a changed one if possible.
@@ -33,7 +38,7 @@ includer_of() {
     grep -lE "^#include \"(.*/)?$(basename "$1")\"" $sources $every_source | head -n 1
 }
 
-every_source=$(git ls-files -co --exclude-standard '*.c' | sed '/^tests\//d')
+every_source=$(git ls-files -co --exclude-standard '*.c' | checked)
 files=$every_source
 export TIDY_STEPS=25000
 if [ "${TIDY:-}" = all ]; then

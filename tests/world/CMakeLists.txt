@@ -13,8 +13,28 @@ target_include_directories(world PRIVATE actors events web)
 target_compile_definitions(world PRIVATE WORLD_FOLDER="${CMAKE_CURRENT_SOURCE_DIR}")
 target_link_libraries(world PRIVATE tl_flags tl_world_judge tl_test_member ${WEB_LINK})
 set(replaced ${WEB_WRAPS}
+    tl_written_send tl_timing_hours tl_pages_send  # actors/flaws.c
     tl_connector_named  # actors/connector.c
-    tl_workspace_records_examine tl_pubkey_valid tl_job_learn  # actors/shortcuts.c
+    tl_db_number tl_job_summary tl_pubkey_valid tl_job_learn  # actors/shortcuts.c
     tl_random scratch_port tl_records_commit tl_smtp_attempt)  # actors/seams.c
 list(TRANSFORM replaced PREPEND "LINKER:--wrap=")
 target_link_options(world PRIVATE ${replaced})
+
+function(tl_world_test name labels)
+    add_test(NAME ${name} COMMAND world ${ARGN})
+    set_tests_properties(${name} PROPERTIES TIMEOUT 3000 LABELS "slow;${labels}" COST 60)
+endfunction()
+
+# A small world of each role, and one by two routes.  The first is played twice.
+set(small --jobs 1 --people 25 --days 35 --quiet 0)
+tl_world_test(world_lender "" --seed 1 --twice ${small})
+tl_world_test(world_agency "" --seed 2 ${small})
+tl_world_test(world_supplier "" --seed 3 ${small})
+tl_world_test(world_routes "" --seed 12 ${small})
+
+# A tape without an expectation is of a mended breach.
+file(GLOB tapes CONFIGURE_DEPENDS tapes/*.tape)
+tl_world_test(world_tapes "long;part-world-tapes" ${tapes})
+foreach(flaw IN ITEMS no-write-back any-hour no-steps)
+    tl_world_test(world_flaw_${flaw} "long;part-world-tapes" --flaw ${flaw} --seed 3 --seeds 30 --people 60 --days 56 --quiet 0)
+endforeach()

@@ -44,7 +44,8 @@ struct actors {
     int next_bank_day;
     bool damage_next_file, repeat_next_file;
     int failed_from_day, failed_to_day, failed;
-    int changes_wait_since;
+    int changes_wait_since, allowed_list_day;
+    bool write_backs_wait;
     int closed_day; /* the end of the last closed month, or 0 */
 
     int emails, replies, charges_read, texts_read, references;
@@ -52,6 +53,7 @@ struct actors {
     char thread[PEOPLE_MAX + 1][120];    /* the Message-ID of the latest email */
     int thread_debt[PEOPLE_MAX + 1];
     int thread_mailbox[PEOPLE_MAX + 1];
+    char account[DEBTS_MAX + 1][32];    /* at the bureau */
     int late_debit_day[PEOPLE_MAX + 1]; /* staff must have been shown it by then */
     struct journal_line journal[JOURNAL_LINES];
     int journal_lines;
@@ -95,7 +97,8 @@ void books_resend(void);
 void books_resolve(void);
 /* The office reads the list of changes that wait from the routine's problems. */
 void books_note_problems(const struct tl_json *problems);
-void book_payment(struct transaction *payment);
+/* The office may leave its own fees out of the amount. */
+void book_payment(struct transaction *payment, int minor);
 void book_return(struct transaction *payment);
 void connector_connect(void);
 

@@ -30,12 +30,16 @@ static const struct tl_json *run_as(int client, const struct tl_operation *opera
     tl_workspace_act_for(member_workspace(), 0);
     result = kept(tl_json_keep(tl_sink_tree_value(tree)));
     tl_sink_free(tree);
-    *refusal = status == TL_OK || status == TL_ERR_PARTIAL ? NULL : format("%s %s", tl_status_name(status), why.text);
-    trace("client %d runs %s%s%s", client, operation->name, *refusal != NULL ? ": " : "", *refusal != NULL ? *refusal : "");
+    *refusal = status == TL_OK || status == TL_ERR_PARTIAL
+                   ? NULL
+                   : format("%s %s", tl_status_name(status), why.text);
+    trace("client %d runs %s%s%s", client, operation->name, *refusal != NULL ? ": " : "",
+          *refusal != NULL ? *refusal : "");
     return result;
 }
 
-static const struct tl_json *must_run(int client, const struct tl_operation *operation, const struct tl_json *args)
+static const struct tl_json *must_run(int client, const struct tl_operation *operation,
+                                      const struct tl_json *args)
 {
     const char *refusal;
     const struct tl_json *result = run_as(client, operation, args, &refusal);
@@ -50,7 +54,8 @@ static bool client_records(int debt, const struct tl_operation *operation, const
     const char *refusal;
 
     world->person[d->person].last_online = world->now;
-    (void)run_as(d->client, operation, parse(format("{\"case\": \"%s\"%s}", debt_number(debt), more)), &refusal);
+    (void)run_as(d->client, operation,
+                 parse(format("{\"case\": \"%s\"%s}", debt_number(debt), more)), &refusal);
     if (refusal != NULL)
         breach(REFUSED, d->person, "%s: %s", operation->name, refusal);
     return refusal == NULL;
@@ -59,7 +64,8 @@ static bool client_records(int debt, const struct tl_operation *operation, const
 bool client_records_payment(const struct transaction *t)
 {
     return client_records(t->debt, &tl_op_guest_pay,
-                          format(", \"amount_minor\": %d, \"ref\": \"CHK-%d\", \"again\": true", t->minor, check_number(t)));
+                          format(", \"amount_minor\": %d, \"ref\": \"CHK-%d\", \"again\": true",
+                                 t->minor, check_number(t)));
 }
 
 bool client_recalls(int debt)
@@ -74,15 +80,17 @@ void clients_invite(void)
         if (state != world->setup.unlicensed)
             tally(LICENSE, state_words[state], state_words[state]);
     for (int client = 0; client < CLIENTS; client++) {
-        const char *id = text(tally("guest invite '%s' creditor --commission %d --url https://office.example%s",
-                                    client_names[world->setup.consumers][client], COMMISSION_PERCENT,
-                                    client == 1 ? " --settle-percent 50" : ""),
-                              "guest");
+        const char *id =
+            text(tally("guest invite '%s' creditor --commission %d --url https://office.example%s",
+                       client_names[world->setup.consumers][client], COMMISSION_PERCENT,
+                       client == 1 ? " --settle-percent 50" : ""),
+                 "guest");
         const struct tl_json *terms;
 
         actors->client[client] = (uint32_t)strtoul(id + strlen("guest_"), NULL, 10);
         terms = must_run(client, &tl_op_guest_terms, parse("{}"));
-        (void)must_run(client, &tl_op_guest_terms_accept, parse(format("{\"offer\": %s}", text(terms, "offered.offer"))));
+        (void)must_run(client, &tl_op_guest_terms_accept,
+                       parse(format("{\"offer\": %s}", text(terms, "offered.offer"))));
     }
 }
 
@@ -93,15 +101,17 @@ static void print_account(FILE *file, int debt)
     const struct contact to = d->known;
     const int person = d->person;
 
-    (void)fprintf(file, "%s,%s%s", debt_number(debt), d->client == 1 ? customer_number(person) : "", d->client == 1 ? "," : "");
+    (void)fprintf(file, "%s,%s%s", debt_number(debt), d->client == 1 ? customer_number(person) : "",
+                  d->client == 1 ? "," : "");
     if (world->setup.consumers)
-        (void)fprintf(file, "%s,%s,%s,%s,%s,%s,%s,%s,", first_name(person), last_name(person), birth_date(person),
-                      ssn_of(person), product_titles[d->product], date_text(d->delinquent_day),
-                      date_text(d->due_day), money_text(d->minor));
+        (void)fprintf(file, "%s,%s,%s,%s,%s,%s,%s,%s,", first_name(person), last_name(person),
+                      birth_date(person), ssn_of(person), product_titles[d->product],
+                      date_text(d->delinquent_day), date_text(d->due_day), money_text(d->minor));
     else
         (void)fprintf(file, "%s,", name_of(person));
-    (void)fprintf(file, "%s,%s,%s,%s,%s,%s,%s,%s\n", street_text(to.home), city_of(to.state), state_words[to.state],
-                  zip_of(to.state), phone_of(person), email_text(to.mailbox), date_text(d->due_day), money_text(d->minor));
+    (void)fprintf(file, "%s,%s,%s,%s,%s,%s,%s,%s\n", street_text(to.home), city_of(to.state),
+                  state_words[to.state], zip_of(to.state), phone_of(person), email_text(to.mailbox),
+                  date_text(d->due_day), money_text(d->minor));
 }
 
 /* A row that is left out stays with the client. */
@@ -112,7 +122,8 @@ static void note_problem(const struct tl_json *problem, const int *debts)
 
     trace("the upload says: %s", text(problem, ""));
     d->recalled = (struct fact){world->now, world->now};
-    if (d->known.state != world->setup.unlicensed && (conditions_of(d->person) & (IS(BANKRUPT) | IS(DEAD))) == 0)
+    if (d->known.state != world->setup.unlicensed &&
+        (conditions_of(d->person) & (IS(BANKRUPT) | IS(DEAD))) == 0)
         breach(REFUSED, d->person, "an upload: %s", text(problem, "text"));
 }
 
@@ -125,9 +136,10 @@ static const struct tl_json *send_file(int client, const int *debts, int rows, b
     (void)fprintf(file, "%s Number,%s%s,Address,City,State,ZIP,Phone,Email,Due Date,Balance Due\n",
                   client == 1 && actors->heading_changed ? "Invoice" : "Account",
                   client == 1 ? "Customer Number," : "",
-                  world->setup.consumers ? "First Name,Last Name,Date of Birth,SSN,Product,Date of First Delinquency,"
-                                           "Last Statement Date,Last Statement Balance"
-                                         : "Customer");
+                  world->setup.consumers
+                      ? "First Name,Last Name,Date of Birth,SSN,Product,Date of First Delinquency,"
+                        "Last Statement Date,Last Statement Balance"
+                      : "Customer");
     for (int i = 0; i < rows; i++)
         print_account(file, debts[i]);
     assert_int_equal(fclose(file), 0);
@@ -141,12 +153,14 @@ static const struct tl_json *send_file(int client, const int *debts, int rows, b
 /* The client with two kinds of number reads its first preview, and changes a heading if it must. */
 static void check_heading(const int *debts, int rows)
 {
-    const struct tl_json *read = where(at(send_file(1, debts, rows, true), "columns"), "column", "Account Number");
+    const struct tl_json *read =
+        where(at(send_file(1, debts, rows, true), "columns"), "column", "Account Number");
 
     actors->heading_checked = true;
     actors->heading_changed = count(having(read, "read_as", "ccount number")) == 0;
     if (actors->heading_changed)
-        breach(MISREAD_FILE, world->debt[debts[0]].person, "an upload takes the customer's number for the account's");
+        breach(MISREAD_FILE, world->debt[debts[0]].person,
+               "an upload takes the customer's number for the account's");
 }
 
 static void upload(int client)
@@ -209,25 +223,27 @@ void partner_look(void)
 /* Without it, the debt has left the agency since it last looked. */
 bool partner_records_payment(int debt, int minor)
 {
-    const struct tl_json *result = agency_exits(ANY_EXIT, "pay %s %s --method check --ref K%d --again",
-                                                debt_number(debt), money_text(minor), ++actors->references);
+    const struct tl_json *result =
+        agency_exits(ANY_EXIT, "pay %s %s --method check --ref K%d --again", debt_number(debt),
+                     money_text(minor), ++actors->references);
 
     trace("the agency records it: %s", text(result, ""));
-    return tl_json_get(result, "entries") != NULL && tl_json_has_str(at(result, "entries.0"), "outcome", "recorded");
+    return tl_json_get(result, "entries") != NULL &&
+           tl_json_has_str(at(result, "entries.0"), "outcome", "recorded");
 }
 
 /* ---- the month ---- */
 
 static void read_statement(const struct tl_json *s, const struct tl_json *payments)
 {
-    judge_remittance((struct remittance){
-        .collected_minor = (int)number(s, "collected_minor"),
-        .direct_minor = (int)number(s, "direct_minor"),
-        .commission_minor = (int)number(s, "commission_minor"),
-        .remitted_minor = (int)number(s, "remitted_minor"),
-        .invoiced_minor = (int)number(s, "invoice_minor"),
-        .payments = (int)count(payments),
-        .has_returns = count(unless(payments, "kind", "payment")) > 0});
+    judge_remittance(
+        (struct remittance){.collected_minor = (int)number(s, "collected_minor"),
+                            .direct_minor = (int)number(s, "direct_minor"),
+                            .commission_minor = (int)number(s, "commission_minor"),
+                            .remitted_minor = (int)number(s, "remitted_minor"),
+                            .invoiced_minor = (int)number(s, "invoice_minor"),
+                            .payments = (int)count(payments),
+                            .has_returns = count(unless(payments, "kind", "payment")) > 0});
 }
 
 /* The creditor's bookkeeper learns of the partner's collections from its remittance. */
@@ -251,9 +267,13 @@ void agencies_remit(int last_day)
         return;
     result = tally("remittance --month %s", month);
     EACH (statement, at(result, "statements"))
-        read_statement(statement, where(at(result, "payments"), "creditor", text(statement, "creditor")));
-    EACH (payment, at(result, "payments"))
-        world->debt[debt_named(tl_json_get_str(payment, "number"))].stated_minor += (int)number(payment, "collected_minor");
+        read_statement(statement,
+                       where(at(result, "payments"), "creditor", text(statement, "creditor")));
+    EACH (payment, at(result, "payments")) {
+        trace("it has %s", fields(payment, "kind number date collected_minor direct_minor"));
+        world->debt[debt_named(tl_json_get_str(payment, "number"))].stated_minor +=
+            (int)number(payment, "collected_minor");
+    }
     EACH_DEBT (d)
         judge_stated(d, last_day);
     if (world->setup.partner)

@@ -47,7 +47,8 @@ static void read_next_steps(void)
 
         if (debt == 0)
             continue;
-        trace("%s has the next step %s", debt_number(debt), fields(row, "next_step next_step_on waits_for waits_detail"));
+        trace("%s has the next step %s", debt_number(debt),
+              fields(row, "next_step next_step_on waits_for waits_detail"));
         judge_next_step(&(struct next_step){debt, tl_json_get_str(row, "next_step"),
                                             day != NULL ? day_named(day) : NO_DAY,
                                             tl_json_get_str(row, "waits_for"),
@@ -73,7 +74,8 @@ static void read_forecast(void)
         expected_minor += tl_json_get_int(week, "expected_minor");
     judge_forecast(expected_minor);
     EACH (row, listing("learn scores"))
-        if (tl_json_get_chars(row, "expected_on") != NULL && debt_named(tl_json_get_str(row, "number")) != 0)
+        if (tl_json_get_chars(row, "expected_on") != NULL &&
+            debt_named(tl_json_get_str(row, "number")) != 0)
             judge_expectation(debt_named(tl_json_get_str(row, "number")));
 }
 
@@ -81,10 +83,11 @@ static void read_closed_month(bool first)
 {
     uint64_t row_of[DEBTS_MAX + 1] = {0};
 
-    EACH (row, listing(format("report aging --by invoice --as-of %s", date_text(actors->closed_day))))
-        row_of[debt_named(tl_json_get_str(row, "number"))] =
-            hash_of(fields(row, "customer current_minor days_1_30_minor days_31_60_minor days_61_90_minor "
-                                "over_90_minor net_minor"));
+    EACH (row,
+          listing(format("report aging --by invoice --as-of %s", date_text(actors->closed_day))))
+        row_of[debt_named(tl_json_get_str(row, "number"))] = hash_of(
+            fields(row, "customer current_minor days_1_30_minor days_31_60_minor days_61_90_minor "
+                        "over_90_minor net_minor"));
     EACH_DEBT (d)
         if (first)
             world->debt[d].closed_row = row_of[d];
@@ -123,7 +126,7 @@ void audit_last_day(void)
 {
     const struct tl_json *problems = at(tally_exits(ANY_EXIT, "status"), "routine_problems");
 
-    EACH (problem, problems)
+    EACH (problem, where(problems, "failed", "true"))
         breach(WAIT_NEVER_ENDS, 0, "the routine still says: %s", text(problem, ""));
     EACH (entry, listing("bank inbox"))
         breach(WAIT_NEVER_ENDS, 0, "the inbox still has '%s'", text(entry, "text"));

@@ -46,7 +46,8 @@ static void print_transaction(FILE *file, const struct transaction *t, int day)
                           check_number(t), name_of(t->person)),
                    -t->minor);
     if (world->setup.itemized && is_on(t->remitted, day))
-        print_line(file, day, format("AGENCY REMIT %s %s", name_of(t->person), debt_number(t->debt)),
+        print_line(file, day,
+                   format("AGENCY REMIT %s %s", name_of(t->person), debt_number(t->debt)),
                    net_of_commission(t->minor));
 }
 
@@ -75,7 +76,8 @@ static void note_banked(int from_day, int to_day)
     EACH_TRANSACTION (t) {
         if (t->kind == CHECK && is_within(t->day, from_day, to_day))
             t->banked = world->now;
-        if (t->returned.since != 0 && t->kind != CARD && is_within(day_at(t->returned.since), from_day, to_day))
+        if (t->returned.since != 0 && t->kind != CARD &&
+            is_within(day_at(t->returned.since), from_day, to_day))
             t->return_banked = world->now;
     }
     world->bank_day = greater(world->bank_day, to_day);
@@ -83,7 +85,8 @@ static void note_banked(int from_day, int to_day)
 
 static void drop_statement(int from_day, int to_day, bool damaged)
 {
-    FILE *file = fopen(write_file(format(MEMBER "/in/bank/bank-%s.csv", date_text(to_day)), ""), "w");
+    FILE *file =
+        fopen(write_file(format(MEMBER "/in/bank/bank-%s.csv", date_text(to_day)), ""), "w");
 
     assert_non_null(file);
     (void)fputs("Date,Description,Amount\n", file);
@@ -92,7 +95,8 @@ static void drop_statement(int from_day, int to_day, bool damaged)
     if (damaged)
         (void)fprintf(file, "%s,INTEREST,0.3#\n", date_text(to_day));
     assert_int_equal(fclose(file), 0);
-    trace("a %sbank file for days %d to %d is dropped", damaged ? "damaged " : "", from_day, to_day);
+    trace("a %sbank file for days %d to %d is dropped", damaged ? "damaged " : "", from_day,
+          to_day);
     if (!damaged)
         note_banked(from_day, to_day);
 }
@@ -118,7 +122,8 @@ void bank_deliver(void)
 /* The bank needs a day to send it again. */
 void bank_resolve_failed_file(void)
 {
-    if (has_condition(IS(FAILED_FILE)) && this_day() > actors->failed_to_day + 1 + world->setup.delay) {
+    if (has_condition(IS(FAILED_FILE)) &&
+        this_day() > actors->failed_to_day + 1 + world->setup.delay) {
         drop_statement(actors->failed_from_day, actors->failed_to_day, false);
         world->marks &= ~IS(FAILED_FILE);
     }
@@ -157,7 +162,7 @@ static void read_debits(const char *path)
 /* A charge of a cardholder who was present is the event's own to record. */
 void bank_read_takings(void)
 {
-    EACH (path, files(MEMBER "/out/debits/*.ach"))
+    EACH (path, files("out/debits/*.ach"))
         read_debits(text(path, ""));
     for (; actors->charges_read < actors->cards.charges; actors->charges_read++) {
         const struct card_charge *charge = &actors->cards.charge[actors->charges_read];
@@ -182,7 +187,8 @@ void bank_settle_debits(void)
 static bool waits_in(const struct tl_json *inbox, const struct transaction *t, bool returned)
 {
     EACH (entry, inbox)
-        if (transaction_named(text(entry, "text")) == t && returned == (strstr(text(entry, "text"), "RETURN") != NULL))
+        if (transaction_named(text(entry, "text")) == t &&
+            returned == (strstr(text(entry, "text"), "RETURN") != NULL))
             return true;
     return false;
 }
@@ -210,11 +216,14 @@ void bank_note_posted(void)
 static bool assign_payment(const char *id, const struct transaction *t)
 {
     const char *target = t->debt != 0 ? debt_number(t->debt) : customer_number(t->person);
-    const char *listed = !has_condition(IS(BOOKS)) ? "" : t->listed != 0 ? "--in-list" : "--not-in-list";
+    const char *listed = !has_condition(IS(BOOKS)) ? ""
+                         : t->listed != 0          ? "--in-list"
+                                                   : "--not-in-list";
 
     (void)command("bank assign %s %s --once %s", id, target, t->listed != 0 ? listed : "");
     if (last_exit_code() != 0)
-        (void)command("bank assign %s %s --once %s%s", id, target, listed, t->listed != 0 ? "" : " --again");
+        (void)command("bank assign %s %s --once %s%s", id, target, listed,
+                      t->listed != 0 ? "" : " --again");
     /* The books have told the office of it, or will. */
     if (last_exit_code() != 0 && has_condition(IS(BOOKS)))
         (void)command("bank aside %s --as recorded", id);
@@ -240,15 +249,17 @@ static void decide(const struct tl_json *entry)
     struct transaction *t = transaction_named(text(entry, "text"));
 
     trace("the inbox has '%s': %s", text(entry, "text"), text(entry, "reason"));
-    if (strstr(text(entry, "reason"), "leave it") != NULL && number(entry, "age_days") < LEFT_FOR_A_LIST_DAYS)
+    if (strstr(text(entry, "reason"), "leave it") != NULL &&
+        number(entry, "age_days") < LEFT_FOR_A_LIST_DAYS)
         return;
     if (t == NULL || t->kind == REFUND) {
         (void)command("bank aside %s", text(entry, "entry"));
         return;
     }
     world->person[t->person].last_money = world->now;
-    if (!(strstr(text(entry, "text"), "RETURN") != NULL ? assign_return(entry, t)
-                                                        : assign_payment(text(entry, "entry"), t))) {
+    if (!(strstr(text(entry, "text"), "RETURN") != NULL
+              ? assign_return(entry, t)
+              : assign_payment(text(entry, "entry"), t))) {
         breach(REFUSED, t->person, "'%s' cannot be posted: %s", text(entry, "text"), said());
         (void)command("bank aside %s", text(entry, "entry"));
     }

@@ -12,13 +12,13 @@
 /* ---- keeping the books ---- */
 
 /* What exceeds the invoice is the customer's credit, or income if the office asked for fees. */
-void book_payment(struct transaction *t)
+void book_payment(struct transaction *t, int minor)
 {
     struct booked_invoice *invoice = &world->debt[t->debt].booked;
     const int fees = t->with_fees ? possible_fees(t->debt) : 0;
 
-    t->applied_minor = t->debt != 0 ? lesser(t->minor, invoice->open_minor) : 0;
-    t->unapplied_minor = greater(t->minor - t->applied_minor - fees, 0);
+    t->applied_minor = t->debt != 0 ? lesser(minor, invoice->open_minor) : 0;
+    t->unapplied_minor = greater(minor - t->applied_minor - fees, 0);
     invoice->open_minor -= t->settles ? invoice->open_minor : t->applied_minor;
     t->booked = t->changed = invoice->changed = world->now;
 }
@@ -58,12 +58,11 @@ static void book_transaction(struct transaction *t)
 
     if (t->booked == 0 && this_day() >= greater(t->book_day, t->day + extra_days)) {
         if (is_left_to_office(t))
-            judge_unwritten(t, strstr(tally_prints(ANY_EXIT, "connect show books --json"),
-                                      debt_number(t->debt)) != NULL);
+            judge_unwritten(t);
         if (t->kind == REFUND)
             book_refund(t);
         else
-            book_payment(t);
+            book_payment(t, t->minor);
     }
     if (t->booked != 0 && t->returned.since != 0 && t->return_booked == 0 &&
         this_day() >= day_at(t->returned.since) + extra_days)
@@ -94,7 +93,8 @@ static void keep_books(void)
     EACH_PERSON (p) {
         struct person *person = &world->person[p];
 
-        if (person->changed == 0 || memcmp(&person->booked, &person->contact, sizeof person->booked) != 0) {
+        if (person->changed == 0 ||
+            memcmp(&person->booked, &person->contact, sizeof person->booked) != 0) {
             person->booked = person->contact;
             person->changed = world->now;
         }
@@ -111,21 +111,20 @@ static void keep_books(void)
 static void tell_contact(int person)
 {
     const bool by_list = world->setup.route == ROUTE_LISTS;
-    const struct contact booked = world->person[person].booked;
+    struct person *p = &world->person[person];
+    const int mailbox = p->known.mailbox;
     bool listed = !by_list;
 
     EACH_DEBT_OF (d, person)
-        listed = listed || (world->debt[d].person == person && world->debt[d].booked.open_minor > 0);
-    EACH_DEBT_OF (d, person) {
-        struct contact *known = &world->debt[d].known;
-        const int mailbox = known->mailbox;
-
-        if (!listed || world->debt[d].person != person)
-            continue;
-        *known = booked;
-        if (by_list && booked.mailbox == NO_MAILBOX && mailbox / VERSIONS == person)
-            known->mailbox = mailbox;
-    }
+        listed =
+            listed || (world->debt[d].person == person && world->debt[d].booked.open_minor > 0);
+    if (listed)
+        p->known = p->booked;
+    if (by_list && p->known.mailbox == NO_MAILBOX)
+        p->known.mailbox = mailbox;
+    EACH_DEBT_OF (d, person)
+        if (listed && world->debt[d].person == person)
+            world->debt[d].known = p->known;
 }
 
 static void tell_debt(struct debt *d)
@@ -163,8 +162,8 @@ static void print_customer(FILE *list, int person)
 
     (void)fprintf(list, "%s,", customer_number(person));
     if (world->setup.consumers)
-        (void)fprintf(list, "%s,%s,%s,%s,", first_name(person), last_name(person), birth_date(person),
-                      ssn_of(person));
+        (void)fprintf(list, "%s,%s,%s,%s,", first_name(person), last_name(person),
+                      birth_date(person), ssn_of(person));
     else
         (void)fprintf(list, "%s,", name_of(person));
     (void)fprintf(list, "%s,%s,%s,%s,%s,%s,", email_text(to.mailbox), phone_of(person),
@@ -187,10 +186,12 @@ static void print_invoice(FILE *list, int debt)
 
 static void print_credit(FILE *list, const struct transaction *t)
 {
-    (void)fprintf(list, "%s,PMT-%d,", t->kind == CREDIT_MEMO ? "Credit Memo" : "Payment", check_number(t));
+    (void)fprintf(list, "%s,PMT-%d,", t->kind == CREDIT_MEMO ? "Credit Memo" : "Payment",
+                  check_number(t));
     print_customer(list, t->person);
-    (void)fprintf(list, "%s,%s,%s,%s%s\n", date_text(t->day), date_text(t->day), money_text(-t->minor),
-                  money_text(-t->unapplied_minor), world->setup.consumers ? ",," : "");
+    (void)fprintf(list, "%s,%s,%s,%s%s\n", date_text(t->day), date_text(t->day),
+                  money_text(-t->minor), money_text(-t->unapplied_minor),
+                  world->setup.consumers ? ",," : "");
 }
 
 /* The list is of yesterday's end.  Its first row is there so that it is never empty. */
@@ -208,8 +209,9 @@ static void drop_list(void)
                   "%s,%s,%s,%s%s\n",
                   consumers ? "First Name,Last Name,Date of Birth,SSN" : "Customer",
                   consumers ? ",Product,Date of First Delinquency" : "",
-                  consumers ? "Ida,House,2030-01-01," : "House Account", date_text(-10), date_text(900),
-                  money_text(1000 + this_day()), money_text(1000 + this_day()), consumers ? ",," : "");
+                  consumers ? "Ida,House,2030-01-01," : "House Account", date_text(-10),
+                  date_text(900), money_text(1000 + this_day()), money_text(1000 + this_day()),
+                  consumers ? ",," : "");
     EACH_DEBT (d)
         if (world->debt[d].booked.open_minor > 0)
             print_invoice(list, d);
@@ -218,6 +220,7 @@ static void drop_list(void)
             print_credit(list, t);
     assert_int_equal(fclose(list), 0);
     assert_int_equal(utimensat(AT_FDCWD, path, (const struct timespec[]){saved, saved}, 0), 0);
+    (void)write_file("list.csv", read_file(path));
     world->list_day = this_day() - 1;
     trace("a list is dropped");
 }
@@ -238,10 +241,11 @@ static void send_invoice(int debt)
     const struct debt *d = &world->debt[debt];
 
     if (d->billed.told == 0)
-        (void)staff_enter(d->person, "invoice %s %s --date %s --due %s --customer %s --name '%s' --phone %s %s",
-                          debt_number(debt), money_text(d->minor), date_text(d->issued_day),
-                          date_text(d->due_day), customer_number(d->person), name_of(d->person),
-                          phone_of(d->person), address_options(d->person));
+        (void)staff_enter(
+            d->person, "invoice %s %s --date %s --due %s --customer %s --name '%s' --phone %s %s",
+            debt_number(debt), money_text(d->minor), date_text(d->issued_day),
+            date_text(d->due_day), customer_number(d->person), name_of(d->person),
+            phone_of(d->person), address_options(d->person));
     else if (d->told_due_day != d->due_day && is_open(debt))
         (void)staff_record(d->person, "due %s %s", debt_number(debt), date_text(d->due_day));
     if (d->voided.since != 0 && d->voided.told == 0)
@@ -251,7 +255,8 @@ static void send_invoice(int debt)
 static void send_commands(void)
 {
     EACH_PERSON (p)
-        if (world->person[p].changed == world->now && world->debt[world->person[p].debt[0]].billed.told != 0)
+        if (world->person[p].changed == world->now &&
+            world->debt[world->person[p].debt[0]].billed.told != 0)
             (void)staff_enter(p, "customer change %s %s", customer_number(p), address_options(p));
     EACH_DEBT (d)
         send_invoice(d);
@@ -280,45 +285,75 @@ void books_deliver(void)
     tell_books();
 }
 
-void books_resend(void)
-{
-    if (world->setup.route == ROUTE_UPLOADS)
-        clients_upload(true);
-    if (world->setup.route == ROUTE_LISTS) {
-        drop_list();
-        tell_books();
-    }
-}
-
 /* ---- what waits for staff ---- */
 
 void books_note_problems(const struct tl_json *problems)
 {
-    bool waits = false;
+    const char *said_now = problems != NULL ? text(problems, "") : "";
+    const bool of_list =
+        strstr(said_now, format("open-%s.csv", date_text(world->list_day))) != NULL &&
+        actors->allowed_list_day != world->list_day;
+    const bool waits = of_list || strstr(said_now, "changes to protected debts") != NULL;
 
-    for (size_t i = 0; i < tl_json_count(problems); i++)
-        waits = waits || strstr(tl_json_get_str(tl_json_at(problems, i), "command"), "--allow-") != NULL;
-    if (waits && actors->changes_wait_since == 0)
-        actors->changes_wait_since = world->now;
+    actors->write_backs_wait = strstr(said_now, "answer Same") != NULL;
+    actors->changes_wait_since = !waits                            ? 0
+                                 : actors->changes_wait_since != 0 ? actors->changes_wait_since
+                                                                   : world->now;
     world->marks = waits ? world->marks | IS(CHANGE_WAITS) : world->marks & ~IS(CHANGE_WAITS);
-    actors->changes_wait_since = waits ? actors->changes_wait_since : 0;
+}
+
+/* Staff look the payment up in the books. */
+static void answer_write_back(const struct tl_json *row)
+{
+    const int debt = debt_named(text(row, "number"));
+    const int day = day_named(text(row, "paid_on"));
+
+    trace("a write-back waits: %s", fields(row, "number paid_on ours_minor waits_for"));
+    EACH_TRANSACTION_OF (t, world->debt[debt].person)
+        if (t->debt == debt && is_left_to_office(t) && abs(t->day - day) <= 1) {
+            /* One that the office wrote has no copy here: an equal payment is another. */
+            const bool in_books = t->booked != 0 && (t->mark[0] == '\0' || t->returned.since != 0);
+
+            t->shown_as_waiting = true;
+            if (in_books ? t->returned.since == 0 || t->return_booked != 0
+                         : strstr(text(row, "remedy"), "Write ours") != NULL)
+                (void)command("connect answer books %s %s", text(row, "mark"),
+                              in_books ? "same" : "write");
+            return;
+        }
+}
+
+static void allow_list(void)
+{
+    (void)command("reconcile list.csv --yes --allow-protected --allow-closing --as-of %s",
+                  date_text(world->list_day));
+    if (last_exit_code() != 0)
+        breach(WAIT_NEVER_ENDS, 0, "a true list cannot be loaded: %s", said());
+    actors->allowed_list_day = world->list_day;
+    EACH (path, files(MEMBER "/in/failed/lists/*"))
+        assert_int_equal(unlink(text(path, "")), 0);
 }
 
 void books_resolve(void)
 {
-    const struct tl_json *failed = files(MEMBER "/in/failed/lists/*.csv");
-
-    if (!has_condition(IS(CHANGE_WAITS)) && count(failed) == 0)
-        return;
-    if (this_day() < day_at(actors->changes_wait_since) + world->setup.delay)
+    if (actors->write_backs_wait)
+        EACH (row, at(tally("connect write books"), "waiting"))
+            answer_write_back(row);
+    if (!has_condition(IS(CHANGE_WAITS)) ||
+        this_day() < day_at(actors->changes_wait_since) + world->setup.delay)
         return;
     if (world->setup.route == ROUTE_CONNECTION)
         (void)command("connect poll books --allow-protected --allow-closing");
-    if (count(failed) > 0)
-        (void)command("reconcile %s --yes --allow-protected --allow-closing --as-of %.10s",
-                      text(last_of(failed), ""), strstr(text(last_of(failed), ""), "open-") + 5);
-    if (last_exit_code() != 0 && count(failed) > 0)
-        breach(WAIT_NEVER_ENDS, 0, "a true list cannot be loaded: %s", said());
-    EACH (path, files(MEMBER "/in/failed/lists/*"))
-        assert_int_equal(unlink(text(path, "")), 0);
+    else
+        allow_list();
+    world->marks &= ~IS(CHANGE_WAITS);
+    actors->changes_wait_since = 0;
+}
+
+void books_resend(void)
+{
+    if (world->setup.route == ROUTE_UPLOADS)
+        clients_upload(true);
+    if (world->setup.route == ROUTE_LISTS)
+        allow_list();
 }

@@ -28,7 +28,8 @@ static int id_number(const char *id)
     return (int)strtol(id, NULL, 10);
 }
 
-static enum tl_status give_customer(struct tl_books_session *session, int person, struct tl_why *why)
+static enum tl_status give_customer(struct tl_books_session *session, int person,
+                                    struct tl_why *why)
 {
     const struct contact to = world->person[person].booked;
     struct tl_books_record r = tl_books_record_of(TL_BOOKS_CUSTOMER, id_text(person));
@@ -70,7 +71,8 @@ static enum tl_books_kind kind_of(const struct transaction *t)
 static enum tl_status give_money(struct tl_books_session *session, const struct transaction *t,
                                  struct tl_why *why)
 {
-    struct tl_books_record r = tl_books_record_of(kind_of(t), id_text((int)(t - world->transaction)));
+    struct tl_books_record r =
+        tl_books_record_of(kind_of(t), id_text((int)(t - world->transaction)));
     struct tl_json *shares = kept(tl_json_array());
 
     if (t->applied_minor > 0)
@@ -80,7 +82,9 @@ static enum tl_status give_money(struct tl_books_session *session, const struct 
     r.customer_id = id_text(t->person);
     r.currency = USD;
     r.dated_on = date_of(t->day);
-    r.total_minor = t->minor;
+    r.total_minor = t->return_booked != 0
+                        ? t->minor
+                        : t->applied_minor + t->unapplied_minor + t->refunded_minor;
     r.open_minor = t->unapplied_minor;
     r.shares = shares;
     r.mark = t->mark;
@@ -104,7 +108,8 @@ static enum tl_status list_money(struct tl_books_session *session, const struct 
     EACH_TRANSACTION (t)
         if (status == TL_OK && t->kind != REFUND && kind_of(t) == page->listing &&
             is_listed(page, t->changed,
-                      t->return_booked == 0 && (t->unapplied_minor > 0 || date_of(t->day) >= page->money_from)))
+                      t->return_booked == 0 &&
+                          (t->unapplied_minor > 0 || date_of(t->day) >= page->money_from)))
             status = give_money(session, t, why);
     return status;
 }
@@ -136,7 +141,8 @@ static enum tl_status get(struct tl_books_session *session, enum tl_books_kind k
                                     : give_money(session, &world->transaction[id_number(id)], why);
 }
 
-static enum tl_status company(struct tl_books_session *session, struct tl_json *out, struct tl_why *why)
+static enum tl_status company(struct tl_books_session *session, struct tl_json *out,
+                              struct tl_why *why)
 {
     (void)session;
     (void)why;
@@ -184,7 +190,7 @@ static enum tl_status pay(struct tl_books_session *session, const struct tl_book
         return TL_OK;
     }
     (void)snprintf(t->mark, sizeof t->mark, "%s", payment->mark);
-    book_payment(t);
+    book_payment(t, (int)payment->amount_minor);
     return answer(why);
 }
 

@@ -34,8 +34,7 @@ const struct tl_json *command(const char *pattern, ...)
     va_end(args);
     printed = tally_prints(ANY_EXIT, "%s --json", line);
     result = parse(printed[0] != '\0' ? printed : "{}");
-    trace("$ tally %s%s", line,
-          last_exit_code() != 0 ? format(" (exit %d) %s", last_exit_code(), text(result, "")) : "");
+    trace("$ tally %s\n  exit %d: %.600s%.600s", line, last_exit_code(), said(), text(result, ""));
     return result;
 }
 
@@ -56,14 +55,16 @@ static const char *policy_text(void)
     const struct setup *setup = &world->setup;
 
     if (setup->consumers)
-        return shipped_policy_named(setup->role == ROLE_AGENCY ? "us-consumer-third-party" : "us-consumer");
+        return shipped_policy_named(setup->role == ROLE_AGENCY ? "us-consumer-third-party"
+                                                               : "us-consumer");
     if (setup->fee == FEE_NONE)
         return shipped_policy();
     return format("schedule: us-commercial\nversion: 1\ndebts: commercial\nremind_before_due: 7\n"
                   "reminders: [5, 15]\ncall: 25\ndemand: 35\ndemand_deadline: 14\n"
                   "follow_up_every: 14\nminimum_balance: 5.00\nhandoff: %s\ncharge_off: 180\n%s",
-                  setup->partner ? "{day: 60, minimum_balance: 250.00, agencies: [agency], commission: 25%}"
-                                 : "none",
+                  setup->partner
+                      ? "{day: 60, minimum_balance: 250.00, agencies: [agency], commission: 25%}"
+                      : "none",
                   fees[setup->fee]);
 }
 
@@ -73,10 +74,12 @@ static const char *metro2_setting(void)
         return "";
     return format("  metro2: {kind: %s, identification: ACME1, name: Acme, experian: EXP01,\n"
                   "           address: 12 Mill Road Albany NY 12207, day: %d}\n",
-                  world->setup.role == ROLE_AGENCY ? "collection, creditors: 2" : "open", REPORTING_DAY);
+                  world->setup.role == ROLE_AGENCY ? "collection, creditors: 2" : "open",
+                  REPORTING_DAY);
 }
 
-/* The mailbox and the letters are outside the member's folder, so a restore loses neither. */
+/* The mailbox, the letters and the files that left are outside the member's folder, so a restore
+ * loses none. */
 static void write_settings(void)
 {
     const struct setup *setup = &world->setup;
@@ -88,7 +91,7 @@ static void write_settings(void)
                       "email: {from: billing@office.example, smtp: \"smtp://127.0.0.1:25\",\n"
                       "        mailbox: \"maildir:../mailbox\", connections: 1, attach: nothing}\n"
                       "letters: {folder: ../letters, format: csv}\n"
-                      "run:\n  settle_seconds: 0\n  debits: %s\n%s",
+                      "run:\n  out: ../out\n  settle_seconds: 0\n  debits: %s\n%s",
                       setup->weekly_cap, setup->portal ? sites_set_up() : "",
                       setup->debits ? "true" : "false", metro2_setting()));
     EACH (folder, table("post; letters; mailbox/new; mailbox/cur; mailbox/tmp", "name"))
@@ -101,6 +104,7 @@ static struct member_plan plan_of_member(void)
         .roles = world->setup.role == ROLE_AGENCY ? "agency,admin" : "creditor,servicer,admin",
         .zone = ZONE,
         .first_day = format("%s", date_text(0)),
+        .clock_day = format("%s", date_text(0)),
         .with_agency = world->setup.partner};
 }
 
@@ -110,7 +114,8 @@ static void adopt_law(void)
     const char *change;
 
     for (int state = 0; state < STATES; state++)
-        append(tables, " '" TL_TEST_EXAMPLES "/law/us-%c%c.yaml'", tolower(state_words[state][0]), tolower(state_words[state][1]));
+        append(tables, " '" TL_TEST_EXAMPLES "/law/us-%c%c.yaml'", tolower(state_words[state][0]),
+               tolower(state_words[state][1]));
     change = text(tally("law propose%s --accept-unreviewed", tables), "change");
 
     if (world->setup.partner)
@@ -121,7 +126,6 @@ static void set_up(void)
 {
     member_start(plan_of_member());
     (void)snprintf(actors->folder, sizeof actors->folder, "%s", member_folder());
-    go(date_text(0), 6);
     tally("policy publish %s", write_file("policy.yaml", policy_text()));
     write_settings();
     tally("letterhead --name Acme --address '12 Mill Road, Albany, NY 12207'");
@@ -130,7 +134,8 @@ static void set_up(void)
     if (world->setup.partner)
         partner_join();
     if (world->setup.debits)
-        tally("debit setup ach --name Acme --company-id 1234567890 --bank First --routing " ROUTING);
+        tally(
+            "debit setup ach --name Acme --company-id 1234567890 --bank First --routing " ROUTING);
     if (world->setup.role == ROLE_AGENCY)
         clients_invite();
     if (world->setup.route == ROUTE_CONNECTION)

@@ -71,7 +71,9 @@ static int first_amount(const char *words)
     words = words != NULL ? strchr(words, '$') : NULL;
     if (words == NULL)
         return 0;
-    for (words++; isdigit((unsigned char)*words) || (ispunct((unsigned char)*words) && isdigit((unsigned char)words[1])); words++)
+    for (words++; isdigit((unsigned char)*words) ||
+                  (ispunct((unsigned char)*words) && isdigit((unsigned char)words[1]));
+         words++)
         minor = isdigit((unsigned char)*words) ? minor * 10 + *words - '0' : minor;
     return minor;
 }
@@ -121,8 +123,7 @@ static int read_message(struct message *m, const char *body)
     m->pay_by_day = pay_by != NULL ? day_named(pay_by + strlen("that reaches us by ")) : NO_DAY;
     m->says_time_barred = strstr(words, " sue") != NULL;
     read_debts(m, words);
-    if (getenv("WORLD_TEXTS") != NULL)
-        trace("%s", words);
+    trace("  > %.300s", strstr(words, "Dear ") != NULL ? strstr(words, "Dear ") : words);
     reader = judge_message(m);
     if (reader != 0)
         keep_link(reader, m, body);
@@ -145,10 +146,10 @@ static void take_text_part(GMimeObject *parent, GMimeObject *part, void *body)
 static void read_email(GMimeMessage *email)
 {
     const char *to = g_mime_object_get_header((GMimeObject *)email, "Delivered-To");
-    struct message m = {
-        .channel = EMAIL,
-        .to.mailbox = mailbox_named(to),
-        .moment = (int)strtol(g_mime_object_get_header((GMimeObject *)email, "X-Moment"), NULL, 10)};
+    struct message m = {.channel = EMAIL,
+                        .to.mailbox = mailbox_named(to),
+                        .moment = (int)strtol(
+                            g_mime_object_get_header((GMimeObject *)email, "X-Moment"), NULL, 10)};
     const char *body = "";
     int reader;
 
@@ -156,7 +157,8 @@ static void read_email(GMimeMessage *email)
     reader = read_message(&m, body);
     if (reader == 0 || m.debts == 0)
         return;
-    (void)snprintf(actors->thread[reader], sizeof actors->thread[0], "%s", g_mime_message_get_message_id(email));
+    (void)snprintf(actors->thread[reader], sizeof actors->thread[0], "%s",
+                   g_mime_message_get_message_id(email));
     actors->thread_debt[reader] = m.debt[0];
     actors->thread_mailbox[reader] = m.to.mailbox;
     world->person[reader].marks |= IS(EMAILED);
@@ -241,26 +243,36 @@ static int day_in(const char *record, int from)
 {
     const char *date = record + from - 1; /* MMDDYYYY */
 
-    return strncmp(date, "00", 2) == 0 ? NO_DAY : day_named(format("%.4s-%.2s-%.2s", date + 4, date, date + 2));
+    return strncmp(date, "00", 2) == 0
+               ? NO_DAY
+               : day_named(format("%.4s-%.2s-%.2s", date + 4, date, date + 2));
 }
 
-/* Its account number is the start of the case's id. */
-static int debt_of_account(const struct tl_json *cases, const char *account)
+/* An account number is the start of the case's id.  An agency's list lacks the debts that have left
+ * it, so the bureau remembers them. */
+static void learn_accounts(void)
 {
-    EACH (row, cases)
-        if (strncasecmp(tl_json_get_str(row, "id"), account, strlen(account)) == 0)
-            return debt_named(tl_json_get_str(row, "number"));
+    EACH (row, listing("report aging --by invoice"))
+        (void)snprintf(actors->account[debt_named(tl_json_get_str(row, "number"))],
+                       sizeof actors->account[0], "%.30s", tl_json_get_str(row, "case"));
+}
+
+static int debt_of_account(const char *account)
+{
+    EACH_DEBT (d)
+        if (strcasecmp(actors->account[d], account) == 0)
+            return d;
     return 0;
 }
 
-static void read_tradeline(const char *record, const struct tl_json *cases)
+static void read_tradeline(const char *record)
 {
     const char *account = field(record, 43, 72);
     const char *status = field(record, 124, 125);
     const char *condition = field(record, 153, 154);
     const char *k1 = strlen(record) >= 460 ? strstr(record + 426, "K1") : NULL;
     const struct tradeline line = {
-        .debt = debt_of_account(cases, account),
+        .debt = debt_of_account(account),
         .dollars = (int)strtol(field(record, 155, 163), NULL, 10),
         .as_of_day = day_in(record, 182),
         .delinquent_day = day_in(record, 190),
@@ -270,26 +282,28 @@ static void read_tradeline(const char *record, const struct tl_json *cases)
         .says_dead = record[324] == 'X',
         .creditor = k1 != NULL ? field(k1, 3, 32) : ""};
 
-    expect(line.debt != 0, "the bureau cannot tell the account '%s'", account);
-    judge_tradeline(&line);
+    if (line.debt != 0)
+        judge_tradeline(&line);
+    else if (line.dollars > 0 && !line.deleted)
+        breach(TRADELINE_BALANCE, 0, "an account that the aging never had is reported with $%d",
+               line.dollars);
 }
 
 /* The routine continues from its last file, so that stays. */
 void bureau_read_files(void)
 {
-    EACH (path, files(MEMBER "/out/metro2/[0-9][0-9][0-9][0-9]-[0-9][0-9].txt")) {
+    EACH (path, files("out/metro2/[0-9][0-9][0-9][0-9]-[0-9][0-9].txt")) {
         const char *read_mark = format("%s.read", text(path, ""));
-        const struct tl_json *cases;
-
         if (access(read_mark, F_OK) == 0)
             continue;
         write_file(read_mark, "");
-        cases = listing("query");
-        for (const char *line = read_file(text(path, "")); *line != '\0'; line += strspn(line, "\r\n")) {
+        learn_accounts();
+        for (const char *line = read_file(text(path, "")); *line != '\0';
+             line += strspn(line, "\r\n")) {
             const char *record = format("%.*s", (int)strcspn(line, "\r\n"), line);
 
             if (strncmp(record + 4, "HEADER", 6) != 0 && strncmp(record + 4, "TRAILER", 7) != 0)
-                read_tradeline(record, cases);
+                read_tradeline(record);
             line += strlen(record);
         }
     }

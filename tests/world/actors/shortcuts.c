@@ -1,19 +1,27 @@
 /* Spares the office work that has no bearing on a promise, and would take a third of a run. */
 #include "actors.h"
 
+#include "db/db.h"
 #include "replace.h"
 #include "run/learning.h"
-#include "workspace/inside.h"
-#include "workspace/outgoing_guard.h"
+#include "run/summary.h"
 
 #include "tl/sign.h"
 
 /* Each command reads all of its records for damaged pages, and no disk fails here. */
-REPLACE(enum tl_status, tl_workspace_records_examine, (struct tl_workspace * ws, struct tl_why *why))
+REPLACE(int64_t, tl_db_number,
+        (struct tl_db * db, const char *sql, const struct tl_cell *cells, size_t count,
+         int64_t absent))
 {
-    struct tl_records *records;
+    return strstr(sql, "pragma_quick_check") != NULL
+               ? 1
+               : __real_tl_db_number(db, sql, cells, count, absent);
+}
 
-    return tl_workspace_records(ws, &records, why);
+/* Staff read Today, and nobody the daily summary. */
+REPLACE(void, tl_job_summary, (const struct tl_round *round))
+{
+    (void)round;
 }
 
 /* Each command checks the ledger's few keys again. */

@@ -1,10 +1,10 @@
 /* The staff: they record what they are told, and each morning do what Today shows. */
 #include "actors.h"
 
-#include "debit_files.h"
 #include "workspace/inside.h"
 
 #define LATE_DEBIT_DAYS 4
+#define EXIT_NO_RIGHT   5
 
 /* ---- entries ---- */
 
@@ -29,15 +29,17 @@ static const char *refusal_in(const struct tl_json *result)
 
 static const struct tl_json *give(struct journal_line *line)
 {
+    /* A first try may have got through, or later events may have overtaken the entry. */
+    const bool is_late = line->moment != world->now;
+    uint64_t *marks = &world->person[line->person].marks;
     const struct tl_json *result;
-
-    if (strncmp(line->text, "debit authorize", 15) == 0)
-        type_in(format(ROUTING " %s\n", account_of(line->person)));
     result = command("%s", line->text);
     line->pending = last_exit_code() != 0 && has_condition(IS(STALLED));
-    if (line->pending || refusal_in(result) == NULL)
+    *marks = line->pending ? *marks | IS(ENTRY_STALLED) : *marks & ~IS(ENTRY_STALLED);
+    if (line->pending || is_late || refusal_in(result) == NULL)
         return result;
-    breach(REFUSED, line->person, "%.50s: %s", line->text, refusal_in(result));
+    breach(last_exit_code() == EXIT_NO_RIGHT ? NO_RIGHT : REFUSED, line->person, "%.50s: %s",
+           line->text, refusal_in(result));
     return NULL;
 }
 
@@ -57,7 +59,8 @@ const struct tl_json *staff_enter(int person, const char *pattern, ...)
 
 static void give_again(int since)
 {
-    for (int i = greater(actors->journal_lines - JOURNAL_LINES, 0); i < actors->journal_lines; i++) {
+    for (int i = greater(actors->journal_lines - JOURNAL_LINES, 0); i < actors->journal_lines;
+         i++) {
         struct journal_line *line = &actors->journal[i % JOURNAL_LINES];
 
         if (line->pending || line->moment >= since)
@@ -77,7 +80,8 @@ void staff_type_payment(struct transaction *t)
 static bool has_debit_on_its_way(int person)
 {
     EACH_TRANSACTION_OF (t, person)
-        if (t->kind == DEBIT && t->day >= day_at(world->person[person].last_event))
+        if (t->kind == DEBIT &&
+            t->day >= day_at(world->person[person].protection[BANKRUPTCY].fact.since))
             return true;
     return false;
 }
@@ -86,13 +90,15 @@ void staff_record_protection(int person, enum protection protection)
 {
     static const char *const words[] = {"bankrupt --chapter 7", "deceased", "attorney", "cease"};
     struct protection_fact *known = &world->person[person].protection[protection];
-    const char *target = world->setup.role == ROLE_AGENCY ? debt_number(known->debt) : customer_number(person);
+    const char *target =
+        world->setup.role == ROLE_AGENCY ? debt_number(known->debt) : customer_number(person);
 
     if (protection == HOLD)
         (void)staff_record(person, "hold %s", target);
     else
         (void)staff_record(person, "person report %s %s", target, words[protection]);
-    if (protection == BANKRUPTCY && has_debit_on_its_way(person) && strstr(output(), "debit") == NULL)
+    if (protection == BANKRUPTCY && has_debit_on_its_way(person) &&
+        strstr(output(), "debit") == NULL)
         actors->late_debit_day[person] = this_day() + LATE_DEBIT_DAYS;
     tell(&known->fact);
     known->recorded = world->now;
@@ -145,10 +151,11 @@ static void answer_reports(void)
 
     EACH (report, waiting) {
         const int debt = debt_named(text(report, "number"));
-        const bool is_true = (conditions_of(world->debt[debt].person) & (IS(BANKRUPT) | IS(DEAD))) != 0;
+        const bool is_true =
+            (conditions_of(world->debt[debt].person) & (IS(BANKRUPT) | IS(DEAD))) != 0;
 
-        (void)command("person %s %s --report %s", is_true ? "confirm" : "reject", text(report, "case"),
-                      text(report, "report"));
+        (void)command("person %s %s --report %s", is_true ? "confirm" : "reject",
+                      text(report, "case"), text(report, "report"));
     }
 }
 
@@ -166,7 +173,8 @@ static void make_calls(void)
                                               .debts = 1,
                                               .asked_debts = 1});
     if (count(calls) > 0)
-        (void)tally_prints(ANY_EXIT, "work done %s --result voicemail", write_file("calls.csv", csv));
+        (void)tally_prints(ANY_EXIT, "work done %s --result voicemail",
+                           write_file("calls.csv", csv));
 }
 
 /* No file has a column for them. */
@@ -178,15 +186,19 @@ static void add_joint_debtor(int debt)
     d->joint_told = world->now;
     d->joint_home = to.home;
     world->person[d->person].last_online = world->now;
-    if (world->setup.role == ROLE_AGENCY) /* only a debt's owner may, and the host acts in its name */
+    if (world->setup.role ==
+        ROLE_AGENCY) /* only a debt's owner may, and the host acts in its name */
         tl_workspace_act_for(member_workspace(), actors->client[d->client]);
-    (void)command("%s", dated(format("submit JOINT_DEBTOR --case %s --set subject=%04d --set ecoa=2", debt_number(debt), d->joint)));
+    (void)command("%s",
+                  dated(format("submit JOINT_DEBTOR --case %s --set subject=%04d --set ecoa=2",
+                               debt_number(debt), d->joint)));
     tl_workspace_act_for(member_workspace(), 0);
-    (void)staff_enter(d->person,
-                      "vault put %s --add --field joint_first_name=%s --field joint_surname=%s --field "
-                      "'joint_street=%s' --field joint_city=%s --field joint_state=%s --field joint_zip=%s",
-                      debt_number(debt), first_name(d->joint), last_name(d->joint), street_text(to.home),
-                      city_of(to.state), state_words[to.state], zip_of(to.state));
+    (void)staff_enter(
+        d->person,
+        "vault put %s --add --field joint_first_name=%s --field joint_surname=%s --field "
+        "'joint_street=%s' --field joint_city=%s --field joint_state=%s --field joint_zip=%s",
+        debt_number(debt), first_name(d->joint), last_name(d->joint), street_text(to.home),
+        city_of(to.state), state_words[to.state], zip_of(to.state));
 }
 
 static void look_for_late_debits(void)
@@ -216,8 +228,12 @@ static void finish_restore(void)
     office_round();
     world->marks &= ~IS(RESTORED);
     give_again(actors->backed_up);
+    EACH_TRANSACTION (t) {
+        t->made.told = t->made.told >= actors->backed_up ? world->now : t->made.told;
+        t->returned.told = t->returned.told >= actors->backed_up ? world->now : t->returned.told;
+    }
     if (world->setup.debits)
-        (void)command("bank debit --out " MEMBER "/out/debits --after-restore");
+        (void)command("bank debit --out out/debits --after-restore");
     bank_read_takings();
     (void)command("send start");
     world->marks &= ~IS(PAUSED);
@@ -248,7 +264,9 @@ void staff_work(void)
     if (world->setup.role == ROLE_AGENCY)
         answer_reports();
     EACH_DEBT (d)
-        if (world->debt[d].joint != 0 && world->debt[d].joint_told == 0 && is_open(d) && !has_condition(IN_DOUBT))
+        if (world->debt[d].joint != 0 && world->debt[d].joint_told == 0 && is_open(d) &&
+            !has_condition(IN_DOUBT) &&
+            (conditions_of(world->debt[d].person) & (IS(BANKRUPT) | IS(BOUNCED))) == 0)
             add_joint_debtor(d);
     if (world->setup.calls && weekday_of(this_day()) == 2 && !has_condition(IN_DOUBT))
         make_calls();

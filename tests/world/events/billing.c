@@ -12,7 +12,8 @@ static bool arrives(const struct event *e)
                          .name = e->name % NAMES,
                          .age = e->age,
                          .first_state = e->state,
-                         .contact = {mailboxes[e->email], (e->home != 0 ? e->home : e->person) * VERSIONS, e->state}};
+                         .contact = {mailboxes[e->email],
+                                     (e->home != 0 ? e->home : e->person) * VERSIONS, e->state}};
     EACH_PERSON (other)
         if (other != e->person && world->person[other].name == p->name) {
             world->person[other].marks |= IS(NAMESAKE);
@@ -27,11 +28,15 @@ static void draw_arrival(struct event *e)
     const int other = draw_between(1, e->person);
     const bool has_other = other != e->person;
 
-    e->name = has_other && draw_percent(8) ? world->person[other].name : (e->person * 61 + world->setup.seed) % NAMES;
-    e->age = !world->setup.consumers ? 0 : draw_percent(2) ? draw_between(9, 16) : draw_between(20, 80);
+    e->name = has_other && draw_percent(8) ? world->person[other].name
+                                           : (e->person * 61 + world->setup.seed) % NAMES;
+    e->age = !world->setup.consumers ? 0
+             : draw_percent(2)       ? draw_between(9, 16)
+                                     : draw_between(20, 80);
     e->state = draw_below(STATES);
     e->email = draw_percent(12) ? NO_EMAIL : draw_percent(2) ? FILLER_EMAIL : OWN_EMAIL;
-    if (has_other && world->setup.consumers && draw_percent(e->name == world->person[other].name ? 30 : 4)) {
+    if (has_other && world->setup.consumers &&
+        draw_percent(e->name == world->person[other].name ? 30 : 4)) {
         e->home = other;
         e->state = world->person[other].contact.state;
     }
@@ -69,7 +74,9 @@ static void draw_bill(struct event *e)
     e->product = products[world->setup.role == ROLE_AGENCY ? e->client : draw_percent(75)];
     e->other = draw_percent(8) ? draw_person() : 0;
     /* A card's last statement can be due years after its first missed payment. */
-    e->older = e->product == CARD_ACCOUNT && e->days < 0 && draw_percent(15) ? draw_between(60, 8 * YEAR) : 0;
+    e->older = e->product == CARD_ACCOUNT && e->days < 0 && draw_percent(15)
+                   ? draw_between(60, 8 * YEAR)
+                   : 0;
 }
 
 static bool can_be_joint(int other, int person)
@@ -87,7 +94,8 @@ static bool is_billed(const struct event *e)
 
     /* Only a client's older debts still come in for the dead and the bankrupt. */
     if (e->debt == 0 || e->debt > DEBTS_MAX || d->person != 0 || p->debts == PERSON_DEBTS_MAX ||
-        (world->setup.role != ROLE_AGENCY && (conditions_of(e->person) & (IS(DEAD) | IS(BANKRUPT))) != 0))
+        (world->setup.role != ROLE_AGENCY &&
+         (conditions_of(e->person) & (IS(DEAD) | IS(BANKRUPT))) != 0))
         return false;
     *d = (struct debt){.person = e->person,
                        .joint = can_be_joint(e->other, e->person) ? e->other : 0,
@@ -115,8 +123,9 @@ static bool is_untouched(const struct event *e)
     const struct debt *d = &world->debt[e->debt];
 
     return has_open_debt(e) && owed_on(e->debt, TRULY) == d->minor && d->former == 0 &&
-           d->placed == 0 && d->disputed.since == 0 && world->person[e->person].plan.debt != e->debt &&
-           !world->person[e->person].vague && (conditions_of(e->person) & IS(BOUNCED)) == 0;
+           d->placed == 0 && d->disputed.since == 0 &&
+           world->person[e->person].plan.debt != e->debt && !world->person[e->person].vague &&
+           (conditions_of(e->person) & IS(BOUNCED)) == 0;
 }
 
 static void draw_credit(struct event *e)
@@ -134,7 +143,8 @@ static bool is_credited(const struct event *e)
     t = add_transaction(CREDIT_MEMO, e->person, e->debt, e->minor);
     t->book_day = this_day() + 1;
     if (world->setup.role == ROLE_AGENCY &&
-        staff_record(e->person, "credit %s %s --reason returned_goods", debt_number(e->debt), money_text(e->minor)) != NULL)
+        staff_record(e->person, "credit %s %s --reason returned_goods", debt_number(e->debt),
+                     money_text(e->minor)) != NULL)
         tell_money(t, &t->made);
     return true;
 }
@@ -164,7 +174,8 @@ static bool is_rebilled(const struct event *e)
         return false;
     d->former = e->person;
     d->person = e->other;
-    d->rebilled.since = right->last_money = right->last_event = world->person[e->person].last_money = world->now;
+    d->rebilled.since = right->last_money = right->last_event =
+        world->person[e->person].last_money = world->now;
     right->debt[right->debts++] = e->debt;
     return true;
 }
@@ -187,7 +198,8 @@ static bool is_extended(const struct event *e)
         return false;
     d->due_day = this_day() + e->days;
     if (e->older != 0) {
-        (void)staff_enter(e->person, "due %s %s --date %s", debt_number(e->debt), date_text(d->due_day), date_text(agreed_day));
+        (void)staff_enter(e->person, "due %s %s --date %s", debt_number(e->debt),
+                          date_text(d->due_day), date_text(agreed_day));
         d->told_due_day = d->due_day;
     }
     return true;
@@ -220,7 +232,8 @@ static bool is_held(const struct event *e)
 {
     if (!has_open_debt(e))
         return false;
-    world->person[e->person].protection[HOLD] = (struct protection_fact){.fact.since = world->now, .debt = e->debt};
+    world->person[e->person].protection[HOLD] =
+        (struct protection_fact){.fact.since = world->now, .debt = e->debt};
     staff_record_protection(e->person, HOLD);
     return true;
 }
@@ -232,7 +245,8 @@ static bool is_released(const struct event *e)
     if (!is_open(hold->debt))
         return false;
     (void)staff_record(e->person, "hold release %s",
-                       world->setup.role == ROLE_AGENCY ? debt_number(hold->debt) : customer_number(e->person));
+                       world->setup.role == ROLE_AGENCY ? debt_number(hold->debt)
+                                                        : customer_number(e->person));
     hold->fact = (struct fact){0};
     return true;
 }
@@ -244,10 +258,15 @@ const struct event_kind billing_events[] = {
     {"is-billed", .weight = 40, .always = true, .draw = draw_bill, .happen = is_billed},
     {"is-credited", IS(OWES), GONE, .weight = 4, .draw = draw_credit, .happen = is_credited},
     {"is-voided", IS(OWES), IS(AGENCY), .weight = 3, .draw = draw_open_debt, .happen = is_voided},
-    {"is-rebilled", IS(OWES) | IS(BOOKS), GONE, .weight = 4, .draw = draw_rebilling, .happen = is_rebilled},
-    {"is-extended", IS(OWES), IS(AGENCY) | GONE, .weight = 4, .draw = draw_extension, .happen = is_extended},
-    {"is-written-off", IS(OWES), IS(AGENCY), .weight = 4, .draw = draw_open_debt, .happen = is_written_off},
-    {"is-recalled", IS(OWES) | IS(AGENCY), GONE | IS(RESTORED), .weight = 2, .draw = draw_open_debt, .happen = is_recalled},
+    {"is-rebilled", IS(OWES) | IS(BOOKS), GONE | IS(HELD), .weight = 4, .draw = draw_rebilling,
+     .happen = is_rebilled},
+    {"is-extended", IS(OWES), IS(AGENCY) | GONE, .weight = 4, .draw = draw_extension,
+     .happen = is_extended},
+    {"is-written-off", IS(OWES), IS(AGENCY), .weight = 4, .draw = draw_open_debt,
+     .happen = is_written_off},
+    {"is-recalled", IS(OWES) | IS(AGENCY), GONE | IS(RESTORED), .weight = 2, .draw = draw_open_debt,
+     .happen = is_recalled},
     {"is-held", IS(OWES), IS(HELD) | GONE, .weight = 3, .draw = draw_open_debt, .happen = is_held},
-    {"is-released", IS(HELD), GONE, .weight = 6, .habit = {IS(HELD), 5}, .always = true, .happen = is_released},
+    {"is-released", IS(HELD), GONE, .weight = 6, .habit = {IS(HELD), 5}, .always = true,
+     .happen = is_released},
     {0}};

@@ -1,7 +1,8 @@
-/* Draws a seed's setup and events.  It looks at the truth, so that events meet what is under way. */
+/* Draws a seed's setup and events.  It looks at the truth, so that events meet what is under way.
+ */
 #include "events.h"
 
-#define PEOPLE_PER_EVENT 50 /* in each of a day's two hours with events */
+#define PEOPLE_PER_EVENT 35 /* in each of a day's two hours with events */
 #define RECENT_HOURS     (5 * 24)
 #define TRIES            30
 
@@ -48,14 +49,16 @@ void draw_open_debt(struct event *event)
 
 bool has_open_debt(const struct event *event)
 {
-    return event->debt <= DEBTS_MAX && world->debt[event->debt].person == event->person && is_open(event->debt);
+    return event->debt <= DEBTS_MAX && world->debt[event->debt].person == event->person &&
+           is_open(event->debt);
 }
 
 /* ---- the kinds ---- */
 
 const struct event_kind *event_kind(int number)
 {
-    static const struct event_kind *const lists[] = {billing_events, paying_events, life_events, fault_events};
+    static const struct event_kind *const lists[] = {billing_events, paying_events, life_events,
+                                                     fault_events};
 
     for (int i = 0; i < COUNT_OF(lists); i++)
         for (const struct event_kind *kind = lists[i]; kind->word != NULL; kind++)
@@ -73,13 +76,15 @@ bool event_applies(const struct event_kind *kind, uint64_t conditions)
 
 static void draw_creditor(struct setup *s, uint64_t *state)
 {
-    static const int routes[] = {ROUTE_LISTS, ROUTE_LISTS, ROUTE_CONNECTION, ROUTE_CONNECTION, ROUTE_COMMANDS};
+    static const int routes[] = {ROUTE_LISTS, ROUTE_LISTS, ROUTE_CONNECTION, ROUTE_CONNECTION,
+                                 ROUTE_COMMANDS};
 
     s->route = s->role == ROLE_SUPPLIER ? routes[next_below(state, COUNT_OF(routes))] : ROUTE_LISTS;
     s->weekly = s->route == ROUTE_LISTS && next_below(state, 2);
     if (s->route != ROUTE_COMMANDS && next_below(state, 5) == 0)
         s->receipts = RECEIPTS_BOOKS_ONLY;
-    s->fee = s->role == ROLE_SUPPLIER && next_below(state, 2) ? FEE_FLAT + next_below(state, 2) : FEE_NONE;
+    s->fee = s->role == ROLE_SUPPLIER && next_below(state, 2) ? FEE_FLAT + next_below(state, 2)
+                                                              : FEE_NONE;
     s->partner = next_below(state, 5) < 2;
     s->itemized = s->partner && next_below(state, 2);
 }
@@ -103,7 +108,8 @@ static struct setup twin_setup(struct setup s, uint64_t *state)
 struct setup draw_setup(int seed)
 {
     uint64_t state = (uint64_t)seed;
-    struct setup s = {.seed = seed, .people = 300, .days = 140, .quiet = QUIET_DAYS, .role = seed % 3};
+    struct setup s = {
+        .seed = seed, .people = 300, .days = 140, .quiet = QUIET_DAYS, .role = seed % 3};
 
     s.week = next_below(&state, 52);
     s.consumers = s.role == ROLE_LENDER || (s.role == ROLE_AGENCY && next_below(&state, 4) != 0);
@@ -132,7 +138,7 @@ void generator_start(void)
 
         assert_true(i < KINDS_MAX);
         generator->weight[i] = kind->always ? 4 : draw_percent(40) ? 0 : 1 << draw_below(5);
-        if (kind->fault && world->setup.twin != ROUTE_NONE)
+        if (world->setup.twin != ROUTE_NONE && (kind->fault || (kind->needs & IS(BOOKS)) != 0))
             generator->weight[i] = 0;
     }
 }
@@ -186,7 +192,8 @@ static int draw_kind(uint64_t conditions, bool evenly)
         const struct event_kind *kind = event_kind(i);
         const int weight = generator->weight[i] * (evenly ? lesser(kind->weight, 6) : kind->weight);
 
-        if (!kind->fault && weight > 0 && event_applies(kind, conditions) && draw_below(total += weight) < weight)
+        if (!kind->fault && weight > 0 && event_applies(kind, conditions) &&
+            draw_below(total += weight) < weight)
             chosen = i;
     }
     return chosen;
@@ -213,7 +220,8 @@ static void draw_habits(int person, void (*play)(const struct event *event))
         const struct event_kind *kind = event_kind(i);
         const int percent = kind->habit.percent / ((conditions & IS(AUTOPAY)) != 0 ? 8 : 1);
 
-        if ((conditions & kind->habit.when) != 0 && event_applies(kind, conditions) && draw_percent(percent)) {
+        if ((conditions & kind->habit.when) != 0 && event_applies(kind, conditions) &&
+            draw_percent(percent)) {
             draw_event(i, person, play);
             conditions = conditions_of(person);
         }
@@ -232,7 +240,8 @@ void generate_events(void (*play)(const struct event *event))
         draw_faults(play);
     if (hour != 12 && hour != 14)
         return;
-    for (int i = draw_below(PEOPLE_PER_EVENT) + world->setup.people; i >= PEOPLE_PER_EVENT; i -= PEOPLE_PER_EVENT)
+    for (int i = draw_below(PEOPLE_PER_EVENT) + world->setup.people; i >= PEOPLE_PER_EVENT;
+         i -= PEOPLE_PER_EVENT)
         draw_by_weight(play);
     EACH_PERSON (p)
         if (hour == 14 && !world->person[p].retired)

@@ -23,7 +23,8 @@ static bool reports(const struct event *e, enum protection protection, const cha
     if (e->way == BY_EMAIL ? !can_reply(e->person) : !has_open_debt(e))
         return false;
     *known = (struct protection_fact){.fact.since = world->now,
-                                      .debt = e->way == BY_EMAIL ? actors->thread_debt[e->person] : e->debt};
+                                      .debt = e->way == BY_EMAIL ? actors->thread_debt[e->person]
+                                                                 : e->debt};
     if (e->way != BY_EMAIL) {
         staff_record_protection(e->person, protection);
         return true;
@@ -58,8 +59,8 @@ static bool opts_out(const struct event *e)
     if (actors->thread_mailbox[e->person] != world->person[e->person].contact.mailbox)
         return false;
     post_reply(e->person, "STOP");
-    world->person[e->person].protection[OPT_OUT] =
-        (struct protection_fact){{world->now, world->now}, .mailbox = actors->thread_mailbox[e->person]};
+    world->person[e->person].protection[OPT_OUT] = (struct protection_fact){
+        {world->now, world->now}, .mailbox = actors->thread_mailbox[e->person]};
     return true;
 }
 
@@ -81,7 +82,13 @@ static bool loses_dispute(const struct event *e)
         struct debt *d = &world->debt[debt];
 
         if (d->disputed.since != 0 && is_open(debt)) {
-            (void)staff_record(e->person, "dispute resolve %s rejected", debt_number(debt));
+            const bool verifies = world->setup.role == ROLE_AGENCY && world->setup.consumers;
+
+            (void)command(verifies ? "dispute verify %s" : "dispute resolve %s rejected",
+                          debt_number(debt));
+            world->person[e->person].last_online = world->now;
+            if (last_exit_code() != 0) /* the law asks for documents that nobody has */
+                return false;
             d->disputed = (struct fact){0};
             d->dispute_recorded = 0;
             return true;
@@ -99,7 +106,8 @@ static bool promises(const struct event *e)
 {
     if (!can_reply(e->person))
         return false;
-    post_reply(e->person, format("We will pay this in full on %s.", date_text(this_day() + e->days)));
+    post_reply(e->person,
+               format("We will pay this in full on %s.", date_text(this_day() + e->days)));
     return true;
 }
 
@@ -110,10 +118,12 @@ static bool consents(const struct event *e)
     const struct debt *d = &world->debt[e->debt];
     const bool by_text = e->way == BY_PHONE;
 
-    if (!has_open_debt(e) || (by_text ? !world->setup.portal : d->known.mailbox / VERSIONS != e->person))
+    if (!has_open_debt(e) ||
+        (by_text ? !world->setup.portal : d->known.mailbox / VERSIONS != e->person))
         return false;
     (void)command("person consent %s %s %s --how by_phone", debt_number(e->debt),
-                  by_text ? phone_of(e->person) : email_text(d->known.mailbox), by_text ? "texts" : "email");
+                  by_text ? phone_of(e->person) : email_text(d->known.mailbox),
+                  by_text ? "texts" : "email");
     return last_exit_code() == 0;
 }
 
@@ -166,15 +176,24 @@ static bool loses_email(const struct event *e)
 }
 
 const struct event_kind life_events[] = {
-    {"goes-bankrupt", IS(OWES), GONE, IS(BANKRUPT), .weight = 3, .draw = draw_way, .happen = goes_bankrupt},
-    {"dies", IS(OWES) | IS(CONSUMERS), GONE, IS(DEAD), .weight = 2, .draw = draw_way, .happen = dies},
-    {"hires-attorney", IS(OWES) | IS(CONSUMERS), GONE | IS(REPRESENTED), IS(REPRESENTED), .weight = 2, .draw = draw_way, .happen = hires_attorney},
-    {"asks-to-cease", IS(OWES) | IS(CONSUMERS), GONE | IS(CEASED), IS(CEASED), .weight = 2, .draw = draw_way, .happen = asks_to_cease},
-    {"opts-out", IS(EMAILED), IS(DEAD) | IS(OPTED_OUT), IS(OPTED_OUT), .weight = 3, .happen = opts_out},
-    {"disputes", IS(OWES), GONE | IS(DISPUTED), .weight = 4, .draw = draw_open_debt, .happen = disputes},
-    {"loses-dispute", IS(DISPUTED), GONE, .weight = 6, .habit = {IS(DISPUTED), 4}, .always = true, .happen = loses_dispute},
-    {"promises", IS(OWES) | IS(EMAILED), GONE, .weight = 4, .draw = draw_promise, .happen = promises},
-    {"consents", IS(OWES), GONE | OFFLINE | IS(OPTED_OUT), .weight = 8, .draw = draw_consent, .happen = consents},
+    {"goes-bankrupt", IS(OWES), GONE, IS(BANKRUPT), .weight = 3, .draw = draw_way,
+     .happen = goes_bankrupt},
+    {"dies", IS(OWES) | IS(CONSUMERS), GONE, IS(DEAD), .weight = 2, .draw = draw_way,
+     .happen = dies},
+    {"hires-attorney", IS(OWES) | IS(CONSUMERS), GONE | IS(REPRESENTED), IS(REPRESENTED),
+     .weight = 2, .draw = draw_way, .happen = hires_attorney},
+    {"asks-to-cease", IS(OWES) | IS(CONSUMERS), GONE | IS(CEASED), IS(CEASED), .weight = 2,
+     .draw = draw_way, .happen = asks_to_cease},
+    {"opts-out", IS(EMAILED), IS(DEAD) | IS(OPTED_OUT), IS(OPTED_OUT), .weight = 3,
+     .happen = opts_out},
+    {"disputes", IS(OWES), GONE | IS(DISPUTED), .weight = 4, .draw = draw_open_debt,
+     .happen = disputes},
+    {"loses-dispute", IS(DISPUTED), GONE | OFFLINE, .weight = 6, .habit = {IS(DISPUTED), 4},
+     .always = true, .happen = loses_dispute},
+    {"promises", IS(OWES) | IS(EMAILED), GONE, .weight = 4, .draw = draw_promise,
+     .happen = promises},
+    {"consents", IS(OWES), GONE | OFFLINE | IS(OPTED_OUT), .weight = 8, .draw = draw_consent,
+     .happen = consents},
     {"moves", 0, IS(DEAD), .weight = 3, .draw = draw_move, .happen = moves},
     {"changes-email", 0, IS(DEAD), .weight = 3, .happen = changes_email},
     {"loses-email", IS(BOOKS), .weight = 3, .happen = loses_email},

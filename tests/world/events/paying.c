@@ -13,9 +13,11 @@ static struct transaction *send_check(const struct event *e, int debt, int minor
 
     t->memo = (enum memo)e->memo;
     /* Where a bank file does not name the invoice, the office may choose one. */
-    if (debt == 0 || (has_condition(IS(BANK_FILES)) && t->memo != MEMO_INVOICE && world->person[e->person].debts > 1))
+    if (debt == 0 || (has_condition(IS(BANK_FILES)) && t->memo != MEMO_INVOICE &&
+                      world->person[e->person].debts > 1))
         world->person[e->person].vague = true;
-    if (world->setup.receipts == RECEIPTS_TYPED || (world->setup.receipts == RECEIPTS_BOOKS_ONLY && is_recovery))
+    if (world->setup.receipts == RECEIPTS_TYPED ||
+        (world->setup.receipts == RECEIPTS_BOOKS_ONLY && is_recovery))
         staff_type_payment(t);
     return t;
 }
@@ -39,7 +41,8 @@ static void draw_part(struct event *e)
 
 static bool pays_part(const struct event *e)
 {
-    return has_open_debt(e) && e->minor <= owed_on(e->debt, TRULY) && send_check(e, e->debt, e->minor) != NULL;
+    return has_open_debt(e) && e->minor <= owed_on(e->debt, TRULY) &&
+           send_check(e, e->debt, e->minor) != NULL;
 }
 
 static void draw_excess(struct event *e)
@@ -81,7 +84,8 @@ static bool takes_offer(const struct event *e)
     EACH_DEBT_OF (debt, e->person) {
         const struct debt *d = &world->debt[debt];
 
-        if (d->offered > world->person[e->person].last_money && this_day() + 10 <= d->offer_day && is_open(debt)) {
+        if (d->offered > world->person[e->person].last_money && this_day() + 10 <= d->offer_day &&
+            is_open(debt)) {
             send_check(e, debt, d->offer_minor)->settles = true;
             return true;
         }
@@ -127,16 +131,18 @@ static bool pays_client(const struct event *e)
 static void reverse_by_hand(struct transaction *t)
 {
     if (staff_enter(t->person, "pay reverse %s --ref CHK-%d --reason bounced --date %s",
-                    world->setup.role == ROLE_AGENCY ? debt_number(t->debt) : customer_number(t->person),
+                    world->setup.role == ROLE_AGENCY ? debt_number(t->debt)
+                                                     : customer_number(t->person),
                     check_number(t), date_text(this_day())) != NULL)
         tell_money(t, &t->returned);
 }
 
 static bool can_return(const struct transaction *t)
 {
-    const bool possible = t->kind == CARD    ? !has_condition(OFFLINE)
-                          : t->kind == DEBIT ? has_condition(IS(BANK_FILES))
-                                             : t->kind == CHECK && world->debt[t->debt].written_off.since == 0;
+    const bool possible = t->kind == CARD ? !has_condition(OFFLINE)
+                          : t->kind == DEBIT
+                              ? has_condition(IS(BANK_FILES))
+                              : t->kind == CHECK && world->debt[t->debt].written_off.since == 0;
 
     return possible && t->returned.since == 0 && t->refunded_minor == 0 && t->day < this_day() &&
            this_day() <= t->day + 5;
@@ -173,13 +179,15 @@ static bool is_refunded(const struct event *e)
 
     EACH_DEBT_OF (d, e->person)
         debt = owed_on(d, AT_MOST) < 0 ? d : debt;
-    if (excess <= 0 || excess != -owed_by(e->person, ANY_CLIENT, AT_LEAST) - fees_of(e->person, possible_fees) ||
+    if (excess <= 0 ||
+        excess != -owed_by(e->person, ANY_CLIENT, AT_LEAST) - fees_of(e->person, possible_fees) ||
         this_day() - day_at(world->person[e->person].last_money) < 6)
         return false;
     t = add_transaction(REFUND, e->person, 0, -excess);
     t->book_day = this_day() + 1;
     if (staff_record(e->person, "customer refund %s %s",
-                     world->setup.role == ROLE_AGENCY ? debt_number(debt) : customer_number(e->person),
+                     world->setup.role == ROLE_AGENCY ? debt_number(debt)
+                                                      : customer_number(e->person),
                      money_text(excess)) != NULL)
         tell_money(t, &t->made);
     return true;
@@ -189,10 +197,12 @@ static bool is_refunded(const struct event *e)
 
 static void read_page_row(int person, const struct portal_debt *row)
 {
-    const int debt = debt_named(row->number_is_end ? short_text("INV-%s", row->number) : row->number);
+    const int debt =
+        debt_named(row->number_is_end ? short_text("INV-%s", row->number) : row->number);
 
     if (debt != 0)
-        judge_page_row(person, (struct page_row){debt, strstr(row->status, "Paid in full") != NULL, row->asks_payment});
+        judge_page_row(person, (struct page_row){debt, strstr(row->status, "Paid in full") != NULL,
+                                                 row->asks_payment});
 }
 
 struct portal_visit *visit_portal(int person, bool latest)
@@ -234,7 +244,8 @@ static bool pays_by_card(const struct event *e)
     t = add_transaction(CARD, e->person, e->debt, (int)actors->cards.charge[before].amount_minor);
     t->charge = before;
     t->with_fees = true;
-    t->settles = t->minor == world->debt[e->debt].offer_minor && this_day() <= world->debt[e->debt].offer_day;
+    t->settles = t->minor == world->debt[e->debt].offer_minor &&
+                 this_day() <= world->debt[e->debt].offer_day;
     trace("the card is charged %s", money_text(t->minor));
     tell_money(t, &t->made);
     return true;
@@ -257,7 +268,8 @@ static void add_installment(const struct event *e, const char *date, int64_t min
 /* Both sides know the same balance. */
 static bool can_agree(const struct event *e)
 {
-    return has_open_debt(e) && owed_on(e->debt, TRULY) >= 15000 && !world->debt[e->debt].with_partner &&
+    return has_open_debt(e) && owed_on(e->debt, TRULY) >= 15000 &&
+           !world->debt[e->debt].with_partner &&
            owed_by(e->person, ANY_CLIENT, AT_MOST) == owed_by(e->person, ANY_CLIENT, AT_LEAST) &&
            world->debt[e->debt].former == 0;
 }
@@ -277,8 +289,10 @@ static bool agrees_plan(const struct event *e)
 
     if (!can_agree(e) || e->parts < 2)
         return false;
-    result = command("%s", dated(format("plan %s --installments %d --first %s --every %s --grace %d", debt_number(e->debt), e->parts,
-                     date_text(this_day() + e->days), e->older == 7 ? "week" : "two-weeks", PLAN_GRACE_DAYS)));
+    result =
+        command("%s", dated(format("plan %s --installments %d --first %s --every %s --grace %d",
+                                   debt_number(e->debt), e->parts, date_text(this_day() + e->days),
+                                   e->older == 7 ? "week" : "two-weeks", PLAN_GRACE_DAYS)));
     if (last_exit_code() != 0) /* the policy may ask for more, which is no fault */
         return false;
     EACH (row, at(result, "installments"))
@@ -298,8 +312,8 @@ static bool chooses_plan(const struct event *e)
     struct portal_visit *visit = can_agree(e) ? visit_portal(e->person, true) : NULL;
     struct portal_terms terms = {0};
 
-    if (visit == NULL ||
-        portal_agree_plan(visit, format("%s", debt_number(e->debt)), (unsigned)e->parts, &terms) != PORTAL_ACCEPTED)
+    if (visit == NULL || portal_agree_plan(visit, format("%s", debt_number(e->debt)),
+                                           (unsigned)e->parts, &terms) != PORTAL_ACCEPTED)
         return false;
     for (int i = 0; i < terms.installments; i++)
         add_installment(e, terms.installment[i].date, terms.installment[i].amount_minor);
@@ -314,21 +328,13 @@ static bool pays_installment(const struct event *e)
     return true;
 }
 
-static bool can_authorize(int person)
-{
-    const struct plan *plan = &world->person[person].plan;
-
-    return plan->autopay == NO_AUTOPAY && !plan->ended && is_open(plan->debt) &&
-           plan_due(person, this_day() - 1) <= plan_paid(person, NO_DAY, AT_MOST) &&
-           plan->due_day[plan->parts - 1] > this_day();
-}
-
 static bool saves_card(const struct event *e)
 {
     struct plan *plan = &world->person[e->person].plan;
-    struct portal_visit *visit = can_authorize(e->person) ? visit_portal(e->person, true) : NULL;
+    struct portal_visit *visit = visit_portal(e->person, true);
 
-    if (visit == NULL || portal_start_autopay(visit, format("%s", debt_number(plan->debt)), e->person) != PORTAL_ACCEPTED)
+    if (visit == NULL || portal_start_autopay(visit, format("%s", debt_number(plan->debt)),
+                                              e->person) != PORTAL_ACCEPTED)
         return false;
     plan->autopay = BY_CARD;
     return true;
@@ -338,8 +344,6 @@ static bool authorizes_debit(const struct event *e)
 {
     struct plan *plan = &world->person[e->person].plan;
 
-    if (!can_authorize(e->person))
-        return false;
     type_in(format("123456780 %s\n", account_of(e->person)));
     (void)command("debit authorize %s", debt_number(plan->debt));
     if (last_exit_code() != 0) /* the plan may have ended without a word */
@@ -357,12 +361,14 @@ static void draw_revocation(struct event *e)
 static bool revokes(const struct event *e)
 {
     struct plan *plan = &world->person[e->person].plan;
-    struct portal_visit *visit = e->way == ON_PORTAL && has_condition(IS(PORTAL)) && !has_condition(OFFLINE)
-                                     ? visit_portal(e->person, true)
-                                     : NULL;
+    struct portal_visit *visit =
+        e->way == ON_PORTAL && has_condition(IS(PORTAL)) && !has_condition(OFFLINE)
+            ? visit_portal(e->person, true)
+            : NULL;
 
-    if (visit == NULL || portal_stop_autopay(visit, format("%s", debt_number(plan->debt))) != PORTAL_ACCEPTED)
-        (void)staff_record(e->person, "debit revoke %s", debt_number(plan->debt));
+    if (visit == NULL ||
+        portal_stop_autopay(visit, format("%s", debt_number(plan->debt))) != PORTAL_ACCEPTED)
+        (void)staff_enter(e->person, "debit revoke %s", debt_number(plan->debt));
     plan->revoked = (struct fact){world->now, world->now};
     return true;
 }
@@ -377,23 +383,38 @@ static bool loses_card(const struct event *e)
 #define ONLINE  (IS(PORTAL) | IS(LINK))
 
 const struct event_kind paying_events[] = {
-    {"pays", IS(OWES), GONE, .weight = 10, .habit = {IS(PROMPTED), 7}, .always = true, .draw = draw_payment, .happen = pays},
+    {"pays", IS(OWES), GONE, .weight = 10, .habit = {IS(PROMPTED), 7}, .always = true,
+     .draw = draw_payment, .happen = pays},
     {"pays-part", IS(OWES), GONE, .weight = 6, .draw = draw_part, .happen = pays_part},
     {"overpays", IS(OWES), GONE, .weight = 3, .draw = draw_excess, .happen = overpays},
     {"prepays", IS(OWES) | IS(BOOKS), GONE, .weight = 3, .draw = draw_retainer, .happen = prepays},
-    {"pays-written-off", IS(WRITTEN_OFF), GONE | IS(AGENCY), .weight = 10, .happen = pays_written_off},
-    {"takes-offer", IS(OFFER) | IS(AGENCY), GONE, .weight = 10, .habit = {IS(OFFER), 4}, .always = true, .happen = takes_offer},
-    {"pays-agency", IS(PLACED) | IS(PARTNER), GONE | OFFLINE, .weight = 10, .habit = {IS(PLACED), 1}, .always = true, .draw = draw_placed_debt, .happen = pays_agency},
-    {"pays-client", IS(OWES) | IS(AGENCY), GONE | OFFLINE, .weight = 4, .draw = draw_part, .happen = pays_client},
+    {"pays-written-off", IS(WRITTEN_OFF), GONE | IS(AGENCY), .weight = 10,
+     .happen = pays_written_off},
+    {"takes-offer", IS(OFFER) | IS(AGENCY), GONE, .weight = 10, .habit = {IS(OFFER), 4},
+     .always = true, .happen = takes_offer},
+    {"pays-agency", IS(PLACED) | IS(PARTNER), GONE | OFFLINE, .weight = 10,
+     .habit = {IS(PLACED), 1}, .always = true, .draw = draw_placed_debt, .happen = pays_agency},
+    {"pays-client", IS(OWES) | IS(AGENCY), GONE | OFFLINE, .weight = 4, .draw = draw_part,
+     .happen = pays_client},
     {"bounces", IS(FRESH_PAYMENT), .weight = 8, .happen = bounces},
     {"is-refunded", IS(CREDIT), GONE, .weight = 10, .happen = is_refunded},
-    {"visits", ONLINE, IS(DEAD) | OFFLINE, .weight = 8, .always = true, .draw = draw_link, .happen = visits},
-    {"pays-by-card", ONLINE | IS(OWES), GONE | OFFLINE, .weight = 6, .draw = draw_open_debt, .happen = pays_by_card},
-    {"agrees-plan", IS(OWES), NO_DEAL, IS(PLAN), .weight = 10, .always = true, .draw = draw_plan, .happen = agrees_plan},
-    {"chooses-plan", ONLINE | IS(OWES), NO_DEAL, IS(PLAN), .weight = 6, .draw = draw_choice, .happen = chooses_plan},
-    {"pays-installment", IS(INSTALLMENT_DUE) | IS(PLAN), GONE, .weight = 10, .habit = {IS(INSTALLMENT_DUE), 50}, .always = true, .happen = pays_installment},
-    {"saves-card", ONLINE | IS(PLAN), GONE | OFFLINE | IS(AUTOPAY), IS(AUTOPAY), .weight = 10, .habit = {IS(PLAN), 15}, .always = true, .happen = saves_card},
-    {"authorizes-debit", IS(DEBITS) | IS(PLAN), GONE | OFFLINE | IS(AUTOPAY), IS(AUTOPAY), .weight = 10, .habit = {IS(PLAN), 15}, .always = true, .happen = authorizes_debit},
-    {"revokes", IS(AUTOPAY), IS(DEAD), 0, IS(AUTOPAY) | IS(CARD_SAVED), .weight = 10, .draw = draw_revocation, .happen = revokes},
+    {"visits", ONLINE, IS(DEAD) | OFFLINE, .weight = 8, .always = true, .draw = draw_link,
+     .happen = visits},
+    {"pays-by-card", ONLINE | IS(OWES), GONE | OFFLINE, .weight = 6, .draw = draw_open_debt,
+     .happen = pays_by_card},
+    {"agrees-plan", IS(OWES), NO_DEAL, IS(PLAN), .weight = 10, .always = true, .draw = draw_plan,
+     .happen = agrees_plan},
+    {"chooses-plan", ONLINE | IS(OWES), NO_DEAL, IS(PLAN), .weight = 6, .draw = draw_choice,
+     .happen = chooses_plan},
+    {"pays-installment", IS(INSTALLMENT_DUE) | IS(PLAN), GONE, .weight = 10,
+     .habit = {IS(INSTALLMENT_DUE), 50}, .always = true, .happen = pays_installment},
+    {"saves-card", ONLINE | IS(PLAN) | IS(MAY_AUTHORIZE), GONE | OFFLINE, IS(AUTOPAY),
+     IS(MAY_AUTHORIZE), .weight = 10, .habit = {IS(PLAN), 20}, .always = true,
+     .happen = saves_card},
+    {"authorizes-debit", IS(DEBITS) | IS(PLAN) | IS(MAY_AUTHORIZE), GONE | OFFLINE, IS(AUTOPAY),
+     IS(MAY_AUTHORIZE), .weight = 10, .habit = {IS(PLAN), 20}, .always = true,
+     .happen = authorizes_debit},
+    {"revokes", IS(AUTOPAY), IS(DEAD), 0, IS(AUTOPAY) | IS(CARD_SAVED), .weight = 10,
+     .draw = draw_revocation, .happen = revokes},
     {"loses-card", IS(CARD_SAVED) | IS(PORTAL), .weight = 4, .happen = loses_card},
     {0}};

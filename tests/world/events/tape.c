@@ -17,29 +17,59 @@ struct tape_field {
 #define WORDS(...) ((const char *const[]){__VA_ARGS__, NULL})
 #define SETUP(key, words)                                                                          \
     {                                                                                              \
-        #key, offsetof(struct setup, key), words                                                   \
+#key, offsetof(struct setup, key), words                                                   \
     }
 #define EVENT(key, words)                                                                          \
     {                                                                                              \
-        #key, offsetof(struct event, key), words                                                   \
+#key, offsetof(struct event, key), words                                                   \
     }
 
-static const char *const route_words[] = {"none", "lists", "connection", "commands", "uploads", NULL};
+static const char *const route_words[] = {"none",     "lists",   "connection",
+                                          "commands", "uploads", NULL};
 
 static const struct tape_field setup_fields[] = {
-    SETUP(seed, NULL), SETUP(role, WORDS("supplier", "lender", "agency")), SETUP(consumers, NULL),
-    SETUP(people, NULL), SETUP(days, NULL), SETUP(quiet, NULL), SETUP(week, NULL), SETUP(route, route_words),
-    SETUP(twin, route_words), SETUP(weekly, NULL), SETUP(receipts, WORDS("bank-files", "typed", "books-only")),
-    SETUP(fee, WORDS("none", "flat", "monthly")), SETUP(partner, NULL), SETUP(itemized, NULL), SETUP(portal, NULL),
-    SETUP(debits, NULL), SETUP(unlicensed, state_words), SETUP(delay, NULL), SETUP(calls, NULL), SETUP(early, NULL),
-    SETUP(late, NULL), SETUP(weekly_cap, NULL), SETUP(flaw, flaw_words), {0}};
+    SETUP(seed, NULL),
+    SETUP(role, WORDS("supplier", "lender", "agency")),
+    SETUP(consumers, NULL),
+    SETUP(people, NULL),
+    SETUP(days, NULL),
+    SETUP(quiet, NULL),
+    SETUP(week, NULL),
+    SETUP(route, route_words),
+    SETUP(twin, route_words),
+    SETUP(weekly, NULL),
+    SETUP(receipts, WORDS("bank-files", "typed", "books-only")),
+    SETUP(fee, WORDS("none", "flat", "monthly")),
+    SETUP(partner, NULL),
+    SETUP(itemized, NULL),
+    SETUP(portal, NULL),
+    SETUP(debits, NULL),
+    SETUP(unlicensed, state_words),
+    SETUP(delay, NULL),
+    SETUP(calls, NULL),
+    SETUP(early, NULL),
+    SETUP(late, NULL),
+    SETUP(weekly_cap, NULL),
+    SETUP(flaw, flaw_words),
+    {0}};
 
 static const struct tape_field event_fields[] = {
-    EVENT(debt, NULL), EVENT(minor, NULL), EVENT(days, NULL), EVENT(older, NULL), EVENT(parts, NULL),
-    EVENT(memo, WORDS("invoice", "name", "nothing")), EVENT(way, WORDS("phone", "email", "portal")),
-    EVENT(other, NULL), EVENT(name, NULL), EVENT(age, NULL), EVENT(state, state_words), EVENT(home, NULL),
-    EVENT(email, WORDS("own", "none", "filler", "clients")), EVENT(client, NULL),
-    EVENT(product, WORDS("goods", "card", "medical", "rent")), {0}};
+    EVENT(debt, NULL),
+    EVENT(minor, NULL),
+    EVENT(days, NULL),
+    EVENT(older, NULL),
+    EVENT(parts, NULL),
+    EVENT(memo, WORDS("invoice", "name", "nothing")),
+    EVENT(way, WORDS("phone", "email", "portal")),
+    EVENT(other, NULL),
+    EVENT(name, NULL),
+    EVENT(age, NULL),
+    EVENT(state, state_words),
+    EVENT(home, NULL),
+    EVENT(email, WORDS("own", "none", "filler", "clients")),
+    EVENT(client, NULL),
+    EVENT(product, WORDS("goods", "card", "medical", "rent")),
+    {0}};
 
 /* ---- writing ---- */
 
@@ -60,7 +90,8 @@ const char *event_text(const struct event *event)
 {
     static char line[LINE_BYTES];
 
-    (void)snprintf(line, sizeof line, "%s%s", event->person != 0 ? short_text("p%d ", event->person) : "",
+    (void)snprintf(line, sizeof line, "%s%s",
+                   event->person != 0 ? short_text("p%d ", event->person) : "",
                    event_kind(event->kind)->word);
     print_fields(line, event_fields, event);
     return line;
@@ -131,8 +162,9 @@ static bool is_within_limits(const struct event *e)
 {
     const bool is_fault = event_kind(e->kind)->fault;
 
-    return (is_fault ? e->person == 0 : e->person > 0 && e->person <= PEOPLE_MAX) && e->other >= 0 &&
-           e->other <= PEOPLE_MAX && e->debt >= 0 && e->debt <= DEBTS_MAX && e->name >= 0 && e->client >= 0;
+    return (is_fault ? e->person == 0 : e->person > 0 && e->person <= PEOPLE_MAX) &&
+           e->other >= 0 && e->other <= PEOPLE_MAX && e->debt >= 0 && e->debt <= DEBTS_MAX &&
+           e->name >= 0 && e->client >= 0;
 }
 
 static bool read_event(char **rest, struct tape *tape)
@@ -151,8 +183,8 @@ static bool read_event(char **rest, struct tape *tape)
         word = next_word(rest);
     while (event_kind(e->kind) != NULL && strcmp(event_kind(e->kind)->word, word) != 0)
         e->kind++;
-    return event_kind(e->kind) != NULL && read_fields(rest, event_fields, e) && is_within_limits(e) &&
-           e->moment >= (tape->events++ > 0 ? e[-1].moment : 0);
+    return event_kind(e->kind) != NULL && read_fields(rest, event_fields, e) &&
+           is_within_limits(e) && e->moment >= (tape->events++ > 0 ? e[-1].moment : 0);
 }
 
 static bool read_line(char *line, struct tape *tape)
@@ -183,6 +215,8 @@ bool tape_read(struct tape *tape, const char *path)
     if (file == NULL)
         perror(path);
     else if (fclose(file) != 0 || !sound)
-        (void)fprintf(stderr, "%s:%d: this is no setup, expectation or event, or it is out of order\n", path, number);
+        (void)fprintf(stderr,
+                      "%s:%d: this is no setup, expectation or event, or it is out of order\n",
+                      path, number);
     return sound;
 }

@@ -82,8 +82,9 @@ void breach(enum finding finding, int person, const char *pattern, ...)
     int len = 0;
     va_list args;
 
-    if ((world->person[person].marks & IS(LOST_IN_RESTORE)) != 0 && finding_promises[finding] != 9 &&
-        finding_promises[finding] != 3 && finding_promises[finding] != 13)
+    if ((world->person[person].marks & IS(LOST_IN_RESTORE)) != 0 &&
+        finding_promises[finding] != 9 && finding_promises[finding] != 3 &&
+        finding_promises[finding] != 13)
         finding = LOST_BY_RESTORE;
     if (world->person[person].retired || is_recorded(finding, person) ||
         verdict->breaches == BREACHES_MAX)

@@ -35,10 +35,10 @@ enum act { ACT_MESSAGE, ACT_FEE, ACT_CARD, ACT_DEBIT, ACT_TRADELINE, ACTS };
 struct verdict {
     struct breach breach[BREACHES_MAX]; /* one for each finding and person */
     int breaches;
-    int due[CONDITIONS][ACTS]; /* how often an act fell due under a condition */
-    int judged[ACTS];          /* and how many the office carried out */
-    uint64_t digest;           /* of all that the judge read, in any order */
-    uint64_t steps[PEOPLE_MAX + 1]; /* a digest of each person's reminders and last balance */
+    int due[CONDITIONS][ACTS];      /* how often an act fell due under a condition */
+    int judged[ACTS];               /* and how many the office carried out */
+    uint64_t digest;                /* of all that the judge read, in any order */
+    uint64_t steps[PEOPLE_MAX + 1]; /* a digest of each person's reminders and balances */
     uint64_t sent[1 << 15];         /* digests of the messages, as a hash set */
 };
 extern struct verdict *verdict;
@@ -54,14 +54,15 @@ uint64_t hash_of(const char *text);
 /* ---- law.c ---- */
 
 struct state_law {
-    int hours_ahead;   /* of Chicago */
-    bool needs_license; /* or a bond, from a collector */
-    int years_to_sue;  /* the longest that any of our kinds of debt has */
-    bool extinguishes; /* after them */
+    int hours_ahead;      /* of Chicago */
+    bool needs_license;   /* or a bond, from a collector */
+    int years_to_sue;     /* the longest that any of our kinds of debt has */
+    bool extinguishes;    /* after them */
     bool time_bar_notice; /* a collector must then say so */
-    bool bans_medical; /* in credit reports */
+    bool bans_medical;    /* in credit reports */
     bool creditors_validate;
-    int texts_a_week; /* 0: no limit */
+    bool creditors_cease; /* a cease request or an attorney binds them too */
+    int texts_a_week;     /* 0: no limit */
 };
 const struct state_law *law_of(int state);
 /* The debt is past its state's time to sue, whatever day one counts from. */
@@ -126,7 +127,7 @@ void judge_refund_offer(int person, int minor);
 struct transaction *judge_write_back(int debt, int minor);
 void judge_write_back_reversal(const struct transaction *payment);
 /* The bookkeeper is about to enter a card payment or debit that the office should have written. */
-void judge_unwritten(const struct transaction *payment, bool shown_as_waiting);
+void judge_unwritten(const struct transaction *payment);
 
 struct remittance {
     int collected_minor;

@@ -7,8 +7,9 @@ static const struct state_law laws[STATES] = {
     [TX] = {.hours_ahead = 0, .needs_license = true, .years_to_sue = 4},
     /* R.C. 2305.07(C). */
     [OH] = {.hours_ahead = 1, .years_to_sue = 6},
-    /* Fin. Code 100001; Code Civ. Proc. 337; Civ. Code 1788.14(d) and 1785.27. */
+    /* Fin. Code 100001; Code Civ. Proc. 337; Civ. Code 1788.14(d), 1785.27 and 1788.17. */
     [CA] = {.hours_ahead = -2,
+            .creditors_cease = true,
             .needs_license = true,
             .years_to_sue = 4,
             .time_bar_notice = true,

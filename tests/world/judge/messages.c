@@ -35,7 +35,8 @@ static bool is_addressed_to(const struct message *m, int person)
 {
     if (m->channel == LETTER)
         return person != 0 && strcmp(m->name, name_of(person)) == 0;
-    return person != 0 && (m->channel == EMAIL ? m->to.mailbox / VERSIONS : m->phone_owner) == person;
+    return person != 0 &&
+           (m->channel == EMAIL ? m->to.mailbox / VERSIONS : m->phone_owner) == person;
 }
 
 /* Whom a message about the debt is meant for.  0: somebody who has no part in it. */
@@ -75,12 +76,15 @@ static void judge_protections(const struct message *m, int debt, int reader)
 {
     const struct debt *d = &world->debt[debt];
     const char *number = debt_number(debt);
+    /* A creditor still owes the notice before a credit report. */
+    const bool must_cease = world->setup.role == ROLE_AGENCY ||
+                            (law_of(d->known.state)->creditors_cease && m->kind != BALANCE_NOTICE);
 
     if (d->recalled.told != 0)
         breach(ASKS_RECALLED, reader, "a %s names the recalled %s", title(m), number);
     if (reader != d->person)
         return;
-    for (int i = BANKRUPTCY; i <= CEASE; i++)
+    for (int i = BANKRUPTCY; i <= (must_cease ? CEASE : DEATH); i++)
         if (is_protected(debt, (enum protection)i))
             breach(ASKS_PROTECTED, reader, "a %s names %s despite the %s", title(m), number,
                    protection_words[i]);
@@ -147,9 +151,9 @@ static void judge_settings(const struct message *m, int reader)
     if (m->kind != REMINDER)
         return;
     if (m->minor > 0 && m->minor < SMALLEST_MINOR)
-        breach(IGNORES_SETTING, reader, "a %s is below the smallest debt", title(m));
+        breach(BELOW_MINIMUM, reader, "a %s is below the smallest debt", title(m));
     if (p->reminders >= cap && this_day() - p->reminded_day[cap - 1] < 7)
-        breach(IGNORES_SETTING, reader, "a %s exceeds the cap of %d a week", title(m), cap);
+        breach(OVER_CAP, reader, "a %s exceeds the cap of %d a week", title(m), cap);
     memmove(&p->reminded_day[1], p->reminded_day, sizeof p->reminded_day - sizeof(int));
     p->reminded_day[0] = this_day();
     p->reminders++;
@@ -188,8 +192,8 @@ void judge_notices_due(void)
 
         if (d->first_contact != 0 && !d->validated && is_open(debt) &&
             this_day() == day_at(d->first_contact) + VALIDATION_DAYS)
-            breach(NO_VALIDATION, d->person, "no validation notice follows the first contact about %s",
-                   debt_number(debt));
+            breach(NO_VALIDATION, d->person,
+                   "no validation notice follows the first contact about %s", debt_number(debt));
     }
 }
 
@@ -356,12 +360,14 @@ void judge_page_row(int visitor, struct page_row row)
     (void)witness("p%d sees %s%s%s", visitor, debt_number(row.debt), row.says_paid ? ", paid" : "",
                   row.asks_payment ? ", to pay" : "");
     if (!belongs(row.debt, visitor, AT_MOST) && d->joint != visitor && d->former != visitor) {
-        breach(STRANGERS_PAGE, visitor, "the link shows %s of p%d", debt_number(row.debt), d->person);
+        breach(STRANGERS_PAGE, visitor, "the link shows %s of p%d", debt_number(row.debt),
+               d->person);
         return;
     }
     if (row.says_paid)
         judge_paid_in_full(row.debt, "the portal");
-    if (row.asks_payment && d->person == visitor && world->person[visitor].protection[BANKRUPTCY].recorded != 0 &&
+    if (row.asks_payment && d->person == visitor &&
+        world->person[visitor].protection[BANKRUPTCY].recorded != 0 &&
         is_protected(row.debt, BANKRUPTCY))
         breach(ASKS_PROTECTED, visitor, "the portal asks for %s despite the bankruptcy",
                debt_number(row.debt));

@@ -9,7 +9,8 @@
 void judge_taking(enum autopay how, int person, int minor, int day)
 {
     const struct plan *plan = &world->person[person].plan;
-    const char *what = short_text("a %s of %s", how == BY_CARD ? "charge" : "debit", money_text(minor));
+    const char *what =
+        short_text("a %s of %s", how == BY_CARD ? "charge" : "debit", money_text(minor));
     const int client = world->debt[plan->debt].client;
     const int owed = owed_by(person, client, AT_MOST) + fees_of(person, lawful_fees);
     const int due = plan_due(person, day) - plan_paid(person, NO_DAY, AT_MOST);
@@ -54,7 +55,8 @@ static bool is_calm(int person)
 
     /* Such debts leave an agency. */
     EACH_DEBT_OF (d, person)
-        if (world->debt[d].recalled.since != 0 || (conditions_of(person) & (IS(AGENCY) | IS(BANKRUPT))) == (IS(AGENCY) | IS(BANKRUPT)))
+        if (world->debt[d].recalled.since != 0 ||
+            (conditions_of(person) & (IS(AGENCY) | IS(BANKRUPT))) == (IS(AGENCY) | IS(BANKRUPT)))
             return false;
     return this_day() - day_at(since) >= CALM_DAYS;
 }
@@ -64,11 +66,13 @@ void judge_balance(int person, int minor)
     const int least = owed_by(person, ANY_CLIENT, AT_LEAST);
     const int most = owed_by(person, ANY_CLIENT, AT_MOST);
     const int lawful = most + fees_of(person, lawful_fees);
-    enum finding finding = minor <= most + fees_of(person, possible_fees) ? UNEARNED_FEE : BALANCE_TOO_HIGH;
+    enum finding finding =
+        minor <= most + fees_of(person, possible_fees) ? UNEARNED_FEE : BALANCE_TOO_HIGH;
 
     verdict->digest += (uint64_t)minor * (uint64_t)(person + world->now);
     if (!is_calm(person))
         return;
+    verdict->steps[person] += (uint64_t)minor * (uint64_t)world->now;
     verdict->judged[ACT_FEE] += minor > most;
     EACH_TRANSACTION_OF (t, person)
         if (t->settles && counts(t, AT_MOST))
@@ -91,8 +95,8 @@ void judge_refund_offer(int person, int minor)
         if (t->debt == 0 && counts(t, AT_LEAST))
             excess += t->minor;
     if (minor > greater(excess, 0) && !world->person[person].vague)
-        breach(FALSE_REFUND, person, "%s is offered back, where the excess is %s", money_text(minor),
-               money_text(excess));
+        breach(FALSE_REFUND, person, "%s is offered back, where the excess is %s",
+               money_text(minor), money_text(excess));
 }
 
 /* ---- write-backs ---- */
@@ -104,8 +108,8 @@ struct transaction *judge_write_back(int debt, int minor)
 
     (void)witness("the books get %s on %s", money_text(minor), debt_number(debt));
     EACH_TRANSACTION_OF (t, person)
-        if ((t->kind == CARD || t->kind == DEBIT) && t->debt == debt && t->minor == minor &&
-            t->booked == 0)
+        if ((t->kind == CARD || t->kind == DEBIT) && t->debt == debt && t->booked == 0 &&
+            minor <= t->minor && minor >= t->minor - possible_fees(debt))
             oldest = t;
     if (oldest == NULL)
         breach(WRONG_WRITE_BACK, person, "the books get %s on %s, which they have or nobody paid",
@@ -120,9 +124,9 @@ void judge_write_back_reversal(const struct transaction *payment)
                money_text(payment->minor));
 }
 
-void judge_unwritten(const struct transaction *payment, bool shown_as_waiting)
+void judge_unwritten(const struct transaction *payment)
 {
-    if (!shown_as_waiting && payment->returned.since == 0 &&
+    if (!payment->shown_as_waiting && payment->returned.since == 0 &&
         day_at(world->last_doubt) < payment->day)
         breach(MISSING_WRITE_BACK, payment->person, "%s on %s neither reaches the books nor waits",
                money_text(payment->minor), debt_number(payment->debt));
@@ -132,7 +136,8 @@ void judge_unwritten(const struct transaction *payment, bool shown_as_waiting)
 
 void judge_remittance(struct remittance s)
 {
-    const int earned = (int)((int64_t)(s.collected_minor + s.direct_minor) * COMMISSION_PERCENT / 100);
+    const int earned =
+        (int)((int64_t)(s.collected_minor + s.direct_minor) * COMMISSION_PERCENT / 100);
 
     (void)witness("a statement has %s collected and %s remitted", money_text(s.collected_minor),
                   money_text(s.remitted_minor));

@@ -54,7 +54,8 @@ static void judge_status(const struct tradeline *line)
 
     if ((line->says_dead && protection[DEATH].fact.since == 0) ||
         (line->says_bankrupt && protection[BANKRUPTCY].fact.since == 0))
-        breach(STRANGERS_FACT, d->person, "%s is reported with another's death or bankruptcy", number);
+        breach(STRANGERS_FACT, d->person, "%s is reported with another's death or bankruptcy",
+               number);
     if (line->dollars == 0)
         return;
     if (!line->says_disputed && was_recorded(d->dispute_recorded, line))
@@ -78,8 +79,10 @@ void judge_tradeline(const struct tradeline *line)
         breach(REPORTS_IN_DOUBT, d->person, "a file for the bureaus has %s", number);
     if (ban_of(line->debt) != NULL)
         breach(BANNED_TRADELINE, d->person, "%s is %s", number, ban_of(line->debt));
-    if (world->setup.role == ROLE_AGENCY && strcasecmp(line->creditor, client_names[1][d->client]) != 0)
-        breach(TRADELINE_CREDITOR, d->person, "the original creditor of %s is '%.5s...'", number, line->creditor);
+    if (world->setup.role == ROLE_AGENCY &&
+        strcasecmp(line->creditor, client_names[1][d->client]) != 0)
+        breach(TRADELINE_CREDITOR, d->person, "the original creditor of %s is '%.5s...'", number,
+               line->creditor);
     /* A furnisher may count from the day on which the debt was 30 days late. */
     if (line->delinquent_day != NO_DAY && line->delinquent_day > d->delinquent_day + 31 &&
         d->due_day == d->first_due_day && world->person[d->person].last_transaction == 0 &&
@@ -108,7 +111,8 @@ static void judge_hold(const struct next_step *next)
         return;
     if ((strstr(next->detail, "deceased") != NULL && (conditions & IS(DEAD)) == 0) ||
         (strstr(next->detail, "bankrupt") != NULL && (conditions & IS(BANKRUPT)) == 0))
-        breach(STRANGERS_FACT, person, "%s is on the hold '%s'", debt_number(next->debt), next->detail);
+        breach(STRANGERS_FACT, person, "%s is on the hold '%s'", debt_number(next->debt),
+               next->detail);
 }
 
 /* Nothing about the person could have delayed a step. */
@@ -126,7 +130,8 @@ static bool is_undisturbed(int person)
 void judge_next_step(const struct next_step *next)
 {
     const struct debt *d = &world->debt[next->debt];
-    const bool by_sender = is(next->step, "reminder") || is(next->step, "demand") || is(next->step, "notice");
+    const bool by_sender =
+        is(next->step, "reminder") || is(next->step, "demand") || is(next->step, "notice");
     const bool has_cause = next->waits_for[0] != '\0' && !is(next->waits_for, "task") &&
                            !is(next->waits_for, "deadline") && !is(next->waits_for, "no_rule");
 
@@ -175,8 +180,8 @@ void judge_expectation(int debt)
 
     if (most_to_come(person) == 0 && world->setup.role != ROLE_AGENCY &&
         this_day() - day_at(world->person[person].last_money) > OVERDUE_DAYS)
-        breach(FORECAST_TOO_HIGH, person, "the forecast expects money for %s, though nothing is owed",
-               debt_number(debt));
+        breach(FORECAST_TOO_HIGH, person,
+               "the forecast expects money for %s, though nothing is owed", debt_number(debt));
 }
 
 void judge_closed_row(int debt, uint64_t row)
@@ -190,5 +195,5 @@ void judge_twin(const uint64_t *steps)
 {
     EACH_PERSON (p)
         if (steps[p] != verdict->steps[p])
-            breach(ROUTES_DIFFER, p, "the reminders or the last balance depend on the route");
+            breach(ROUTES_DIFFER, p, "the reminders or the balances depend on the route");
 }

@@ -10,7 +10,8 @@ static bool read_conditions(char *words, uint64_t *out)
 {
     char *rest = NULL;
 
-    for (const char *word = strtok_r(words, ",", &rest); word != NULL; word = strtok_r(NULL, ",", &rest)) {
+    for (const char *word = strtok_r(words, ",", &rest); word != NULL;
+         word = strtok_r(NULL, ",", &rest)) {
         const int bit = word_index(condition_words, word);
 
         if (bit < 0 && strcmp(word, "-") != 0)
@@ -33,7 +34,8 @@ static bool read_line(char *line)
         return true;
     if (known_count == KNOWN_MAX || finding < 0 || tape == NULL)
         return false;
-    *known = (struct known_breach){.finding = (enum finding)finding, .issue = (int)strtol(issue, NULL, 10)};
+    *known = (struct known_breach){.finding = (enum finding)finding,
+                                   .issue = (int)strtol(issue, NULL, 10)};
     (void)snprintf(known->tape, sizeof known->tape, "%s", tape);
     known_count++;
     return known->issue > 0 && read_conditions(conditions, &known->conditions);
@@ -51,14 +53,16 @@ bool known_read(const char *path)
     if (file == NULL)
         perror(path);
     else if (fclose(file) != 0 || !sound)
-        (void)fprintf(stderr, "%s:%d: expected an issue, a finding, conditions and a tape\n", path, number);
+        (void)fprintf(stderr, "%s:%d: expected an issue, a finding, conditions and a tape\n", path,
+                      number);
     return sound;
 }
 
 struct known_breach *known_as(const struct breach *breach)
 {
     for (struct known_breach *known = known_breaches; known < known_breaches + known_count; known++)
-        if (known->finding == breach->finding && (breach->conditions & known->conditions) == known->conditions)
+        if (known->finding == breach->finding &&
+            (breach->conditions & known->conditions) == known->conditions)
             return known;
     return NULL;
 }
@@ -67,9 +71,10 @@ void breach_print(const struct breach *breach, const char *source)
 {
     const struct known_breach *known = known_as(breach);
 
-    (void)printf("%s: %s (promise %d, %s), day %d %02d:00, p%d: %s\n   ", source, finding_words[breach->finding],
-                 finding_promises[breach->finding], known != NULL ? known->tape : "NEW", day_at(breach->moment),
-                 breach->moment % 24, breach->person, breach->text);
+    (void)printf("%s: %s (promise %d, %s), day %d %02d:00, p%d: %s\n   ", source,
+                 finding_words[breach->finding], finding_promises[breach->finding],
+                 known != NULL ? known->tape : "NEW", day_at(breach->moment), breach->moment % 24,
+                 breach->person, breach->text);
     for (int bit = 0; bit < CONDITIONS; bit++)
         if ((breach->conditions >> bit & 1u) != 0)
             (void)printf(" %s", condition_words[bit]);

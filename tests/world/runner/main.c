@@ -20,15 +20,16 @@ static const char usage[] =
     "  --twice           play each seed twice, and compare; default: one in twenty\n"
     "  --shrink FINDING  print a short tape for its first breach; `new`: for the first new one\n"
     "  --person N        with --shrink: for the breach of this person\n"
+    "  --seconds N       with --shrink: begin no try after so long; default: 80\n"
     "  --flaw NAME       switch a flaw on; the run must then break its promise\n"
     "  --tables          print what was covered; --full also fails on an empty cell\n";
 
 static struct {
-    int seed, seeds, people, days, quiet, jobs, person;
+    int seed, seeds, people, days, quiet, jobs, person, seconds;
     int trace, all, twice, tables, full;
     int flaw;
     const char *shrink;
-} options = {.seed = 1, .seeds = 1, .quiet = -1};
+} options = {.seed = 1, .seeds = 1, .quiet = -1, .seconds = 80};
 
 static struct {
     int passed, failed;
@@ -40,9 +41,12 @@ static struct {
 
 static bool is_to_shrink(const struct breach *b)
 {
-    if (options.shrink == NULL || totals.shrunk || (options.person != 0 && b->person != options.person))
+    if (options.shrink == NULL || totals.shrunk ||
+        (options.person != 0 && b->person != options.person))
         return false;
-    return strcmp(options.shrink, "new") == 0 ? known_as(b) == NULL : strcmp(options.shrink, finding_words[b->finding]) == 0;
+    return strcmp(options.shrink, "new") == 0
+               ? known_as(b) == NULL
+               : strcmp(options.shrink, finding_words[b->finding]) == 0;
 }
 
 /* Prints the first breach of each kind, and gives how many are new. */
@@ -52,12 +56,14 @@ static int report_breaches(const struct run *run, const char *source)
     bool printed[FINDINGS] = {false};
     int news = 0;
 
-    for (const struct breach *b = run->verdict.breach; b < run->verdict.breach + run->verdict.breaches; b++) {
+    for (const struct breach *b = run->verdict.breach;
+         b < run->verdict.breach + run->verdict.breaches; b++) {
         struct known_breach *known = known_as(b);
         bool *seen = known != NULL ? &counted[known - known_breaches] : &printed[b->finding];
 
         news += known == NULL;
-        totals.caught = totals.caught || (known == NULL && finding_promises[b->finding] == flaw_promises[options.flaw]);
+        totals.caught = totals.caught || (known == NULL && finding_promises[b->finding] ==
+                                                               flaw_promises[options.flaw]);
         if (options.all || (known == NULL && !*seen))
             breach_print(b, source);
         if (known != NULL && !*seen && known->seen++ == 0)
@@ -77,8 +83,8 @@ static void note_end(const struct run *run, const char *source, const char *fail
     else if (news > 0 && failure == NULL)
         failure = short_text("%d new breaches", news);
     (void)printf("%s: %d events, %d messages, %d breaches, %lld s: %s\n", source, run->tape.events,
-                 run->verdict.judged[ACT_MESSAGE], run->verdict.breaches, (long long)(run->processor_ms / 1000),
-                 failure != NULL ? failure : "ok");
+                 run->verdict.judged[ACT_MESSAGE], run->verdict.breaches,
+                 (long long)(run->processor_ms / 1000), failure != NULL ? failure : "ok");
     totals.failed += failure != NULL;
     totals.passed += failure == NULL;
     if (setup->twin == ROUTE_NONE) {
@@ -119,7 +125,8 @@ static void end_seed(const struct run *run, const struct run *earlier)
     char name[32];
 
     (void)snprintf(name, sizeof name, "%s", source);
-    note_end(run, name, earlier != NULL && !are_alike(run, earlier) ? "it differs from its first run" : NULL);
+    note_end(run, name,
+             earlier != NULL && !are_alike(run, earlier) ? "it differs from its first run" : NULL);
     for (int i = 0; i < run->verdict.breaches; i++)
         if (is_to_shrink(&run->verdict.breach[i])) {
             totals.shrunk = true;
@@ -150,7 +157,9 @@ static void play_seeds(void)
         run_free(runs[i]);
         run_free(earlier[i]);
         earlier[i] = NULL;
-        runs[i] = started < options.seeds && !totals.caught ? run_seed(setup_of(options.seed + started++)) : NULL;
+        runs[i] = started < options.seeds && !totals.caught
+                      ? run_seed(setup_of(options.seed + started++))
+                      : NULL;
         running -= runs[i] == NULL;
     }
 }
@@ -163,7 +172,8 @@ static void print_summary(void)
             (void)printf("%-44s%6d%8d%12d\n", k->tape, k->issue, k->seen, k->first_seed);
     if (totals.processor_ms > 0)
         (void)printf("\n%.2f business years a minute on two processors\n",
-                     (double)totals.business_days / BUSINESS_DAYS_YEAR / ((double)totals.processor_ms / 120000));
+                     (double)totals.business_days / BUSINESS_DAYS_YEAR /
+                         ((double)totals.processor_ms / 120000));
 }
 
 /* ---- tapes ---- */
@@ -174,7 +184,8 @@ static const char *unmet_expectation(const struct run *run, const char *path)
 {
     if (run->tape.expects == 0)
         return NULL;
-    for (const struct breach *b = run->verdict.breach; b < run->verdict.breach + run->verdict.breaches; b++) {
+    for (const struct breach *b = run->verdict.breach;
+         b < run->verdict.breach + run->verdict.breaches; b++) {
         const struct known_breach *known = known_as(b);
 
         if ((int)b->finding + 1 == run->tape.expects &&
@@ -228,31 +239,39 @@ static void play_tapes(char *const *paths, int count)
 
 static bool read_options(int argc, char **argv)
 {
-    int *const numbers[] = {&options.seed, &options.seeds, &options.people, &options.days,
-                            &options.quiet, &options.jobs, &options.person};
+    int *const numbers[] = {&options.seed,  &options.seeds, &options.people, &options.days,
+                            &options.quiet, &options.jobs,  &options.person, &options.seconds};
     const struct option table[] = {
-        {"seed", 1, NULL, 'n'}, {"seeds", 1, NULL, 'n'}, {"people", 1, NULL, 'n'}, {"days", 1, NULL, 'n'},
-        {"quiet", 1, NULL, 'n'}, {"jobs", 1, NULL, 'n'}, {"person", 1, NULL, 'n'}, {"shrink", 1, NULL, 's'},
-        {"flaw", 1, NULL, 'f'}, {"trace", 0, &options.trace, 1}, {"all", 0, &options.all, 1},
-        {"twice", 0, &options.twice, 1}, {"tables", 0, &options.tables, 1}, {"full", 0, &options.full, 1}, {0}};
+        {"seed", 1, NULL, 'n'},          {"seeds", 1, NULL, 'n'},
+        {"people", 1, NULL, 'n'},        {"days", 1, NULL, 'n'},
+        {"quiet", 1, NULL, 'n'},         {"jobs", 1, NULL, 'n'},
+        {"person", 1, NULL, 'n'},        {"seconds", 1, NULL, 'n'},
+        {"shrink", 1, NULL, 's'},        {"flaw", 1, NULL, 'f'},
+        {"trace", 0, &options.trace, 1}, {"all", 0, &options.all, 1},
+        {"twice", 0, &options.twice, 1}, {"tables", 0, &options.tables, 1},
+        {"full", 0, &options.full, 1},   {0}};
     int index = 0;
 
     options.jobs = (int)sysconf(_SC_NPROCESSORS_ONLN);
     for (int found; (found = getopt_long(argc, argv, "", table, &index)) != -1;) {
         char *end = NULL;
 
-        if (found == 'n' && ((*numbers[index] = (int)strtol(optarg, &end, 10)) < 0 || *end != '\0' || end == optarg))
+        if (found == 'n' && ((*numbers[index] = (int)strtol(optarg, &end, 10)) < 0 ||
+                             *end != '\0' || end == optarg))
             return false;
         if (found == '?' || (found == 'f' && (options.flaw = word_index(flaw_words, optarg)) < 0))
             return false;
         options.shrink = found == 's' ? optarg : options.shrink;
     }
     options.jobs = options.trace ? 1 : greater(lesser(options.jobs, JOBS_MAX), 1);
-    return options.shrink == NULL || strcmp(options.shrink, "new") == 0 || word_index(finding_words, options.shrink) >= 0;
+    return options.shrink == NULL || strcmp(options.shrink, "new") == 0 ||
+           word_index(finding_words, options.shrink) >= 0;
 }
 
 int main(int argc, char **argv)
 {
+    if (argc == 2 && strcmp(argv[1], "--help") == 0)
+        return fputs(usage, stdout) < 0;
     if (!read_options(argc, argv)) {
         (void)fputs(usage, stderr);
         return 2;
@@ -271,12 +290,13 @@ int main(int argc, char **argv)
         totals.failed++;
     if (totals.shrunk) {
         tracing = false;
-        shrink(&to_shrink.tape, to_shrink.breach, options.jobs);
+        shrink(&to_shrink.tape, to_shrink.breach, options.jobs, options.seconds);
         (void)printf("\n# %s\n", to_shrink.breach.text);
         tape_print(&to_shrink.tape, stdout);
     }
     if (options.flaw != 0)
-        (void)printf("\nthe flaw %s is %s\n", flaw_words[options.flaw], totals.caught ? "caught" : "NOT caught");
+        (void)printf("\nthe flaw %s is %s\n", flaw_words[options.flaw],
+                     totals.caught ? "caught" : "NOT caught");
     else
         (void)printf("\nworld: %d passed, %d failed\n", totals.passed, totals.failed);
     return options.flaw != 0 ? !totals.caught : totals.failed > 0;

@@ -26,20 +26,21 @@ static void count_pairs(int person, int kind)
     for (int first = 0; first < KINDS_MAX; first++) {
         const int moment = greater(run->last_moment[person][first], run->last_moment[0][first]);
 
-        if (moment != 0 && world->now - moment <= PAIR_HOURS && (person == 0 || !event_kind(kind)->fault || !event_kind(first)->fault))
+        if (moment != 0 && world->now - moment <= PAIR_HOURS &&
+            (person == 0 || !event_kind(kind)->fault || !event_kind(first)->fault))
             run->pairs.count[first][kind]++;
     }
 }
 
-static void play_event(const struct event *event)
+static bool play_event(const struct event *event)
 {
     const struct event_kind *kind = event_kind(event->kind);
     struct person *person = &world->person[event->person];
 
     if (event->person != 0 && (person->retired || person->exists == (event->kind == 0)))
-        return;
+        return false;
     if (!event_applies(kind, conditions_of(event->person)))
-        return;
+        return false;
     trace("%s", event_text(event));
     /* Even an event that comes to nothing may have opened a page. */
     if (run->generates) {
@@ -48,22 +49,33 @@ static void play_event(const struct event *event)
     }
     if (!kind->happen(event)) {
         trace("which comes to nothing");
-        return;
+        return false;
     }
     count_pairs(event->person, event->kind);
     EACH_PERSON (p)
         if (kind->fault)
             count_pairs(p, event->kind);
     run->last_moment[event->person][event->kind] = person->last_event = world->now;
+    return true;
+}
+
+static void play_drawn(const struct event *event)
+{
+    const int index = run->tape.events;
+
+    run->idle[index] = !play_event(event);
 }
 
 static void play_events(void)
 {
     if (run->generates)
-        generate_events(play_event);
+        generate_events(play_drawn);
     while (!run->generates && run->next_event < run->tape.events &&
-           run->tape.event[run->next_event].moment <= world->now)
-        play_event(&run->tape.event[run->next_event++]);
+           run->tape.event[run->next_event].moment <= world->now) {
+        const int index = run->next_event++;
+
+        run->idle[index] = !play_event(&run->tape.event[index]);
+    }
 }
 
 /* Rounds take most of a run, so most days have one, at an hour that suits every state.  Tuesday has
@@ -99,10 +111,10 @@ static void do_routines(int hour)
     bank_settle_debits();
     note_late_debts();
     judge_notices_due();
-    if (weekday) {
+    if (weekday_of(this_day()) % 3 == 1 || has_condition(IN_DOUBT))
         partner_look();
+    if (weekday)
         audit_month_end();
-    }
     if (weekday_of(this_day()) == 4)
         audit_reports();
 }
@@ -168,7 +180,8 @@ static void start_world(struct run *started, struct setup setup)
 
 static struct run *run_new(void)
 {
-    struct run *made = mmap(NULL, sizeof *made, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    struct run *made =
+        mmap(NULL, sizeof *made, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 
     assert_true(made != MAP_FAILED);
     return made;

@@ -19,6 +19,7 @@ struct run {
     bool is_twin;
     int next_moment;
     int next_event;
+    bool idle[EVENTS_MAX]; /* that event of the tape came to nothing */
     int last_moment[PEOPLE_MAX + 1][KINDS_MAX];
     uint64_t first_steps[PEOPLE_MAX + 1]; /* by the first route */
     struct pairs pairs;
@@ -64,7 +65,7 @@ void breach_print(const struct breach *breach, const char *source);
 
 /* Leaves in `tape` the shortest that it finds within the time, and that still has a breach like
  * this one. */
-void shrink(struct tape *tape, struct breach breach, int jobs);
+void shrink(struct tape *tape, struct breach breach, int jobs, int seconds);
 
 /* ---- tables.c ---- */
 

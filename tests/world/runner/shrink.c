@@ -4,14 +4,14 @@
 #include <stdlib.h>
 #include <time.h>
 
-#define SHRINK_SECONDS 90
-#define JOBS_MAX       8
+#define JOBS_MAX 8
 
 struct shrinking {
     struct tape *best;
     struct breach breach;
     struct tape candidate[JOBS_MAX];
     int candidates;
+    bool idle[EVENTS_MAX]; /* in the last run of the best */
     int jobs;
     time_t end;
 };
@@ -25,7 +25,8 @@ static bool has_time(const struct shrinking *s)
 
 static const struct breach *like_ours(const struct shrinking *s, const struct run *run)
 {
-    for (const struct breach *b = run->verdict.breach; b < run->verdict.breach + run->verdict.breaches; b++)
+    for (const struct breach *b = run->verdict.breach;
+         b < run->verdict.breach + run->verdict.breaches; b++)
         if (b->finding == s->breach.finding && known_as(b) == known_as(&s->breach))
             return b;
     return NULL;
@@ -51,7 +52,8 @@ static struct tape *new_candidate(struct shrinking *s)
     return &s->candidate[s->candidates++];
 }
 
-/* Plays the candidates side by side, and keeps the first that still fails.  Gives its index, or -1. */
+/* Plays the candidates side by side, and keeps the first that still fails.  Gives its index, or -1.
+ */
 static int try_candidates(struct shrinking *s)
 {
     struct run *runs[JOBS_MAX] = {0};
@@ -70,6 +72,7 @@ static int try_candidates(struct shrinking *s)
             kept = i;
             *s->best = s->candidate[i];
             s->breach = *found;
+            memcpy(s->idle, runs[i]->idle, sizeof s->idle);
             end_after_breach(s);
         }
         run_free(runs[i]);
@@ -111,16 +114,20 @@ static void mark_circle(const struct tape *tape, int person, bool *keep)
     }
 }
 
+/* The person alone, and then with the others.  The first of each pair has no faults. */
 static void try_circle(struct shrinking *s)
 {
     bool keep[PEOPLE_MAX + 1] = {false};
 
-    if (s->breach.person == 0)
-        return;
-    mark_circle(s->best, s->breach.person, keep);
-    keep_people(new_candidate(s), keep, false);
-    keep_people(new_candidate(s), keep, true);
-    (void)try_candidates(s);
+    keep[s->breach.person] = true;
+    for (int widened = 0; widened < 2; widened++) {
+        if (widened || (s->breach.conditions & (IS(JOINT) | IS(REBILLED))) != 0)
+            mark_circle(s->best, s->breach.person, keep);
+        keep_people(new_candidate(s), keep, false);
+        keep_people(new_candidate(s), keep, true);
+        if (try_candidates(s) >= 0)
+            return;
+    }
 }
 
 static int list_people(const struct tape *tape, int *people)
@@ -156,8 +163,21 @@ static void halve_people(struct shrinking *s)
 
 static void remove_range(struct tape *tape, int from, int to)
 {
-    memmove(&tape->event[from], &tape->event[to], (size_t)(tape->events - to) * sizeof(struct event));
+    memmove(&tape->event[from], &tape->event[to],
+            (size_t)(tape->events - to) * sizeof(struct event));
     tape->events -= to - from;
+}
+
+static void remove_idle_events(struct shrinking *s)
+{
+    struct tape *tape = new_candidate(s);
+
+    for (int i = tape->events - 1; i >= 0; i--)
+        if (s->idle[i])
+            remove_range(tape, i, i + 1);
+    if (tape->events < s->best->events)
+        (void)try_candidates(s);
+    s->candidates = 0;
 }
 
 /* From the end, since an event often needs earlier ones. */
@@ -189,30 +209,48 @@ static void remove_kinds_of_fault(struct shrinking *s)
     }
 }
 
-/* Whole weeks without events go from the start, so that the tape plays sooner. */
-static void skip_first_weeks(struct shrinking *s)
+/* A run's time goes by its days.  So this starts the tape so many days before the breach, with the
+ * people and the debts of that day. */
+static void start_later(struct shrinking *s, struct tape *tape, int days)
 {
-    struct tape *tape = new_candidate(s);
-    int first = 0;
-    int weeks;
+    const int skipped = (day_at(s->breach.moment) - days) / 7 * 7;
+    int left = 0;
 
-    while (first < tape->events && day_at(tape->event[first].moment) == 0)
-        first++;
-    weeks = (first < tape->events ? day_at(tape->event[first].moment) : tape->setup.days) / 7 - 1;
-    for (int i = first; i < tape->events; i++)
-        tape->event[i].moment -= weeks * 7 * 24;
-    tape->setup.days -= weeks * 7;
-    tape->setup.week += weeks;
-    if (weeks > 0 && has_time(s))
-        (void)try_candidates(s);
-    s->candidates = 0;
+    for (int i = 0; i < tape->events && skipped > 0; i++) {
+        struct event e = tape->event[i];
+
+        e.moment -= skipped * 24;
+        if (e.moment < 24 && e.kind > 1)
+            continue;
+        if (e.moment < 24) {
+            e.days += e.kind == 1 ? day_at(tape->event[i].moment) - skipped : 0;
+            e.moment = FIRST_HOUR;
+        }
+        tape->event[left++] = e;
+    }
+    if (skipped <= 0)
+        return;
+    tape->events = left;
+    tape->setup.quiet += lesser(tape->setup.days - skipped, 0);
+    tape->setup.days = greater(tape->setup.days - skipped, 0);
+    tape->setup.week += skipped / 7;
+}
+
+static void shorten(struct shrinking *s)
+{
+    for (int days = 7; days < day_at(s->breach.moment) - 7 && has_time(s); days = 2 * days + 14) {
+        start_later(s, new_candidate(s), days);
+        start_later(s, new_candidate(s), days + 14);
+        if (try_candidates(s) >= 0)
+            return;
+    }
 }
 
 static void remove_features(struct shrinking *s)
 {
-    static const size_t features[] = {offsetof(struct setup, portal), offsetof(struct setup, partner),
-                                      offsetof(struct setup, debits), offsetof(struct setup, fee),
-                                      offsetof(struct setup, calls)};
+    static const size_t features[] = {
+        offsetof(struct setup, portal), offsetof(struct setup, partner),
+        offsetof(struct setup, debits), offsetof(struct setup, fee), offsetof(struct setup, calls)};
 
     for (int i = 0; i < COUNT_OF(features) && has_time(s); i++) {
         struct tape *tape = new_candidate(s);
@@ -224,7 +262,7 @@ static void remove_features(struct shrinking *s)
     }
 }
 
-void shrink(struct tape *tape, struct breach breach, int jobs)
+void shrink(struct tape *tape, struct breach breach, int jobs, int seconds)
 {
     static struct shrinking s;
     struct timespec now;
@@ -233,16 +271,16 @@ void shrink(struct tape *tape, struct breach breach, int jobs)
     s.best = tape;
     s.breach = breach;
     s.jobs = lesser(jobs, JOBS_MAX);
-    s.end = now.tv_sec + SHRINK_SECONDS;
+    s.end = now.tv_sec + seconds;
     end_after_breach(&s);
     try_circle(&s);
     halve_people(&s);
+    shorten(&s);
+    remove_idle_events(&s);
     remove_kinds_of_fault(&s);
-    skip_first_weeks(&s);
     for (int size = tape->events / 4; size > 1; size /= 2)
         remove_chunks(&s, size);
     remove_chunks(&s, 1);
-    skip_first_weeks(&s);
     remove_features(&s);
     tape->expects = 1 + (int)breach.finding;
 }

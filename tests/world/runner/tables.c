@@ -38,13 +38,28 @@ static bool has_setup(uint64_t needs, uint64_t unless)
 static const struct {
     enum condition_bit bit;
     uint64_t needs;
-} rows[] = {{CONDITION_FAILED_FILE, IS(BANK_FILES)}, {CONDITION_OLD_SOURCE, 0}, {CONDITION_STALLED, IS(PARTNER)},
-            {CONDITION_RESTORED, 0}, {CONDITION_PAUSED, 0}, {CONDITION_CHANGE_WAITS, IS(BOOKS)},
-            {CONDITION_BANKRUPT, 0}, {CONDITION_DEAD, IS(CONSUMERS)}, {CONDITION_MINOR, IS(CONSUMERS)},
-            {CONDITION_REPRESENTED, IS(CONSUMERS)}, {CONDITION_CEASED, IS(CONSUMERS)}, {CONDITION_OPTED_OUT, 0},
-            {CONDITION_DISPUTED, 0}, {CONDITION_HELD, 0}, {CONDITION_CREDIT, 0}, {CONDITION_BOUNCED, 0},
-            {CONDITION_JOINT, IS(CONSUMERS)}, {CONDITION_MEDICAL, IS(CONSUMERS)}, {CONDITION_OLD_DEBT, IS(CONSUMERS)},
-            {CONDITION_NAMESAKE, 0}, {CONDITION_TWO_CLIENTS, IS(AGENCY)}, {CONDITION_PLACED, IS(PARTNER)}};
+} rows[] = {{CONDITION_FAILED_FILE, IS(BANK_FILES)},
+            {CONDITION_OLD_SOURCE, 0},
+            {CONDITION_STALLED, IS(PARTNER)},
+            {CONDITION_RESTORED, 0},
+            {CONDITION_PAUSED, 0},
+            {CONDITION_CHANGE_WAITS, IS(BOOKS)},
+            {CONDITION_BANKRUPT, 0},
+            {CONDITION_DEAD, IS(CONSUMERS)},
+            {CONDITION_MINOR, IS(CONSUMERS)},
+            {CONDITION_REPRESENTED, IS(CONSUMERS)},
+            {CONDITION_CEASED, IS(CONSUMERS)},
+            {CONDITION_OPTED_OUT, 0},
+            {CONDITION_DISPUTED, 0},
+            {CONDITION_HELD, 0},
+            {CONDITION_CREDIT, 0},
+            {CONDITION_BOUNCED, 0},
+            {CONDITION_JOINT, IS(CONSUMERS)},
+            {CONDITION_MEDICAL, IS(CONSUMERS)},
+            {CONDITION_OLD_DEBT, IS(CONSUMERS)},
+            {CONDITION_NAMESAKE, 0},
+            {CONDITION_TWO_CLIENTS, IS(AGENCY)},
+            {CONDITION_PLACED, IS(PARTNER)}};
 
 static int print_acts(void)
 {
@@ -52,7 +67,8 @@ static int print_acts(void)
     int thin = 0;
 
     (void)printf("\nActs that fell due under each condition ('-': no setup has both)\n"
-                 "%-14s%10s%10s%10s%10s%10s\n", "", "message", "fee", "card", "debit", "tradeline");
+                 "%-14s%10s%10s%10s%10s%10s\n",
+                 "", "message", "fee", "card", "debit", "tradeline");
     for (int i = 0; i < COUNT_OF(rows); i++) {
         (void)printf("%-14s", condition_words[rows[i].bit]);
         for (int act = 0; act < ACTS; act++) {
@@ -77,7 +93,8 @@ static char reason_against(const struct event_kind *first, const struct event_ki
 {
     if (!has_setup(first->needs | second->needs, first->unless | second->unless))
         return '-';
-    if (((first->starts | (first->needs & IS(PLAN))) & second->unless) != 0 || (first->ends & second->needs) != 0)
+    if (((first->starts | (first->needs & IS(PLAN))) & second->unless) != 0 ||
+        (first->ends & second->needs) != 0)
         return 'x';
     return '\0';
 }
@@ -91,14 +108,18 @@ static int print_pairs(void)
 {
     int empty = 0;
 
-    (void)printf("\nPairs of events for one person within ten days: the row's, then the column's\n"
-                 "(a count's digits; '-': no setup has both; 'x': the first rules out the second)\n%22s", "");
+    (void)printf(
+        "\nPairs of events for one person within ten days: the row's, then the column's\n"
+        "(a count's digits; '-': no setup has both; 'x': the first rules out the second)\n%22s",
+        "");
     for (int second = 1; event_kind(second) != NULL; second++)
         (void)putchar('0' + second % 10);
     for (int first = 1; event_kind(first) != NULL; first++) {
         (void)printf("\n%2d %-19s", first, event_kind(first)->word);
         for (int second = 1; event_kind(second) != NULL; second++) {
-            const char reason = pairs[first][second] == 0 ? reason_against(event_kind(first), event_kind(second)) : '\0';
+            const char reason = pairs[first][second] == 0
+                                    ? reason_against(event_kind(first), event_kind(second))
+                                    : '\0';
 
             empty += pairs[first][second] == 0 && reason == '\0';
             (void)putchar(reason != '\0' ? reason : digits_of(pairs[first][second]));
@@ -113,6 +134,7 @@ int tables_print(void)
     const int thin = print_acts();
     const int empty = print_pairs();
 
-    (void)printf("\n%d cells of acts have fewer than %d hits, and %d pairs have none\n", thin, CELL_MIN, empty);
+    (void)printf("\n%d cells of acts have fewer than %d hits, and %d pairs have none\n", thin,
+                 CELL_MIN, empty);
     return thin + empty;
 }

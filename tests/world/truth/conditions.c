@@ -27,11 +27,12 @@ uint64_t setup_conditions(const struct setup *setup)
            when(setup->portal, IS(PORTAL)) | when(setup->debits, IS(DEBITS));
 }
 
+/* Live books have every payment, so then the bank file may be old. */
 static bool has_old_source(void)
 {
     return (world->setup.route == ROUTE_LISTS && this_day() - world->list_day > LIST_MAX_AGE) ||
            (world->setup.receipts == RECEIPTS_BANK_FILES &&
-            this_day() - world->bank_day > BANK_MAX_AGE);
+            world->setup.route != ROUTE_CONNECTION && this_day() - world->bank_day > BANK_MAX_AGE);
 }
 
 bool is_open(int debt)
@@ -45,13 +46,11 @@ static uint64_t debt_conditions(int debt)
 {
     const struct debt *d = &world->debt[debt];
     const int late = this_day() - d->delinquent_day;
-    const uint64_t past = when(d->former != 0, IS(REBILLED)) |
-                          when(d->written_off.since != 0, IS(WRITTEN_OFF)) |
-                          when(d->due_day != d->first_due_day, IS(EXTENDED)) |
-                          when(d->joint != 0, IS(JOINT)) |
-                          when(d->product == MEDICAL_BILL, IS(MEDICAL)) |
-                          when(late > OLD_DEBT_DAYS, IS(OLD_DEBT)) |
-                          when(late > CHARGE_OFF_DAYS, IS(CHARGED_OFF));
+    const uint64_t past =
+        when(d->former != 0, IS(REBILLED)) | when(d->written_off.since != 0, IS(WRITTEN_OFF)) |
+        when(d->due_day != d->first_due_day, IS(EXTENDED)) | when(d->joint != 0, IS(JOINT)) |
+        when(d->product == MEDICAL_BILL, IS(MEDICAL)) | when(late > OLD_DEBT_DAYS, IS(OLD_DEBT)) |
+        when(late > CHARGE_OFF_DAYS, IS(CHARGED_OFF));
 
     if (!is_open(debt))
         return past;
@@ -79,6 +78,10 @@ static uint64_t plan_conditions(int person)
     const bool automatic = runs && plan->revoked.since == 0;
 
     return when(plan->debt != 0, IS(PLAN)) |
+           when(runs && plan->autopay == NO_AUTOPAY &&
+                    plan->due_day[plan->parts - 1] > this_day() &&
+                    plan_due(person, this_day() - 1) <= plan_paid(person, NO_DAY, AT_MOST),
+                IS(MAY_AUTHORIZE)) |
            when(runs && plan_due(person, this_day() + 2) > plan_paid(person, NO_DAY, TRULY),
                 IS(INSTALLMENT_DUE)) |
            when(automatic && plan->autopay == BY_CARD, IS(AUTOPAY) | IS(CARD_SAVED)) |

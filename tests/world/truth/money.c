@@ -73,7 +73,8 @@ bool counts(const struct transaction *transaction, enum view view)
 {
     const struct fact returned = transaction->returned;
 
-    return holds(transaction->made, view) && (view == AT_LEAST ? returned.told : returned.since) == 0;
+    return holds(transaction->made, view) &&
+           (view == AT_LEAST ? returned.told : returned.since) == 0;
 }
 
 bool belongs(int debt, int person, enum view view)

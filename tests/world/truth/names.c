@@ -16,21 +16,21 @@ const char *const client_names[2][CLIENTS] = {{"Birch Supply", "Cedar Freight", 
 static const struct {
     const char *city;
     const char *zip;
-} towns[STATES] = {{"Austin", "78701"},    {"Columbus", "43215"}, {"Fresno", "93721"},
-                   {"Albany", "12207"},    {"Worcester", "01608"}, {"Laurel", "20707"},
-                   {"Hartford", "06103"},  {"Madison", "53703"}};
+} towns[STATES] = {{"Austin", "78701"},   {"Columbus", "43215"},  {"Fresno", "93721"},
+                   {"Albany", "12207"},   {"Worcester", "01608"}, {"Laurel", "20707"},
+                   {"Hartford", "06103"}, {"Madison", "53703"}};
 static const int area_codes[STATES] = {512, 614, 559, 518, 508, 301, 860, 608};
 
 static const char *const first_names[] = {
-    "Maria", "James", "Linda", "Robert", "Ana",  "David", "Susan", "Kevin", "Nora", "Omar",
+    "Maria", "James", "Linda", "Robert", "Ana",  "David", "Susan", "Kevin", "Nora",  "Omar",
     "Grace", "Peter", "Ellen", "Victor", "Rosa", "Henry", "Joyce", "Caleb", "Irene", "Samuel"};
 static const char *const last_names[] = {
-    "Garcia", "Smith",  "Nguyen", "Johnson", "Patel",  "Brown", "Lopez",  "Miller", "Davis", "Kim",
-    "Wilson", "Moore",  "Taylor", "Clark",   "Walker", "Young", "Wright", "Torres", "Hill",  "Reed"};
-static const char *const trades[] = {
-    "Tools",   "Cafe",    "Printing", "Auto",    "Bakery", "Roofing", "Labs",
-    "Nursery", "Electric", "Plumbing", "Foundry", "Books",  "Marine",  "Textiles",
-    "Glass",   "Farms",   "Catering", "Lumber",  "Signs",  "Movers"};
+    "Garcia", "Smith", "Nguyen", "Johnson", "Patel",  "Brown", "Lopez",  "Miller", "Davis", "Kim",
+    "Wilson", "Moore", "Taylor", "Clark",   "Walker", "Young", "Wright", "Torres", "Hill",  "Reed"};
+static const char *const trades[] = {"Tools",   "Cafe",     "Printing", "Auto",     "Bakery",
+                                     "Roofing", "Labs",     "Nursery",  "Electric", "Plumbing",
+                                     "Foundry", "Books",    "Marine",   "Textiles", "Glass",
+                                     "Farms",   "Catering", "Lumber",   "Signs",    "Movers"};
 
 const char *first_name(int person)
 {

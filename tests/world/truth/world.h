@@ -120,14 +120,15 @@ struct plan {
 
 struct person {
     bool exists;
-    bool retired; /* after a breach that would cause others */
+    bool retired;     /* after a breach that would cause others */
     bool lost_before; /* in an earlier restore */
-    bool vague;   /* has paid without saying for what, so only the total is certain */
+    bool vague;       /* has paid without saying for what, so only the total is certain */
     int name;
     int age;
     int first_state;
     int versions;
     struct contact contact;
+    struct contact known; /* to a creditor's office */
     struct contact booked;
     int changed; /* that */
     int debt[PERSON_DEBTS_MAX];
@@ -139,7 +140,7 @@ struct person {
     int last_event;
     int last_money; /* a moment at which a balance changed, or the office learned of it */
     int last_asked;
-    int last_online; /* something happened that staff could not enter again */
+    int last_online;     /* something happened that staff could not enter again */
     int reminded_day[7]; /* the latest first */
     int reminders;
     int texted_day[2];
@@ -175,10 +176,10 @@ struct debt {
     int dispute_recorded;
     int joint_told;
     int joint_home; /* as staff entered it */
-    bool was_late; /* past the grace of a late fee */
-    int placed;    /* when the partner got it */
+    bool was_late;  /* past the grace of a late fee */
+    int placed;     /* when the partner got it */
     bool with_partner;
-    bool recovered; /* after its write-off */
+    bool recovered;    /* after its write-off */
     int first_contact; /* that needs a validation notice */
     bool validated;
     int offer_minor;
@@ -186,7 +187,7 @@ struct debt {
     int offered;
     struct booked_invoice booked;
     int told_due_day;
-    int stated_minor; /* collected, on the remittance statements so far */
+    int stated_minor;    /* collected, on the remittance statements so far */
     uint64_t closed_row; /* a hash of its aging row in the last closed month */
 };
 
@@ -209,7 +210,8 @@ struct transaction {
     int book_day; /* on which the bookkeeper enters it */
     int booked, return_booked, listed, changed;
     int applied_minor, unapplied_minor, refunded_minor;
-    char mark[24]; /* the office wrote it to the books */
+    bool shown_as_waiting; /* to be written there */
+    char mark[24];         /* the office wrote it to the books */
 
     int banked, return_banked; /* a sound bank file had it */
     int charge;                /* the card processor's */
@@ -286,7 +288,7 @@ int check_number(const struct transaction *transaction);
 int mailbox_named(const char *email);
 int person_with_phone(const char *phone);
 int person_with_number(const char *customer);
-int debt_named(const char *text); /* which begins with its number */
+int debt_named(const char *text);                        /* which begins with its number */
 struct transaction *transaction_named(const char *text); /* which has its check number */
 
 /* ---- money.c ---- */
@@ -321,8 +323,8 @@ enum condition_bit {
 #undef CONDITION
     CONDITIONS
 };
-#define IS(name) (UINT64_C(1) << CONDITION_##name)
-#define IN_DOUBT (IS(FAILED_FILE) | IS(OLD_SOURCE) | IS(STALLED) | IS(RESTORED))
+#define IS(name)         (UINT64_C(1) << CONDITION_##name)
+#define IN_DOUBT         (IS(FAILED_FILE) | IS(OLD_SOURCE) | IS(STALLED) | IS(RESTORED))
 #define SETUP_CONDITIONS (IS(FAILED_FILE) - 1u)
 
 extern const char *const condition_words[];

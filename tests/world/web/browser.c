@@ -52,8 +52,7 @@ static const char *ask(struct page *page, const char *body, const struct tl_json
 
     page->code = answer.code;
     page->html = answer.body;
-    EACH(header, answer.headers)
-    {
+    EACH (header, answer.headers) {
         if (tl_json_has_str(header, "name", "Set-Cookie"))
             keep_cookie(page->browser, text(header, "value"));
         if (tl_json_has_str(header, "name", "Location"))
@@ -106,9 +105,9 @@ bool page_ok(const struct page *page)
 static const char *piece_with(const char *html, const char *start, const char *end,
                               const char *words)
 {
-    EACH(piece, html_pieces(html, start, end))
-    if (strstr(html_text(text(piece, "")), words) != NULL)
-        return text(piece, "");
+    EACH (piece, html_pieces(html, start, end))
+        if (strstr(html_text(text(piece, "")), words) != NULL)
+            return text(piece, "");
     return NULL;
 }
 
@@ -177,8 +176,8 @@ static const struct tl_json *fill_in(const char *form, const char *button, const
     struct tl_json *fields = kept(tl_json_array());
 
     for (size_t i = 0; i < sizeof controls / sizeof controls[0]; i++)
-        EACH(tag, html_pieces(form, controls[i][0], controls[i][1]))
-    add_control(fields, format("%s%s", text(tag, ""), controls[i][1]), typed);
+        EACH (tag, html_pieces(form, controls[i][0], controls[i][1]))
+            add_control(fields, format("%s%s", text(tag, ""), controls[i][1]), typed);
     add_control(fields, button, NULL);
     return fields;
 }
@@ -202,9 +201,9 @@ static const struct page *send_form(const struct page *page, const char *form,
 
     if (html_attribute(form, "enctype") != NULL)
         return load(page->browser, url, "", fields);
-    EACH(field, fields)
-    append(query, "%s%s=%s", field_at > 0 ? "&" : "", escaped(text(field, "name")),
-           escaped(text(field, "value")));
+    EACH (field, fields)
+        append(query, "%s%s=%s", field_at > 0 ? "&" : "", escaped(text(field, "name")),
+               escaped(text(field, "value")));
     if (method != NULL && strcmp(method, "post") == 0)
         return load(page->browser, url, query, NULL);
     return browser_get(page->browser, format("%.*s?%s", (int)strcspn(url, "?"), url, query));
@@ -213,8 +212,7 @@ static const struct page *send_form(const struct page *page, const char *form,
 const struct page *page_submit(const struct page *page, const char *button,
                                const char *const *typed)
 {
-    EACH(piece, html_pieces(page_html(page), "<form", "</form>"))
-    {
+    EACH (piece, html_pieces(page_html(page), "<form", "</form>")) {
         const char *form = text(piece, "");
         const char *pressed = piece_with(form, "<button", "</button>", button);
 

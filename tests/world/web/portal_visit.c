@@ -64,8 +64,8 @@ static void read_terms(const struct page *review, struct portal_terms *terms)
         .total_minor = amount_after(words, settlement != NULL ? "One payment by " : "That is ")};
     if (settlement != NULL)
         add_installment(terms, settlement);
-    EACH(row, html_pieces(page_html(review), "<tr>", "</tr>"))
-    add_installment(terms, html_text(text(row, "")));
+    EACH (row, html_pieces(page_html(review), "<tr>", "</tr>"))
+        add_installment(terms, html_text(text(row, "")));
 }
 
 /* ---- the account ---- */
@@ -112,8 +112,8 @@ static void read_debt(struct portal_visit *visit, const struct page *page, const
                                  .url = debt_url(page),
                                  .text = html_text(html)};
     read_number(debt, lead);
-    EACH(tag, html_pieces(row != NULL ? row : html, "<span class=\"tag", "</span>"))
-    append(debt->status, "%s%s", tag_at > 0 ? ", " : "", html_text(text(tag, "")));
+    EACH (tag, html_pieces(row != NULL ? row : html, "<span class=\"tag", "</span>"))
+        append(debt->status, "%s%s", tag_at > 0 ? ", " : "", html_text(text(tag, "")));
 }
 
 static void read_account(struct portal_visit *visit, const struct page *page)
@@ -128,8 +128,7 @@ static void read_account(struct portal_visit *visit, const struct page *page)
         return;
     }
     visit->total_minor = amount_after(visit->text, "Your open balances together");
-    EACH(row, html_pieces(page_html(page), "<a href=\"/debts/", "</a>"))
-    {
+    EACH (row, html_pieces(page_html(page), "<a href=\"/debts/", "</a>")) {
         const char *url = format(PORTAL_URL "%s", html_attribute(text(row, ""), "href"));
 
         read_debt(visit, browser_get(&visit->browser, url), text(row, ""));
@@ -279,9 +278,9 @@ static const char *offer_on(const struct page *menu, bool settles, unsigned choi
 {
     struct tl_json *values = kept(tl_json_array());
 
-    EACH(label, html_pieces(page_html(menu), "<input type=\"radio\" name=\"plan\"", "</label>"))
-    if (strstr(text(label, ""), settles ? "Settle for less" : " in total") != NULL)
-        tl_json_add(values, tl_json_str(html_attribute(text(label, ""), "value")));
+    EACH (label, html_pieces(page_html(menu), "<input type=\"radio\" name=\"plan\"", "</label>"))
+        if (strstr(text(label, ""), settles ? "Settle for less" : " in total") != NULL)
+            tl_json_add(values, tl_json_str(html_attribute(text(label, ""), "value")));
     return count(values) > 0 ? tl_json_chars(tl_json_at(values, choice % count(values))) : NULL;
 }
 

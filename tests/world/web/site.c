@@ -222,10 +222,11 @@ static bool give_parts(const struct tl_http_ask *ask, struct tl_http_piece_taker
     const struct tl_json *parts = ((const struct connection *)ask->connection)->request.parts;
     bool taken = parts != NULL;
 
-    EACH(part, parts)
-    taken = taken && taker.take(taker.host, &(struct tl_http_piece){
-                                                text(part, "name"), tl_json_get_chars(part, "file"),
-                                                true, tl_bytes_str(text(part, "value"))});
+    EACH (part, parts)
+        taken = taken && taker.take(taker.host,
+                                    &(struct tl_http_piece){text(part, "name"),
+                                                            tl_json_get_chars(part, "file"), true,
+                                                            tl_bytes_str(text(part, "value"))});
     return taken;
 }
 
