@@ -39,7 +39,7 @@ struct actors {
     bool in_crash; /* the round has yet to be done again */
     bool lose_next_answer;
     int stalled_until, paused_until, books_away_until, bank_late_until;
-    int backed_up, restored;
+    int backed_up;
 
     int next_bank_day;
     bool damage_next_file, repeat_next_file;

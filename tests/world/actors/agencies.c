@@ -127,10 +127,13 @@ static void note_problem(const struct tl_json *problem, const int *debts)
         breach(REFUSED, d->person, "an upload: %s", text(problem, "text"));
 }
 
+/* NULL: it is refused, and the client tries again with its next accounts. */
 static const struct tl_json *send_file(int client, const int *debts, int rows, bool preview)
 {
     struct tl_json *args = kept(tl_json_object());
     FILE *file = fopen("accounts.csv", "w");
+    const struct tl_json *result;
+    const char *refusal;
 
     assert_non_null(file);
     (void)fprintf(file, "%s Number,%s%s,Address,City,State,ZIP,Phone,Email,Due Date,Balance Due\n",
@@ -147,17 +150,24 @@ static const struct tl_json *send_file(int client, const int *debts, int rows, b
     tl_json_set_str(args, "debts", world->setup.consumers ? "consumer" : "commercial");
     tl_json_set(args, "preview", tl_json_bool(preview));
     tl_json_set(args, "file", tl_param_from_file(tl_bytes_str(read_file("accounts.csv"))));
-    return must_run(client, &tl_op_guest_place, args);
+    result = run_as(client, &tl_op_guest_place, args, &refusal);
+    if (refusal == NULL)
+        return result;
+    breach(REFUSED_FILE, world->debt[debts[0]].person, "an upload of %d rows: %s", rows, refusal);
+    return NULL;
 }
 
 /* The client with two kinds of number reads its first preview, and changes a heading if it must. */
 static void check_heading(const int *debts, int rows)
 {
-    const struct tl_json *read =
-        where(at(send_file(1, debts, rows, true), "columns"), "column", "Account Number");
+    const struct tl_json *preview = send_file(1, debts, rows, true);
 
+    if (preview == NULL)
+        return;
     actors->heading_checked = true;
-    actors->heading_changed = count(having(read, "read_as", "ccount number")) == 0;
+    actors->heading_changed =
+        count(having(where(at(preview, "columns"), "column", "Account Number"), "read_as",
+                     "ccount number")) == 0;
     if (actors->heading_changed)
         breach(MISREAD_FILE, world->debt[debts[0]].person,
                "an upload takes the customer's number for the account's");
@@ -165,20 +175,23 @@ static void check_heading(const int *debts, int rows)
 
 static void upload(int client)
 {
+    const struct tl_json *result;
     int debts[DEBTS_MAX];
     int rows = 0;
 
     EACH_DEBT (d)
-        if (world->debt[d].client == client && world->debt[d].billed.told == 0) {
-            tell(&world->debt[d].billed);
-            world->person[world->debt[d].person].last_money = world->now;
+        if (world->debt[d].client == client && world->debt[d].billed.told == 0)
             debts[rows++] = d;
-        }
-    if (rows == 0)
-        return;
-    if (client == 1 && !actors->heading_checked)
+    if (rows > 0 && client == 1 && !actors->heading_checked)
         check_heading(debts, rows);
-    EACH (problem, at(send_file(client, debts, rows, false), "problems"))
+    result = rows > 0 ? send_file(client, debts, rows, false) : NULL;
+    if (result == NULL)
+        return;
+    for (int i = 0; i < rows; i++) {
+        tell(&world->debt[debts[i]].billed);
+        world->person[world->debt[debts[i]].person].last_money = world->now;
+    }
+    EACH (problem, at(result, "problems"))
         note_problem(problem, debts);
 }
 

@@ -215,16 +215,15 @@ void bank_note_posted(void)
 /* The clerk asks the payer, and so knows the truth.  Gives whether the office took an answer. */
 static bool assign_payment(const char *id, const struct transaction *t)
 {
-    const char *target = t->debt != 0 ? debt_number(t->debt) : customer_number(t->person);
-    const char *listed = !has_condition(IS(BOOKS)) ? ""
-                         : t->listed != 0          ? "--in-list"
-                                                   : "--not-in-list";
+    const char *assign = format("bank assign %s %s --once", id,
+                                t->debt != 0 ? debt_number(t->debt) : customer_number(t->person));
 
-    (void)command("bank assign %s %s --once %s", id, target, t->listed != 0 ? listed : "");
-    if (last_exit_code() != 0)
-        (void)command("bank assign %s %s --once %s%s", id, target, listed,
-                      t->listed != 0 ? "" : " --again");
-    /* The books have told the office of it, or will. */
+    (void)command("%s%s", assign, t->listed != 0 ? " --in-list" : "");
+    if (last_exit_code() == 0)
+        return true;
+    /* A connection brings the payment itself, and a list only a lower balance. */
+    if (t->listed == 0 || !has_condition(IS(CONNECTION)))
+        (void)command("%s --again%s", assign, has_condition(IS(BOOKS)) ? " --not-in-list" : "");
     if (last_exit_code() != 0 && has_condition(IS(BOOKS)))
         (void)command("bank aside %s --as recorded", id);
     return last_exit_code() == 0;

@@ -239,7 +239,7 @@ void office_restore(void)
     EACH_PERSON (p)
         if (greater(world->person[p].last_event, world->person[p].last_money) >= actors->backed_up)
             world->person[p].marks |= IS(LOST_IN_RESTORE);
-    actors->restored = world->last_doubt = world->now;
+    world->restored = world->last_doubt = world->now;
     world->marks = (world->marks & ~(IS(BACKED_UP) | IS(FAILED_FILE))) | IS(RESTORED);
     start_portal();
 }

@@ -36,7 +36,8 @@ static const struct tl_json *give(struct journal_line *line)
     result = command("%s", line->text);
     line->pending = last_exit_code() != 0 && has_condition(IS(STALLED));
     *marks = line->pending ? *marks | IS(ENTRY_STALLED) : *marks & ~IS(ENTRY_STALLED);
-    if (line->pending || is_late || refusal_in(result) == NULL)
+    if (line->pending || (is_late && last_exit_code() != EXIT_NO_RIGHT) ||
+        refusal_in(result) == NULL)
         return result;
     breach(last_exit_code() == EXIT_NO_RIGHT ? NO_RIGHT : REFUSED, line->person, "%.50s: %s",
            line->text, refusal_in(result));
@@ -248,7 +249,7 @@ void staff_work(void)
 {
     const struct tl_json *status;
 
-    if (has_condition(IS(RESTORED)) && this_day() > day_at(actors->restored) + world->setup.delay)
+    if (has_condition(IS(RESTORED)) && this_day() > day_at(world->restored) + world->setup.delay)
         finish_restore();
     if (has_condition(IS(STALLED) | IS(RESTORED)))
         return;

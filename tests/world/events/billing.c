@@ -122,10 +122,22 @@ static bool is_untouched(const struct event *e)
 {
     const struct debt *d = &world->debt[e->debt];
 
-    return has_open_debt(e) && owed_on(e->debt, TRULY) == d->minor && d->former == 0 &&
-           d->placed == 0 && d->disputed.since == 0 &&
-           world->person[e->person].plan.debt != e->debt && !world->person[e->person].vague &&
-           (conditions_of(e->person) & IS(BOUNCED)) == 0;
+    EACH_TRANSACTION_OF (t, e->person)
+        if (t->debt == e->debt)
+            return false;
+    return has_open_debt(e) && d->former == 0 && d->placed == 0 && d->disputed.since == 0 &&
+           world->person[e->person].plan.debt != e->debt && !world->person[e->person].vague;
+}
+
+static void draw_untouched(struct event *e)
+{
+    struct event other = *e;
+
+    draw_open_debt(e);
+    EACH_DEBT_OF (d, e->person) {
+        other.debt = d;
+        e->debt = !is_untouched(e) && is_untouched(&other) ? d : e->debt;
+    }
 }
 
 static void draw_credit(struct event *e)
@@ -159,7 +171,7 @@ static bool is_voided(const struct event *e)
 
 static void draw_rebilling(struct event *e)
 {
-    draw_open_debt(e);
+    draw_untouched(e);
     e->other = draw_person();
 }
 
@@ -182,21 +194,22 @@ static bool is_rebilled(const struct event *e)
 
 static void draw_extension(struct event *e)
 {
-    draw_open_debt(e);
+    draw_untouched(e);
     e->days = draw_between(10, 45);
     e->older = draw_percent(50) ? draw_between(1, 14) : 0;
 }
 
-/* With `older`, a salesperson agreed to it so many days ago, and staff hear of it only now. */
+/* With `older`, a salesperson agreed to it so many days ago, and staff hear of it only now.  A debt
+ * that may have been reported keeps its date. */
 static bool is_extended(const struct event *e)
 {
     struct debt *d = &world->debt[e->debt];
     const int agreed_day = greater(this_day() - e->older, day_at(d->billed.told));
 
-    if (!is_untouched(e) || d->due_day != d->first_due_day || d->due_day >= this_day() + e->days ||
-        d->due_day < this_day() - 60)
+    if (!is_untouched(e) || d->due_day != d->first_due_day ||
+        d->due_day < this_day() - (world->setup.consumers ? 25 : 120))
         return false;
-    d->due_day = this_day() + e->days;
+    d->due_day = greater(d->due_day, this_day()) + e->days;
     if (e->older != 0) {
         (void)staff_enter(e->person, "due %s %s --date %s", debt_number(e->debt),
                           date_text(d->due_day), date_text(agreed_day));
@@ -209,7 +222,7 @@ static bool is_written_off(const struct event *e)
 {
     struct debt *d = &world->debt[e->debt];
 
-    if (!is_untouched(e) || d->due_day > this_day())
+    if (!is_untouched(e))
         return false;
     d->written_off.since = world->person[e->person].last_money = world->now;
     if (staff_record(e->person, "write-off %s%s", debt_number(e->debt),
@@ -257,12 +270,12 @@ const struct event_kind billing_events[] = {
     {"arrives", .draw = draw_arrival, .happen = arrives},
     {"is-billed", .weight = 40, .always = true, .draw = draw_bill, .happen = is_billed},
     {"is-credited", IS(OWES), GONE, .weight = 4, .draw = draw_credit, .happen = is_credited},
-    {"is-voided", IS(OWES), IS(AGENCY), .weight = 3, .draw = draw_open_debt, .happen = is_voided},
+    {"is-voided", IS(OWES), IS(AGENCY), .weight = 3, .draw = draw_untouched, .happen = is_voided},
     {"is-rebilled", IS(OWES) | IS(BOOKS), GONE | IS(HELD), .weight = 4, .draw = draw_rebilling,
      .happen = is_rebilled},
     {"is-extended", IS(OWES), IS(AGENCY) | GONE, .weight = 4, .draw = draw_extension,
      .happen = is_extended},
-    {"is-written-off", IS(OWES), IS(AGENCY), .weight = 4, .draw = draw_open_debt,
+    {"is-written-off", IS(OWES), IS(AGENCY), .weight = 4, .draw = draw_untouched,
      .happen = is_written_off},
     {"is-recalled", IS(OWES) | IS(AGENCY), GONE | IS(RESTORED), .weight = 2, .draw = draw_open_debt,
      .happen = is_recalled},

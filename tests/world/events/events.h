@@ -44,7 +44,8 @@ struct event_kind {
 
 /* Each list ends with a row of zeros. */
 extern const struct event_kind billing_events[], paying_events[], life_events[], fault_events[];
-/* They are numbered from 0, and 0 is a person's arrival.  NULL: there are no more. */
+/* Kind 0 is a person's arrival, 1 is an invoice, and the faults come last.  NULL: there are no
+ * more. */
 const struct event_kind *event_kind(int number);
 bool event_applies(const struct event_kind *kind, uint64_t conditions);
 
@@ -68,7 +69,11 @@ bool tape_read(struct tape *tape, const char *path);
 /* Plain data. */
 struct generator {
     uint64_t state;
-    int weight[KINDS_MAX]; /* in quarters; 0: this seed has none of them */
+    int weight[KINDS_MAX]; /* in quarters; 0: this seed draws none of them by weight */
+    int happened[KINDS_MAX];
+    int last_moment[PEOPLE_MAX + 1][KINDS_MAX];
+    int last_try[PEOPLE_MAX + 1][KINDS_MAX];
+    int pairs[KINDS_MAX][KINDS_MAX]; /* the second came within ten days, for one person */
 };
 extern struct generator *generator;
 
@@ -77,7 +82,13 @@ void generator_start(void);
 /* Draws this hour's events, and gives each to `play` before it draws the next. */
 void generate_events(void (*play)(const struct event *event));
 
-/* For an event's `draw`. */
+/* ---- pairs.c ---- */
+
+void count_pairs(const struct event *event);
+/* Sets the person and the kind that promise the most pairs that this world has yet to see. */
+void aim_event(struct event *event);
+
+/* ---- for an event's `draw`: generator.c ---- */
 int draw_below(int bound);
 int draw_between(int least, int most);
 bool draw_percent(int percent);

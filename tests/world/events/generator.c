@@ -2,9 +2,7 @@
  */
 #include "events.h"
 
-#define PEOPLE_PER_EVENT 35 /* in each of a day's two hours with events */
-#define RECENT_HOURS     (5 * 24)
-#define TRIES            30
+#define PEOPLE_PER_EVENT 20 /* in each of a day's two hours with events */
 
 struct generator *generator;
 
@@ -59,12 +57,15 @@ const struct event_kind *event_kind(int number)
 {
     static const struct event_kind *const lists[] = {billing_events, paying_events, life_events,
                                                      fault_events};
+    static const struct event_kind *kinds[KINDS_MAX + 1];
+    static int count;
 
-    for (int i = 0; i < COUNT_OF(lists); i++)
-        for (const struct event_kind *kind = lists[i]; kind->word != NULL; kind++)
-            if (number-- == 0)
-                return kind;
-    return NULL;
+    for (int i = count == 0 ? 0 : COUNT_OF(lists); i < COUNT_OF(lists); i++)
+        for (const struct event_kind *kind = lists[i]; kind->word != NULL; kind++) {
+            assert_true(count < KINDS_MAX);
+            kinds[count++] = kind;
+        }
+    return kinds[number];
 }
 
 bool event_applies(const struct event_kind *kind, uint64_t conditions)
@@ -83,9 +84,9 @@ static void draw_creditor(struct setup *s, uint64_t *state)
     s->weekly = s->route == ROUTE_LISTS && next_below(state, 2);
     if (s->route != ROUTE_COMMANDS && next_below(state, 5) == 0)
         s->receipts = RECEIPTS_BOOKS_ONLY;
-    s->fee = s->role == ROLE_SUPPLIER && next_below(state, 2) ? FEE_FLAT + next_below(state, 2)
-                                                              : FEE_NONE;
-    s->partner = next_below(state, 5) < 2;
+    s->fee = s->role == ROLE_SUPPLIER && next_below(state, 4) != 0 ? FEE_FLAT + next_below(state, 2)
+                                                                   : FEE_NONE;
+    s->partner = next_below(state, 2);
     s->itemized = s->partner && next_below(state, 2);
 }
 
@@ -108,9 +109,9 @@ static struct setup twin_setup(struct setup s, uint64_t *state)
 struct setup draw_setup(int seed)
 {
     uint64_t state = (uint64_t)seed;
-    struct setup s = {
-        .seed = seed, .people = 300, .days = 140, .quiet = QUIET_DAYS, .role = seed % 3};
+    struct setup s = {.seed = seed, .people = 300, .quiet = QUIET_DAYS, .role = seed % 3};
 
+    s.days = s.role == ROLE_AGENCY ? 126 : 98; /* an agency's first offers take three months */
     s.week = next_below(&state, 52);
     s.consumers = s.role == ROLE_LENDER || (s.role == ROLE_AGENCY && next_below(&state, 4) != 0);
     s.receipts = next_below(&state, 5) == 0 ? RECEIPTS_TYPED : RECEIPTS_BANK_FILES;
@@ -126,7 +127,7 @@ struct setup draw_setup(int seed)
         s.route = ROUTE_UPLOADS;
     else
         draw_creditor(&s, &state);
-    return seed % 12 == 0 ? twin_setup(s, &state) : s;
+    return seed % 24 == 12 ? twin_setup(s, &state) : s;
 }
 
 /* Swarm testing: a seed lacks about half of the kinds, and has 1/4 to 4 times as many of others. */
@@ -136,7 +137,6 @@ void generator_start(void)
     for (int i = 0; event_kind(i) != NULL; i++) {
         const struct event_kind *kind = event_kind(i);
 
-        assert_true(i < KINDS_MAX);
         generator->weight[i] = kind->always ? 4 : draw_percent(40) ? 0 : 1 << draw_below(5);
         if (world->setup.twin != ROUTE_NONE && (kind->fault || (kind->needs & IS(BOOKS)) != 0))
             generator->weight[i] = 0;
@@ -159,40 +159,39 @@ static void draw_population(void (*play)(const struct event *event))
     for (int person = 1; person <= world->setup.people; person++)
         draw_event(0, person, play);
     for (int person = 1; person <= world->setup.people; person++)
-        for (int debts = draw_percent(25) ? 0 : draw_percent(75) ? 1 : 2; debts > 0; debts--)
+        for (int debts = draw_percent(15)   ? 0
+                         : draw_percent(60) ? 1
+                                            : draw_between(2, 4);
+             debts > 0; debts--)
             draw_event(1, person, play);
 }
 
+/* A month has one file for the bureaus, so faults come more often just before it. */
 static void draw_faults(void (*play)(const struct event *event))
 {
+    const int days_left = REPORTING_DAY - day_of_month(this_day());
+    const bool before_report = world->setup.consumers && days_left >= 0 && days_left < 3;
     for (int i = 0; event_kind(i) != NULL; i++) {
         const struct event_kind *kind = event_kind(i);
 
         /* A day has three hours with faults, and the weight is in quarters. */
-        if (kind->fault && draw_below(3 * 4 * 1000) < kind->weight * generator->weight[i] &&
+        if (kind->fault &&
+            draw_below(3 * 4 * 1000 / (before_report ? 5 : 1)) <
+                kind->weight * generator->weight[i] &&
             event_applies(kind, conditions_of(0)))
             draw_event(i, 0, play);
     }
 }
 
-static bool has_something_under_way(int person)
-{
-    const struct person *p = &world->person[person];
-
-    return world->now - greater(p->last_event, p->last_online) < RECENT_HOURS ||
-           (conditions_of(person) & (IS(INSTALLMENT_DUE) | IS(OFFER) | IS(FRESH_PAYMENT))) != 0;
-}
-
-static int draw_kind(uint64_t conditions, bool evenly)
+static int draw_kind(uint64_t conditions)
 {
     int chosen = 0;
     int total = 0;
 
-    for (int i = 1; event_kind(i) != NULL; i++) {
-        const struct event_kind *kind = event_kind(i);
-        const int weight = generator->weight[i] * (evenly ? lesser(kind->weight, 6) : kind->weight);
+    for (int i = 1; !event_kind(i)->fault; i++) {
+        const int weight = generator->weight[i] * event_kind(i)->weight;
 
-        if (!kind->fault && weight > 0 && event_applies(kind, conditions) &&
+        if (weight > 0 && event_applies(event_kind(i), conditions) &&
             draw_below(total += weight) < weight)
             chosen = i;
     }
@@ -200,15 +199,15 @@ static int draw_kind(uint64_t conditions, bool evenly)
 }
 
 /* Half of the events aim at a person who has something under way. */
-static void draw_by_weight(void (*play)(const struct event *event))
+static void draw_next(void (*play)(const struct event *event))
 {
-    const bool aimed = draw_percent(50);
-    int person = draw_person();
+    struct event aimed = {.person = draw_person()};
 
-    for (int i = 0; i < TRIES && aimed && !has_something_under_way(person); i++)
-        person = draw_person();
-    if (!world->person[person].retired)
-        draw_event(draw_kind(conditions_of(person), aimed), person, play);
+    if (draw_percent(50) && world->setup.twin == ROUTE_NONE)
+        aim_event(&aimed);
+    else
+        aimed.kind = draw_kind(conditions_of(aimed.person));
+    draw_event(aimed.kind, aimed.person, play);
 }
 
 /* With automatic payments, fewer people also send a check. */
@@ -242,7 +241,7 @@ void generate_events(void (*play)(const struct event *event))
         return;
     for (int i = draw_below(PEOPLE_PER_EVENT) + world->setup.people; i >= PEOPLE_PER_EVENT;
          i -= PEOPLE_PER_EVENT)
-        draw_by_weight(play);
+        draw_next(play);
     EACH_PERSON (p)
         if (hour == 14 && !world->person[p].retired)
             draw_habits(p, play);

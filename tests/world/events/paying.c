@@ -84,8 +84,8 @@ static bool takes_offer(const struct event *e)
     EACH_DEBT_OF (debt, e->person) {
         const struct debt *d = &world->debt[debt];
 
-        if (d->offered > world->person[e->person].last_money && this_day() + 10 <= d->offer_day &&
-            is_open(debt)) {
+        if (d->offered != 0 && owed_on(debt, TRULY) == d->minor &&
+            this_day() + 10 <= d->offer_day && is_open(debt)) {
             send_check(e, debt, d->offer_minor)->settles = true;
             return true;
         }
@@ -414,7 +414,7 @@ const struct event_kind paying_events[] = {
     {"authorizes-debit", IS(DEBITS) | IS(PLAN) | IS(MAY_AUTHORIZE), GONE | OFFLINE, IS(AUTOPAY),
      IS(MAY_AUTHORIZE), .weight = 10, .habit = {IS(PLAN), 20}, .always = true,
      .happen = authorizes_debit},
-    {"revokes", IS(AUTOPAY), IS(DEAD), 0, IS(AUTOPAY) | IS(CARD_SAVED), .weight = 10,
+    {"revokes", IS(AUTOPAY), GONE, 0, IS(AUTOPAY) | IS(CARD_SAVED), .weight = 10,
      .draw = draw_revocation, .happen = revokes},
     {"loses-card", IS(CARD_SAVED) | IS(PORTAL), .weight = 4, .happen = loses_card},
     {0}};

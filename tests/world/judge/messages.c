@@ -66,7 +66,8 @@ static void judge_address(const struct message *m, int debt)
     else if (m->channel <= LETTER && !reaches(m, d->known) &&
              !(debtor == d->joint && m->to.home == d->joint_home) &&
              !(may_know_more && reaches(m, world->person[debtor].contact)))
-        breach(WRONG_ADDRESS, d->person, "a %s about %s goes to %s", title(m), debt_number(debt),
+        breach(owed_on(debt, TRULY) > 0 ? WRONG_ADDRESS : CLOSED_DEBT_ADDRESS, d->person,
+               "a %s about %s goes to %s", title(m), debt_number(debt),
                m->channel == LETTER ? street_text(m->to.home) : email_text(m->to.mailbox));
 }
 
@@ -273,7 +274,7 @@ static void judge_paid_in_full(int debt, const char *where)
         if (t->debt == debt && counts(t, AT_LEAST))
             left = t->settles ? 0 : left - t->minor;
     /* Credit on another debt may have paid it. */
-    if (left > 0 && d->voided.since == 0 && !world->person[d->person].vague &&
+    if (left > 0 && d->voided.since == 0 && d->offered == 0 && !world->person[d->person].vague &&
         (conditions_of(d->person) & IS(CREDIT)) == 0)
         breach(FALSE_PAID_IN_FULL, d->person, "%s calls %s paid, although %s of it is not", where,
                debt_number(debt), money_text(left));

@@ -16,6 +16,7 @@ static const char usage[] =
     "  --people N, --days N, --quiet N   a smaller world than the seed draws\n"
     "  --jobs N          worlds at once; default: the number of processors\n"
     "  --trace           print every event, command and message\n"
+    "  --traces FOLDER   write that, and the tape, into files for each world\n"
     "  --all             print the known breaches too\n"
     "  --twice           play each seed twice, and compare; default: one in twenty\n"
     "  --shrink FINDING  print a short tape for its first breach; `new`: for the first new one\n"
@@ -119,12 +120,23 @@ static struct {
     struct breach breach;
 } to_shrink;
 
+static void save_tape(const struct tape *tape)
+{
+    FILE *file = fopen(format("%s/%d.tape", trace_folder, tape->setup.seed), "w");
+
+    assert_non_null(file);
+    tape_print(tape, file);
+    assert_int_equal(fclose(file), 0);
+}
+
 static void end_seed(const struct run *run, const struct run *earlier)
 {
     const char *source = short_text("seed %d", run->tape.setup.seed);
     char name[32];
 
     (void)snprintf(name, sizeof name, "%s", source);
+    if (trace_folder != NULL)
+        save_tape(&run->tape);
     note_end(run, name,
              earlier != NULL && !are_alike(run, earlier) ? "it differs from its first run" : NULL);
     for (int i = 0; i < run->verdict.breaches; i++)
@@ -241,15 +253,23 @@ static bool read_options(int argc, char **argv)
 {
     int *const numbers[] = {&options.seed,  &options.seeds, &options.people, &options.days,
                             &options.quiet, &options.jobs,  &options.person, &options.seconds};
-    const struct option table[] = {
-        {"seed", 1, NULL, 'n'},          {"seeds", 1, NULL, 'n'},
-        {"people", 1, NULL, 'n'},        {"days", 1, NULL, 'n'},
-        {"quiet", 1, NULL, 'n'},         {"jobs", 1, NULL, 'n'},
-        {"person", 1, NULL, 'n'},        {"seconds", 1, NULL, 'n'},
-        {"shrink", 1, NULL, 's'},        {"flaw", 1, NULL, 'f'},
-        {"trace", 0, &options.trace, 1}, {"all", 0, &options.all, 1},
-        {"twice", 0, &options.twice, 1}, {"tables", 0, &options.tables, 1},
-        {"full", 0, &options.full, 1},   {0}};
+    const struct option table[] = {{"seed", 1, NULL, 'n'},
+                                   {"seeds", 1, NULL, 'n'},
+                                   {"people", 1, NULL, 'n'},
+                                   {"days", 1, NULL, 'n'},
+                                   {"quiet", 1, NULL, 'n'},
+                                   {"jobs", 1, NULL, 'n'},
+                                   {"person", 1, NULL, 'n'},
+                                   {"seconds", 1, NULL, 'n'},
+                                   {"shrink", 1, NULL, 's'},
+                                   {"flaw", 1, NULL, 'f'},
+                                   {"traces", 1, NULL, 't'},
+                                   {"trace", 0, &options.trace, 1},
+                                   {"all", 0, &options.all, 1},
+                                   {"twice", 0, &options.twice, 1},
+                                   {"tables", 0, &options.tables, 1},
+                                   {"full", 0, &options.full, 1},
+                                   {0}};
     int index = 0;
 
     options.jobs = (int)sysconf(_SC_NPROCESSORS_ONLN);
@@ -261,6 +281,7 @@ static bool read_options(int argc, char **argv)
             return false;
         if (found == '?' || (found == 'f' && (options.flaw = word_index(flaw_words, optarg)) < 0))
             return false;
+        trace_folder = found == 't' ? optarg : trace_folder;
         options.shrink = found == 's' ? optarg : options.shrink;
     }
     options.jobs = options.trace ? 1 : greater(lesser(options.jobs, JOBS_MAX), 1);
@@ -290,6 +311,7 @@ int main(int argc, char **argv)
         totals.failed++;
     if (totals.shrunk) {
         tracing = false;
+        trace_folder = NULL;
         shrink(&to_shrink.tape, to_shrink.breach, options.jobs, options.seconds);
         (void)printf("\n# %s\n", to_shrink.breach.text);
         tape_print(&to_shrink.tape, stdout);

@@ -13,24 +13,12 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define PAIR_HOURS   (10 * 24)
 #define ROUND_HOUR   11
 #define HUNG_SECONDS 300u /* for one hour of the world */
 
 /* ---- in the office's process ---- */
 
 static struct run *run;
-
-static void count_pairs(int person, int kind)
-{
-    for (int first = 0; first < KINDS_MAX; first++) {
-        const int moment = greater(run->last_moment[person][first], run->last_moment[0][first]);
-
-        if (moment != 0 && world->now - moment <= PAIR_HOURS &&
-            (person == 0 || !event_kind(kind)->fault || !event_kind(first)->fault))
-            run->pairs.count[first][kind]++;
-    }
-}
 
 static bool play_event(const struct event *event)
 {
@@ -51,11 +39,8 @@ static bool play_event(const struct event *event)
         trace("which comes to nothing");
         return false;
     }
-    count_pairs(event->person, event->kind);
-    EACH_PERSON (p)
-        if (kind->fault)
-            count_pairs(p, event->kind);
-    run->last_moment[event->person][event->kind] = person->last_event = world->now;
+    count_pairs(event);
+    person->last_event = world->now;
     return true;
 }
 
@@ -147,6 +132,16 @@ static void live(void)
 
 /* ---- in the runner's process ---- */
 
+const char *trace_folder;
+
+static void trace_to_file(void)
+{
+    const char *mode = actors->lives == 0 && !run->is_twin ? "w" : "a";
+
+    assert_non_null(freopen(format("%s/%d.txt", trace_folder, world->setup.seed), mode, stdout));
+    tracing = true;
+}
+
 static void start_life(struct run *started)
 {
     pid_t child;
@@ -164,6 +159,8 @@ static void start_life(struct run *started)
     verdict = &run->verdict;
     actors = &run->actors;
     generator = &run->generator;
+    if (trace_folder != NULL)
+        trace_to_file();
     if (run->generates && actors->lives == 0)
         generator_start();
     live();
@@ -227,7 +224,7 @@ static void start_twin(struct run *first)
     memset(first->verdict.sent, 0, sizeof first->verdict.sent);
     memset(&first->world, 0, sizeof first->world);
     memset(&first->actors, 0, sizeof first->actors);
-    memset(first->last_moment, 0, sizeof first->last_moment);
+    memset(first->generator.last_moment, 0, sizeof first->generator.last_moment);
     first->generates = false;
     first->is_twin = true;
     setup.route = setup.twin;

@@ -8,10 +8,6 @@
 
 /* ---- play.c ---- */
 
-struct pairs {
-    int count[KINDS_MAX][KINDS_MAX]; /* the second came within ten days, for one person */
-};
-
 /* One world.  It is shared with the office's processes, which come and go. */
 struct run {
     struct tape tape;
@@ -19,10 +15,8 @@ struct run {
     bool is_twin;
     int next_moment;
     int next_event;
-    bool idle[EVENTS_MAX]; /* that event of the tape came to nothing */
-    int last_moment[PEOPLE_MAX + 1][KINDS_MAX];
+    bool idle[EVENTS_MAX];                /* that event of the tape came to nothing */
     uint64_t first_steps[PEOPLE_MAX + 1]; /* by the first route */
-    struct pairs pairs;
     struct generator generator;
     struct world world;
     struct verdict verdict;
@@ -32,6 +26,9 @@ struct run {
     bool broken;  /* a command that must work did not, or the office died by itself */
     int64_t processor_ms;
 };
+
+/* If it is set, each world traces into SEED.txt there. */
+extern const char *trace_folder;
 
 /* The run is the caller's, and under way. */
 struct run *run_seed(struct setup setup);

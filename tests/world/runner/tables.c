@@ -17,7 +17,7 @@ void tables_add(const struct run *run)
     }
     for (int first = 0; first < KINDS_MAX; first++)
         for (int second = 0; second < KINDS_MAX; second++)
-            pairs[first][second] += run->pairs.count[first][second];
+            pairs[first][second] += run->generator.pairs[first][second];
 }
 
 static bool has_setup(uint64_t needs, uint64_t unless)
@@ -112,11 +112,11 @@ static int print_pairs(void)
         "\nPairs of events for one person within ten days: the row's, then the column's\n"
         "(a count's digits; '-': no setup has both; 'x': the first rules out the second)\n%22s",
         "");
-    for (int second = 1; event_kind(second) != NULL; second++)
+    for (int second = 1; !event_kind(second)->fault; second++)
         (void)putchar('0' + second % 10);
-    for (int first = 1; event_kind(first) != NULL; first++) {
+    for (int first = 1; !event_kind(first)->fault; first++) {
         (void)printf("\n%2d %-19s", first, event_kind(first)->word);
-        for (int second = 1; event_kind(second) != NULL; second++) {
+        for (int second = 1; !event_kind(second)->fault; second++) {
             const char reason = pairs[first][second] == 0
                                     ? reason_against(event_kind(first), event_kind(second))
                                     : '\0';

@@ -108,6 +108,8 @@ static uint64_t person_conditions(int person)
 uint64_t conditions_of(int person)
 {
     return setup_conditions(&world->setup) | world->marks | when(has_old_source(), IS(OLD_SOURCE)) |
+           when(world->restored != 0 && this_day() - day_at(world->restored) < 14,
+                IS(AFTER_RESTORE)) |
            (person != 0 ? person_conditions(person) : 0);
 }
 

@@ -97,6 +97,9 @@ int owed_on(int debt, enum view view)
             owed -= t->minor;
             forgiven = forgiven || t->settles;
         }
+    /* Other payments than the one that was offered may count toward it. */
+    if (view == AT_LEAST && d->offered != 0 && d->minor - owed >= d->offer_minor)
+        forgiven = true;
     return forgiven ? lesser(owed, 0) : owed;
 }
 

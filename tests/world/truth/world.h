@@ -223,6 +223,7 @@ struct world {
     int now;
     uint64_t marks; /* the office's conditions */
     int last_doubt;
+    int restored;
     int list_day;
     int bank_day; /* of the newest entry that the office has */
     struct person person[PEOPLE_MAX + 1];
