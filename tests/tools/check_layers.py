@@ -50,6 +50,7 @@ KNOWN_CIRCLES = {
 }
 # What only tests call and stays all the same: the name, and why.
 KNOWN_DOORS = {
+    "tl_chores_step": "the simulated world steps the chores in place of their timer",
     "tl_section_lacks": "public: a sink can check rows against their shape",
     "tl_type_at": "what goes through all types of entries: the tables of docs/internals/format.md, tests, fuzzers",
     "tl_policy_yaml_load": "tests take the shipped policies from their files; programs read what people saved (cli/common/intake)",

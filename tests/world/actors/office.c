@@ -187,6 +187,10 @@ void office_round(void)
 {
     const struct tl_json *problems;
 
+    /* The office has a reply once a round could read it. */
+    EACH_PERSON (p)
+        for (int i = 0; i < PROTECTIONS; i++)
+            tell(&world->person[p].protection[i].fact);
     actors->in_crash = false;
     actors->in_round = true;
     problems = tl_json_get(tally_exits(ANY_EXIT, "run --once"), "problems");

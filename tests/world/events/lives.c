@@ -30,7 +30,6 @@ static bool reports(const struct event *e, enum protection protection, const cha
         return true;
     }
     post_reply(e->person, words);
-    tell(&known->fact);
     return true;
 }
 
@@ -60,7 +59,7 @@ static bool opts_out(const struct event *e)
         return false;
     post_reply(e->person, "STOP");
     world->person[e->person].protection[OPT_OUT] = (struct protection_fact){
-        {world->now, world->now}, .mailbox = actors->thread_mailbox[e->person]};
+        .fact.since = world->now, .mailbox = actors->thread_mailbox[e->person]};
     return true;
 }
 

@@ -91,8 +91,11 @@ static void judge_protections(const struct message *m, int debt, int reader)
                    protection_words[i]);
     if (is_protected(debt, HOLD))
         breach(IGNORES_SETTING, reader, "a %s names %s despite the hold", title(m), number);
-    /* A collector owes the validation notice in any case. */
-    if (d->disputed.told != 0 && m->kind != VALIDATION)
+    /* A collector owes the validation notice in any case.  A creditor may warn of a credit report,
+     * but not while a card's bill is disputed: 12 CFR 1026.13(d)(2). */
+    if (d->disputed.told != 0 && m->kind != VALIDATION &&
+        (m->kind != BALANCE_NOTICE || world->setup.role == ROLE_AGENCY ||
+         d->product == CARD_ACCOUNT))
         breach(ASKS_DISPUTED, reader, "a %s asks for the disputed %s", title(m), number);
 }
 
