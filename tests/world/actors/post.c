@@ -123,7 +123,7 @@ static int read_message(struct message *m, const char *body)
     m->pay_by_day = pay_by != NULL ? day_named(pay_by + strlen("that reaches us by ")) : NO_DAY;
     m->says_time_barred = strstr(words, " sue") != NULL;
     read_debts(m, words);
-    trace("  > %.300s", strstr(words, "Dear ") != NULL ? strstr(words, "Dear ") : words);
+    trace("  > %.500s", strstr(words, "Dear ") != NULL ? strstr(words, "Dear ") : words);
     reader = judge_message(m);
     if (reader != 0)
         keep_link(reader, m, body);

@@ -146,17 +146,22 @@ static void draw_credit(struct event *e)
     e->minor = greater(owed_on(e->debt, TRULY) / draw_between(1, 5), 1);
 }
 
+/* An agency has no books of its client, so its staff enter the credit.  If they cannot, it is not
+ * given. */
 static bool is_credited(const struct event *e)
 {
+    const bool by_staff = world->setup.role == ROLE_AGENCY;
     struct transaction *t;
 
-    if (!has_open_debt(e) || e->minor > owed_on(e->debt, TRULY))
+    if (!has_open_debt(e) || e->minor > owed_on(e->debt, TRULY) ||
+        (by_staff && has_condition(IS(RESTORED))))
+        return false;
+    if (by_staff && staff_record(e->person, "credit %s %s --reason returned_goods",
+                                 debt_number(e->debt), money_text(e->minor)) == NULL)
         return false;
     t = add_transaction(CREDIT_MEMO, e->person, e->debt, e->minor);
     t->book_day = this_day() + 1;
-    if (world->setup.role == ROLE_AGENCY &&
-        staff_record(e->person, "credit %s %s --reason returned_goods", debt_number(e->debt),
-                     money_text(e->minor)) != NULL)
+    if (by_staff)
         tell_money(t, &t->made);
     return true;
 }

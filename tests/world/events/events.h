@@ -71,6 +71,7 @@ struct generator {
     uint64_t state;
     int weight[KINDS_MAX]; /* in quarters; 0: this seed draws none of them by weight */
     int happened[KINDS_MAX];
+    int tries[KINDS_MAX]; /* that were aimed */
     int last_moment[PEOPLE_MAX + 1][KINDS_MAX];
     int last_try[PEOPLE_MAX + 1][KINDS_MAX];
     int pairs[KINDS_MAX][KINDS_MAX]; /* the second came within ten days, for one person */

@@ -42,7 +42,8 @@ static int gain_of(int person, int kind, uint64_t conditions)
         gain += is_recent(generator->last_moment[person][other]) ? 3 * worth(other, kind) : 0;
         gain += event_applies(event_kind(other), afterward) ? worth(kind, other) / 3 : 0;
     }
-    return gain;
+    /* Or a kind whose pairs cannot be had would be tried on everybody. */
+    return gain * 10 / (10 + generator->tries[kind]);
 }
 
 void aim_event(struct event *event)
@@ -66,4 +67,5 @@ void aim_event(struct event *event)
         }
     }
     generator->last_try[event->person][event->kind] = world->now;
+    generator->tries[event->kind]++;
 }

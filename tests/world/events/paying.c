@@ -183,13 +183,14 @@ static bool is_refunded(const struct event *e)
         excess != -owed_by(e->person, ANY_CLIENT, AT_LEAST) - fees_of(e->person, possible_fees) ||
         this_day() - day_at(world->person[e->person].last_money) < 6)
         return false;
-    t = add_transaction(REFUND, e->person, 0, -excess);
-    t->book_day = this_day() + 1;
     if (staff_record(e->person, "customer refund %s %s",
                      world->setup.role == ROLE_AGENCY ? debt_number(debt)
                                                       : customer_number(e->person),
-                     money_text(excess)) != NULL)
-        tell_money(t, &t->made);
+                     money_text(excess)) == NULL)
+        return false;
+    t = add_transaction(REFUND, e->person, 0, -excess);
+    t->book_day = this_day() + 1;
+    tell_money(t, &t->made);
     return true;
 }
 
@@ -397,7 +398,7 @@ const struct event_kind paying_events[] = {
     {"pays-client", IS(OWES) | IS(AGENCY), GONE | OFFLINE, .weight = 4, .draw = draw_part,
      .happen = pays_client},
     {"bounces", IS(FRESH_PAYMENT), .weight = 8, .happen = bounces},
-    {"is-refunded", IS(CREDIT), GONE, .weight = 10, .happen = is_refunded},
+    {"is-refunded", IS(CREDIT), GONE | OFFLINE, .weight = 10, .happen = is_refunded},
     {"visits", ONLINE, IS(DEAD) | OFFLINE, .weight = 8, .always = true, .draw = draw_link,
      .happen = visits},
     {"pays-by-card", ONLINE | IS(OWES), GONE | OFFLINE, .weight = 6, .draw = draw_open_debt,

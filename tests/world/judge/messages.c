@@ -277,8 +277,8 @@ static void judge_paid_in_full(int debt, const char *where)
         if (t->debt == debt && counts(t, AT_LEAST))
             left = t->settles ? 0 : left - t->minor;
     /* Credit on another debt may have paid it. */
-    if (left > 0 && d->voided.since == 0 && d->offered == 0 && !world->person[d->person].vague &&
-        (conditions_of(d->person) & IS(CREDIT)) == 0)
+    if (left > 0 && d->voided.since == 0 && d->former == 0 && d->offered == 0 &&
+        !world->person[d->person].vague && (conditions_of(d->person) & IS(CREDIT)) == 0)
         breach(FALSE_PAID_IN_FULL, d->person, "%s calls %s paid, although %s of it is not", where,
                debt_number(debt), money_text(left));
 }
@@ -353,6 +353,7 @@ int judge_message(const struct message *m)
         first->offered = world->now;
         first->offer_minor = m->minor;
         first->offer_day = m->pay_by_day;
+        trace("it stands through day %d", m->pay_by_day);
     }
     return m->channel == EMAIL && addressee == 0 ? 0 : reader;
 }
