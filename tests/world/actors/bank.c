@@ -97,8 +97,12 @@ static void drop_statement(int from_day, int to_day, bool damaged)
     assert_int_equal(fclose(file), 0);
     trace("a %sbank file for days %d to %d is dropped", damaged ? "damaged " : "", from_day,
           to_day);
-    if (!damaged)
-        note_banked(from_day, to_day);
+    if (damaged)
+        return;
+    note_banked(from_day, to_day);
+    /* A file is named for its last day, and one of the same name replaces a failed one. */
+    if (to_day == actors->failed_to_day && from_day <= actors->failed_from_day)
+        world->marks &= ~IS(FAILED_FILE);
 }
 
 void bank_deliver(void)
@@ -123,10 +127,8 @@ void bank_deliver(void)
 void bank_resolve_failed_file(void)
 {
     if (has_condition(IS(FAILED_FILE)) &&
-        this_day() > actors->failed_to_day + 1 + world->setup.delay) {
+        this_day() > actors->failed_to_day + 1 + world->setup.delay)
         drop_statement(actors->failed_from_day, actors->failed_to_day, false);
-        world->marks &= ~IS(FAILED_FILE);
-    }
 }
 
 /* ---- debits and card charges ---- */
