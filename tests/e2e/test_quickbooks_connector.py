@@ -145,6 +145,8 @@ def what_the_feed_misses(connector, books, today):
     crowd = [books.add_customer(f"Prospect {n}") for n in range(1001)]
     records, said = connector.read(today, cursor)
     expect(said["was_full"] and all((CUSTOMER, one) in records for one in crowd), "a cut list of changes is trusted")
+    for one in crowd:  # adding them can take more than one second, and then no second fills a page
+        books.rows["Customer"][one]["MetaData"]["CreateTime"] = books.rows["Customer"][crowd[0]]["MetaData"]["CreateTime"]
     books.ties_turn = True
     expect("order" in connector.call("read", day=today)["why"], "rows of one second are lost between pages")
     books.ties_turn = False
