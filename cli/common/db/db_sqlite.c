@@ -24,7 +24,7 @@
 #define STATEMENTS_MAX 256u
 
 struct statement {
-    const char *sql; /* known by its address */
+    const char *sql; /* the last caller's address, which is tried first */
     char *text;      /* and this copy */
     sqlite3_stmt *compiled;
     uint64_t used; /* `uses` when it last was; 0: the place is free */
