@@ -248,8 +248,8 @@ static bool needs_balance(uint16_t type)
            (type >= TL_ENTRY_PLACEMENT_OFFER && type <= TL_ENTRY_PLACEMENT_RETURN) ||
            (type >= TL_ENTRY_SUIT_FILED && type <= TL_ENTRY_DISMISSED) ||
            type == TL_ENTRY_PLAN_CHOSEN || type == TL_ENTRY_PLAN_CHANGE ||
-           type == TL_ENTRY_SCHEDULE || type == TL_ENTRY_CHARGE_OFF ||
-           type == TL_ENTRY_CANCEL_DEBT ||
+           type == TL_ENTRY_PLAN_CUSTOM || type == TL_ENTRY_SCHEDULE ||
+           type == TL_ENTRY_CHARGE_OFF || type == TL_ENTRY_CANCEL_DEBT ||
            (type >= TL_ENTRY_DEBT_SALE && type <= TL_ENTRY_DEBT_BUYBACK_ACCEPT) ||
            type == TL_ENTRY_BANKRUPTCY_FILED || type == TL_ENTRY_BANKRUPTCY_DISCHARGED ||
            type == TL_ENTRY_SCRA_ACTIVE;

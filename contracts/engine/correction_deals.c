@@ -97,6 +97,9 @@ static void deal_take(struct tl_case *c, const struct tl_case *to)
     c->standing_offer_from_on = to->standing_offer_from_on;
     c->standing_offer_until_on = to->standing_offer_until_on;
     c->deal_total_minor = to->deal_total_minor;
+    c->deal_down_minor = to->deal_down_minor;
+    c->deal_then_on = to->deal_then_on;
+    c->deal_second_day = to->deal_second_day;
     c->deal_spare = to->deal_spare;
     c->deal_moves = to->deal_moves;
     c->deals_broken = to->deals_broken;

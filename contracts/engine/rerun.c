@@ -76,7 +76,7 @@ static bool is_offer(uint16_t type)
     return type == TL_ENTRY_SETTLEMENT_OFFER || type == TL_ENTRY_SETTLEMENT_OFFER_PARTS ||
            type == TL_ENTRY_PLAN_OFFER || type == TL_ENTRY_PLAN_OFFER_INTEREST ||
            type == TL_ENTRY_SETTLEMENT_CHOSEN || type == TL_ENTRY_PLAN_CHOSEN ||
-           type == TL_ENTRY_PLAN_CHANGE;
+           type == TL_ENTRY_PLAN_CHANGE || type == TL_ENTRY_PLAN_CUSTOM;
 }
 
 static bool is_agreed(uint16_t type)

@@ -93,6 +93,7 @@ static struct deed deed_of(const struct run *r, const struct work *w, const stru
     case TL_ENTRY_PLAN_OFFER_INTEREST:
     case TL_ENTRY_SETTLEMENT_CHOSEN:
     case TL_ENTRY_PLAN_CHOSEN:
+    case TL_ENTRY_PLAN_CUSTOM:
     case TL_ENTRY_HARDSHIP:
         return (struct deed){KIND(REVIEW), NO_CHANNEL};
     }

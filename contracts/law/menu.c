@@ -160,29 +160,51 @@ enum tl_step tl_menu_step(const struct tl_menu *menu)
 }
 
 /* No plan lasts longer than the longest one listed. */
-int64_t tl_menu_least(const struct tl_menu_limits *limits, enum tl_step step)
+int64_t tl_menu_least(const struct tl_menu_limits *limits, enum tl_step step,
+                      struct tl_plan_extras extras)
 {
     const struct tl_menu *menu = limits->menu;
+    const int64_t rest = limits->owed_minor - extras.down_minor;
+    const uint32_t periods = tl_step_periods(step) * (extras.second_day != 0 ? 2u : 1u);
     int64_t parts;
     int64_t least;
 
-    if (limits->closed != TL_MENU_OPEN || !limits->plans || (menu->steps >> step & 1u) == 0)
+    if (limits->closed != TL_MENU_OPEN || !limits->plans || (menu->steps >> step & 1u) == 0 ||
+        extras.down_minor < 0 || rest <= 0 || (extras.second_day != 0 && step != TL_STEP_MONTH))
         return 0;
-    parts =
-        lesser(TL_MENU_PARTS_MAX, menu->installments[menu->installment_count - 1u] *
-                                      tl_step_periods(step) / tl_step_periods(tl_menu_step(menu)));
-    least = (limits->owed_minor - 1) / parts + 1;
+    parts = lesser(TL_MENU_PARTS_MAX, menu->installments[menu->installment_count - 1u] * periods /
+                                          tl_step_periods(tl_menu_step(menu)));
+    least = (rest - 1) / parts + 1;
     if (least < menu->smallest_minor)
         least = menu->smallest_minor;
+    if (extras.down_minor != 0)
+        return lesser(least, rest);
     return least < limits->owed_minor ? least : 0;
 }
 
 /* ---- choices ---- */
 
-const char *tl_menu_plan_fault(const struct tl_menu_limits *limits,
-                               const struct tl_body_plan_choice *plan)
+static const char *extras_fault(const struct tl_plan_terms *plan)
 {
-    const int64_t least = tl_menu_least(limits, (enum tl_step)plan->step);
+    const struct tl_plan_extras x = plan->extras;
+    const bool down = x.down_minor != 0;
+
+    if (down &&
+        (x.down_minor < plan->part_minor || plan->part_minor > plan->total_minor - x.down_minor))
+        return "an installment is at most the down payment, and at most what that leaves";
+    if (down && (x.then_on <= plan->first_on || x.then_on > plan->first_on + TL_MENU_THEN_DAYS))
+        return "the installments begin within 45 days after the down payment";
+    if (x.second_day != 0 &&
+        !tl_plan_days_alternate(tl_date_to_civil(down ? x.then_on : plan->first_on).day,
+                                x.second_day))
+        return "the two days of the month are 10 to 20 days apart";
+    return NULL;
+}
+
+const char *tl_menu_plan_fault(const struct tl_menu_limits *limits,
+                               const struct tl_plan_terms *plan)
+{
+    const int64_t least = tl_menu_least(limits, plan->step, plan->extras);
 
     if (limits->closed != TL_MENU_OPEN)
         return tl_menu_closed_text(limits->closed);
@@ -198,7 +220,7 @@ const char *tl_menu_plan_fault(const struct tl_menu_limits *limits,
         return "a plan has at least two installments";
     if (plan->first_on < limits->on || plan->first_on > limits->first_until_on)
         return "the first installment is in the past, or later than the menu allows";
-    return NULL;
+    return extras_fault(plan);
 }
 
 const char *tl_menu_settlement_fault(const struct tl_menu_limits *limits,

@@ -25,6 +25,7 @@ static const char *choice_fault(const struct run *r, const struct work *w, const
                                 const union tl_body *b)
 {
     struct tl_menu_limits limits;
+    struct tl_plan_terms plan;
 
     /* What was agreed stands, whatever the balance turns out to have been. */
     if (r->rerun)
@@ -33,8 +34,10 @@ static const char *choice_fault(const struct run *r, const struct work *w, const
         return "that day has not come yet";
     limits = tl_menu_limits_of(w->policy, &w->c, &w->facets, day_of(r, e),
                                e->type == TL_ENTRY_PLAN_CHANGE);
-    return e->type == TL_ENTRY_SETTLEMENT_CHOSEN ? tl_menu_settlement_fault(&limits, &b->promise)
-                                                 : tl_menu_plan_fault(&limits, &b->plan_choice);
+    if (e->type == TL_ENTRY_SETTLEMENT_CHOSEN)
+        return tl_menu_settlement_fault(&limits, &b->promise);
+    plan = tl_plan_terms_of(e->type, b);
+    return tl_menu_plan_fault(&limits, &plan);
 }
 
 static void settlement_choose(struct run *r, struct work *w, const struct tl_body_promise *b)
@@ -47,9 +50,10 @@ static void settlement_choose(struct run *r, struct work *w, const struct tl_bod
 }
 
 /* A change keeps the counts of the plan before, or changing would never end. */
-static void plan_choose(struct run *r, struct work *w, const struct tl_body_plan_choice *b,
-                        bool change)
+static void plan_choose(struct run *r, struct work *w, uint16_t type, const union tl_body *b)
 {
+    const struct tl_plan_terms plan = tl_plan_terms_of(type, b);
+    const bool change = type == TL_ENTRY_PLAN_CHANGE;
     const uint8_t moves = change ? (uint8_t)(w->c.deal_moves + 1u) : 0;
     const uint8_t spare = change && w->c.deal_total_minor != 0
                               ? w->c.deal_spare
@@ -57,13 +61,16 @@ static void plan_choose(struct run *r, struct work *w, const struct tl_body_plan
 
     if (tl_deal_runs(&w->c))
         w->c.deal = TL_DEAL_NONE;
-    tl_offer_keep(r, w, TL_DEAL_PLAN_OFFERED, b->part_minor);
-    w->c.deal_due_on = b->first_on;
+    tl_offer_keep(r, w, TL_DEAL_PLAN_OFFERED, plan.part_minor);
+    w->c.deal_due_on = plan.first_on;
     w->c.deal_expires_on = TL_DATE_NONE;
-    w->c.deal_parts = (uint16_t)tl_plan_choice_parts(b);
-    w->c.deal_step = b->step;
+    w->c.deal_parts = (uint16_t)tl_plan_terms_parts(&plan);
+    w->c.deal_step = (uint8_t)plan.step;
+    w->c.deal_down_minor = plan.extras.down_minor;
+    w->c.deal_then_on = plan.extras.then_on;
+    w->c.deal_second_day = plan.extras.second_day;
     w->c.deal_grace_days = w->policy->menu.grace_days;
-    w->c.deal_total_minor = b->total_minor;
+    w->c.deal_total_minor = plan.total_minor;
     w->c.deal_moves = moves;
     w->c.deal_spare = spare;
     tl_deal_begin(r, w);
@@ -177,5 +184,5 @@ void tl_apply_choice(struct run *r, struct work *w, const struct tl_entry *e,
     else if (e->type == TL_ENTRY_SETTLEMENT_CHOSEN)
         settlement_choose(r, w, &b->promise);
     else
-        plan_choose(r, w, &b->plan_choice, e->type == TL_ENTRY_PLAN_CHANGE);
+        plan_choose(r, w, e->type, b);
 }

@@ -22,7 +22,7 @@
 bool tl_choice_entry(uint16_t type)
 {
     return type == TL_ENTRY_SETTLEMENT_CHOSEN ||
-           (type >= TL_ENTRY_PLAN_CHOSEN && type <= TL_ENTRY_PLAN_END);
+           (type >= TL_ENTRY_PLAN_CHOSEN && type <= TL_ENTRY_PLAN_CUSTOM);
 }
 
 bool tl_deal_entry(uint16_t type)
@@ -143,7 +143,9 @@ void tl_offer_keep(struct run *r, struct work *w, enum tl_deal deal, int64_t amo
     w->c.broken_deal = TL_DEAL_NONE;
     w->c.deal_minor = amount;
     w->c.deal_done = 0;
-    w->c.deal_total_minor = w->c.deal_rest_minor = 0;
+    w->c.deal_total_minor = w->c.deal_rest_minor = w->c.deal_down_minor = 0;
+    w->c.deal_then_on = 0;
+    w->c.deal_second_day = 0;
     w->c.deal_spare = w->c.deal_moves = 0;
     w->c.deal_shifts = (struct tl_list){TL_BYTES_NONE, 0};
     if (w->c.deal_step == TL_STEP_LISTED)

@@ -132,6 +132,7 @@ static const struct {
     {TL_ENTRY_PLAN_ACCEPT, any},
     {TL_ENTRY_PLAN_CHOSEN, any},
     {TL_ENTRY_PLAN_CHANGE, any},
+    {TL_ENTRY_PLAN_CUSTOM, any},
     {TL_ENTRY_PLAN_MOVE, any},
     {TL_ENTRY_PROMISE_TO_PAY, any},
     {TL_ENTRY_HARDSHIP, short_pause}, /* it never shortens one: holds.c */

@@ -182,6 +182,7 @@ static uint32_t type_since(uint16_t type)
     case TL_ENTRY_MANDATE:
     case TL_ENTRY_FORWARDED:
     case TL_ENTRY_COST_ADVANCED:
+    case TL_ENTRY_PLAN_CUSTOM:
         return 17;
     }
     return TL_RULES_OLDEST;

@@ -116,7 +116,7 @@ static void periods(void **state)
         "every other week, bi-weekly = /fortnight /fortnight",
         "cada 15 días, a la semana, mensuales = /fortnight /week /month",
         "every other Friday = /fortnight 03-05", "the 10th of every month = 03-10 /month",
-        "twice a month, each paycheck = /other /other",
+        "twice a week, each paycheck = /other /other",
         "3 monthly payments of 300 = 3* /month 300.00", "6x150 = 6* 150.00",
         "over six months, a week later = 6*month 1*week", NULL});
 }

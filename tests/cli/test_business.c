@@ -122,6 +122,11 @@ static void routine_replies_have_their_invoices_and_days(void **state)
 static void whatever_may_be_more_needs_a_person(void **state)
 {
     static const char *const more[] = {"Our statement is attached.",
+                                       "I see a strange payment on our account.",
+                                       "Are charges that I did not make on this statement?",
+                                       "Please get with Bill.",
+                                       "Check with Dana first.",
+                                       "Please send your background statement.",
                                        "We have copies of the invoices.",
                                        "I will email the invoice to you today.",
                                        "Payment can be made from our other account.",

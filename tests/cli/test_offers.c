@@ -26,7 +26,7 @@ static struct {
     uint32_t payments;
     uint32_t seen[6];
 } t = {.seed = 1, .histories = 24};
-enum { SAW_PLAN, SAW_SETTLED, SAW_CLOSED, SAW_COMPLETED, SAW_BROKEN, SAW_DEFERRED };
+enum { SAW_PLAN, SAW_CUSTOM, SAW_SETTLED, SAW_CLOSED, SAW_COMPLETED, SAW_BROKEN, SAW_DEFERRED };
 
 static int32_t roll(int64_t sides)
 {
@@ -101,6 +101,7 @@ static const struct tl_offers *draw(uint32_t no)
     tl_facets_read(&t.facets, c.facets);
     t.facets.fixes = tl_law_fixes(TL_RULES_NEWEST);
     tl_offers_draw(&t.offers, &(struct tl_outlook_case){&t.policy, &t.facets}, &c, t.today);
+    t.offers.custom = !t.offers.change;
     return &t.offers;
 }
 
@@ -148,7 +149,10 @@ static void check_sum(const struct tl_offer *offer)
     for (uint32_t i = 0; i < offer->parts; i++) {
         const int64_t amount = tl_offer_part(offer, i).amount_minor;
 
-        assert_in_range(amount, 1, offer->part_minor);
+        assert_in_range(amount, 1,
+                        i == 0 && offer->extras.down_minor != 0 ? offer->extras.down_minor
+                                                                : offer->part_minor);
+        assert_true(i == 0 || tl_offer_part(offer, i).due_on > tl_offer_part(offer, i - 1).due_on);
         sum += amount;
     }
     assert_int_equal(sum + offer->forgiven_minor, t.offers.owed_minor);
@@ -224,7 +228,10 @@ static void play(uint32_t no, const struct tl_offer *offer)
     uint32_t missed = 0;
 
     for (uint32_t i = 0; left > 0 && missed < t.policy.menu.misses; i++) {
-        const int64_t amount = left < offer->part_minor ? left : offer->part_minor;
+        const bool down = left == offer->total_minor && offer->extras.down_minor != 0;
+        const int64_t amount = down                       ? offer->extras.down_minor
+                               : left < offer->part_minor ? left
+                                                          : offer->part_minor;
         const struct tl_case c = rig_case(&t.rig, no);
         const struct tl_plan_part part = tl_plan_part_at(&c, i);
         const int32_t what = roll(7);
@@ -254,6 +261,32 @@ static void play(uint32_t no, const struct tl_offer *offer)
     t.seen[SAW_DEFERRED] += left == 0 && missed > 0;
 }
 
+static bool choose_custom(uint32_t no, const struct tl_offers *offers)
+{
+    const struct tl_plan_terms wish = {
+        .part_minor = roll(offers->owed_minor / 3),
+        .step = TL_STEP_MONTH,
+        .first_on = t.today + roll(offers->first_until_on - t.today + 1),
+        .extras = {roll(2) * roll(offers->owed_minor), t.today + roll(60),
+                   (uint8_t)(roll(2) * roll(32))}};
+    struct tl_offer offer;
+    struct tl_offer wrong;
+
+    if (!tl_offers_custom(offers, wish, &offer))
+        return false;
+    check_sum(&offer);
+    wrong = offer;
+    wrong.extras.second_day =
+        (uint8_t)tl_date_to_civil(offer.extras.down_minor != 0 ? offer.extras.then_on
+                                                               : offer.first_on)
+            .day;
+    assert_false(taken(no, wrong));
+    assert_true(taken(no, offer));
+    if (no >= CASES - 2)
+        play(no, &offer);
+    return true;
+}
+
 static void choose(uint32_t no)
 {
     const struct tl_offers *offers = draw(no);
@@ -263,6 +296,8 @@ static void choose(uint32_t no)
     check_listed(no, offers);
     if (offers->count > 0 && offers->offer[offers->count - 1u].settles && no % 3 == 0) {
         settle(no, offers->offer[offers->count - 1u]);
+    } else if (no % 2 == 1 && choose_custom(no, offers)) {
+        t.seen[SAW_CUSTOM]++;
     } else if (tl_offers_own(offers, roll(offers->owed_minor + 100), (enum tl_step)roll(3),
                              &offer)) {
         check_sum(&offer);
@@ -306,6 +341,27 @@ static void monthly(uint32_t no, int64_t part_minor, int32_t first_on)
     assert_true(tl_offers_own(draw(no), part_minor, TL_STEP_MONTH, &offer));
     offer.first_on = first_on;
     assert_true(taken(no, offer));
+}
+
+static void twice_a_month_keeps_both_days(void **state)
+{
+    static const struct tl_civil days[] = {{2027, 1, 20}, {2027, 1, 31}, {2027, 2, 15},
+                                           {2027, 2, 28}, {2027, 3, 15}, {2027, 3, 31}};
+    const struct tl_offer offer =
+        tl_offer_plan((struct tl_plan_terms){45000,
+                                             5000,
+                                             TL_STEP_MONTH,
+                                             tl_date_from_civil(days[0]),
+                                             {20100, tl_date_from_civil(days[1]), 15}});
+
+    (void)state;
+    assert_int_equal(offer.parts, 6);
+    for (uint32_t i = 0; i < offer.parts; i++) {
+        assert_int_equal(tl_offer_part(&offer, i).due_on, tl_date_from_civil(days[i]));
+        assert_int_equal(tl_offer_part(&offer, i).amount_minor, i == 0  ? 20100
+                                                                : i < 5 ? 5000
+                                                                        : 4900);
+    }
 }
 
 static void the_shipped_menu(void **state)
@@ -405,7 +461,9 @@ static void nothing_expires_in_the_validation_period(void **state)
 int main(int argc, char **argv)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(the_shipped_menu), cmocka_unit_test(moves_and_changes_are_limited),
+        cmocka_unit_test(the_shipped_menu),
+        cmocka_unit_test(twice_a_month_keeps_both_days),
+        cmocka_unit_test(moves_and_changes_are_limited),
         cmocka_unit_test(a_miss_during_a_pause_does_not_count),
         cmocka_unit_test(nothing_expires_in_the_validation_period),
         cmocka_unit_test(offers_are_accepted_and_plans_go_as_modeled)};

@@ -129,8 +129,10 @@ struct history {
 
 static const char *proposal(struct gen *gen, char *out, size_t cap)
 {
-    static const char *const forms[] = {"a month starting", "every week from",
-                                        "every two weeks, first on", "on", "to settle on"};
+    static const char *const forms[] = {
+        "a month starting",   "every week from",          "every two weeks, first on",
+        "twice a month from", "down and 60 a month from", "on",
+        "to settle on"};
     const uint64_t amount = 10 + gen_below(gen, gen_below(gen, 2) == 0 ? 150 : 1000);
     const uint64_t form = gen_below(gen, COUNT(forms));
     const bool later = gen_below(gen, 5) == 0;
@@ -151,13 +153,10 @@ static bool is_allowed(const struct tl_terms *terms, const struct tl_offers *men
                                           .plans = true,
                                           .settle_minor = (menu->owed_minor * 75 + 99) / 100,
                                           .settle_until_on = menu->first_until_on};
+    const struct tl_plan_terms plan = tl_terms_plan(terms);
 
     if (terms->kind == TL_TERMS_PLAN)
-        return tl_menu_plan_fault(&limits,
-                                  &(struct tl_body_plan_choice){.total_minor = terms->owed_minor,
-                                                                .part_minor = terms->amount_minor,
-                                                                .step = (uint8_t)terms->step,
-                                                                .first_on = terms->on}) == NULL;
+        return tl_menu_plan_fault(&limits, &plan) == NULL;
     if (terms->kind == TL_TERMS_SETTLEMENT)
         return tl_menu_settlement_fault(
                    &limits, &(struct tl_body_promise){terms->amount_minor, terms->on}) == NULL;

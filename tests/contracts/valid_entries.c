@@ -106,6 +106,9 @@ static const struct valid_entry entries[] = {
     {"PLAN_OFFER_INTEREST principal_minor=9000 rate_bp=500 parts=3 step=month first_on=9 clause=4",
      NULL},
     {CHOSEN, LATE},
+    {"PLAN_CUSTOM total_minor=9000 part_minor=3000 step=month first_on=9 down_minor=4000 "
+     "then_on=20",
+     LATE},
     {"PLAN_CHANGE total_minor=9000 part_minor=4500 step=month first_on=9", LATE "; O " CHOSEN},
     {"PLAN_MOVE number=1 due_on=12", LATE "; O " CHOSEN},
     {"PLAN_END", "O " PLAN "; O PLAN_ACCEPT"},

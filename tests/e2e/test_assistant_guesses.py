@@ -48,13 +48,23 @@ def staff_accept(m, server):
     same((m.holds(4), api.rows("/v1/guessed-acts", purpose="review")), (MANUAL, []), "an accepted suggestion")
 
 
+def one_click_acts_and_answers(m, server):
+    m.write(5, GUESS)
+    m.answers()
+    page = paging.sign_in(server, "clerk").get(f"/replies/{m.queue()[5]['id']}")
+    page.submit("Open a written dispute, and answer")
+    same(disputes(m, 5), [1], "disputes after one click")
+    paging.sign_in(server, "clerk").get("/outbox").has("INV-5")
+
+
 def assistant_guesses(build, rng):
     with MailServer(None) as mail, Desk(build, mail, ("--policy", "us-consumer")) as m:
         m.morning(0)
         m.set(PORTAL)
-        m.load([invoice(n, n, "1248.00") for n in range(1, 5)] + [invoice(103, 3)])
+        m.load([invoice(n, n, "1248.00") for n in range(1, 6)] + [invoice(103, 3)])
         m.first = m.answers()
         with portaling.Portal(m.node) as portal:
             the_portal_asks(m, portal)
         with Server(m.node) as server:
             staff_accept(m, server)
+            one_click_acts_and_answers(m, server)

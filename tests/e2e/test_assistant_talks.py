@@ -105,6 +105,31 @@ def what_is_no_offer(m):
     return terms
 
 
+def a_down_payment_and_twice_a_month(m, portal):
+    terms = m.emails(m.first[17], "I can put 200 down on Friday and then 50 twice a month, on the 1st and 15th")
+    has(text_of(terms), "$200.00 down on June 6, 2070, then $50.00 twice a month, on days 1 and 15, starting June 15, 2070", "15 payments")
+    has(text_of(m.emails(terms, "yes")), "agreed and recorded")
+    page = m.visit(portal, 17).get("/receipts").follow("Payment plan")
+    page.has("twice a month from June 15, 2070, after a down payment of $200.00", "July 1, 2070")
+    m.tally("pay", "INV-17", "200.00")
+    has(m.tally("plan", "show", "INV-17"), "2070-06-15", "2070-07-01")
+
+    own = m.visit(portal, 18).get("/account").follow("Choose a plan").submit("Review this plan", plan="own", date="2070-06-15")
+    typed = {"every": "half_month", "amount": "60", "date": "2070-06-15"}
+    own.submit("Review this plan", 422, down="10", **typed).has("at least one installment")
+    own.submit("Review this plan", down="300", **typed).has("11 payments", "June 30, 2070").submit("Agree to this plan").has("Your plan is set up")
+    same([len(m.entries(number, "PLAN_CUSTOM")) for number in (17, 18)], [1, 1], "the plans")
+
+
+def an_unknown_number(m):
+    sent = m.texts({777: "hi this is my new number, how much do I owe on INV-1?"})[777]
+    has(sent, "a person will read it")
+    expect(not re.search(r"\$|INV|debt|account|http", sent), f"an unknown number is told: {sent}")
+    same(m.texts({777: "hello?", 778: "STOP"}), {777: "", 778: ""}, "a second answer, and one to STOP")
+    waiting = [m.tally("send", "show", row["id"]) for row in m.ask("send", "replies")]
+    expect(any("my new number" in words for words in waiting), "staff do not see the text")
+
+
 def a_late_yes(m, terms):
     m.morning(9)
     again = m.emails(terms, "yes")
@@ -192,7 +217,7 @@ def assistant_talks(build, rng):
         m.minute, m.provider = 5, provider
         provider.now = lambda: m.now.timestamp()
         m.set(PORTAL, "reminders: [text, email]", provider.settings())
-        m.load([invoice(n, n, "900.00") for n in (*range(1, 12), 14, 15, 16)] + [invoice(1009, 9, "900.00"), invoice(1011, 11, "240.00")]
+        m.load([invoice(n, n, "900.00") for n in (*range(1, 12), 14, 15, 16, 17, 18)] + [invoice(1009, 9, "900.00"), invoice(1011, 11, "240.00")]
                + [invoice(n, n, "900.00", **{"Invoice Date": "2070-01-02", "Due Date": "2070-02-01"}) for n in (12, 13)])
         for number in TEXTING:
             m.tally("submit", "CONSENT", "--case", f"INV-{number}", "--date", m.now.date(), "--set", "scope=sms")
@@ -207,6 +232,8 @@ def assistant_talks(build, rng):
             automatic_payments(m, portal)
             on_the_portal(m, portal)
             settlements(m, portal)
+            a_down_payment_and_twice_a_month(m, portal)
             while_held(m, portal)
+        an_unknown_number(m)
         a_late_yes(m, terms)
         same(m.ask("report", "violations"), [], "violations")

@@ -140,7 +140,12 @@ static void what_is_not_explained_reaches_a_person(void **state)
     same(waiting(), "K2; K3; K4; K5");
     has(shown(2), "call the customer now", "answer by June 2");
     same(contacts(4), "ap4@example.com to");
-    assert_int_equal(entries(3, "PROMISE_TO_PAY"), 0);
+    assert_int_equal(entries(3, "PROMISE_TO_PAY") + entries(5, "PROMISE_TO_PAY"), 0);
+    has(shown(5), "Record a promise to pay INV-5 by", "-06-06");
+    tally("send accept %s", id_of(5));
+    tally_exits(ANY_EXIT, "send accept %s", id_of(5));
+    assert_int_equal(entries(5, "PROMISE_TO_PAY"), 1);
+    same(waiting(), "K2; K3; K4; K5");
 }
 
 static void documents_go_only_to_known_contacts(void **state)

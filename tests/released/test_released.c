@@ -314,6 +314,7 @@ static bool is_newer(uint16_t type)
                  {TL_ENTRY_MANDATE, 17},
                  {TL_ENTRY_FORWARDED, 17},
                  {TL_ENTRY_COST_ADVANCED, 17},
+                 {TL_ENTRY_PLAN_CUSTOM, 17},
                  {TL_ENTRY_UNDO, 15},
                  {TL_DECISION_BALANCE_ADJUSTED, 15},
                  {TL_ENTRY_SETTLEMENT_CHOSEN, 15},

@@ -9,6 +9,7 @@
 #include "wording/state_choice.h"
 #include "work/state_table.h"
 
+#include "base/ascii.h"
 #include "base/mem.h"
 
 #include <setjmp.h>

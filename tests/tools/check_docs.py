@@ -21,7 +21,7 @@ from collections.abc import Iterator
 
 CLICKS_MAX = 3
 README_WORDS_MAX = 700
-MANUAL_WORDS_MAX = 75_000
+MANUAL_WORDS_MAX = 76_000
 
 ROOT = pathlib.Path(sys.argv[1] if len(sys.argv) > 1 else pathlib.Path(__file__).parents[2]).resolve()
 README = ROOT / "README.md"

@@ -22,7 +22,7 @@ GROUPS = {
     "PAYMENT": ("A payment", "These names are inside `payments`."),
     "SENDER": ("The sender", "These come from the [settings](settings.md#sender). All but `sender.name` are optional."),
     "EVERY_ANSWER": ("Every answer", ("[The assistant](../guides/assistant.md) uses the templates whose names begin with `answer`.\n"
-                                      "`answer_safety` and `answer_stop` have only these names.")),
+                                      "`answer_safety`, `answer_stop` and `answer_unknown` have only these names.")),
     "LINKED_ANSWER": ("Answers with a link", "`answer`, `answer_talk`, `answer_waits` and `answer_link` have these too."),
     "ANSWER": ("The full answer", "Only `answer` has these. Several conditions can be set together."),
     "ANSWER_DEBT": ("A debt in an answer", "These names are inside `debts`."),

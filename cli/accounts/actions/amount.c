@@ -226,6 +226,19 @@ static int64_t paid_in_plan(const struct tl_act_debt *debt)
     return debt->c.paid_minor - debt->c.deal_base_minor + debt->share;
 }
 
+/* What a down payment has beyond an installment. */
+static int64_t down_extra(const struct tl_case *c)
+{
+    return c->deal_down_minor != 0 ? c->deal_down_minor - c->deal_minor : 0;
+}
+
+static int64_t installments_paid(const struct tl_act_debt *debt)
+{
+    const int64_t paid = paid_in_plan(debt) - down_extra(&debt->c);
+
+    return paid > 0 ? paid / debt->c.deal_minor : 0;
+}
+
 /* Each invoice of a customer's plan has its part of every installment.  To pay off the oldest first
  * would break the plan on the others. */
 static int64_t give_installment(struct tl_action_session *a, int64_t amount)
@@ -234,11 +247,11 @@ static int64_t give_installment(struct tl_action_session *a, int64_t amount)
     int64_t given = 0;
 
     for (size_t i = 0; i < a->debts; i++)
-        if (is_in_plan(&a->debt[i]) && paid_in_plan(&a->debt[i]) / a->debt[i].c.deal_minor < next)
-            next = paid_in_plan(&a->debt[i]) / a->debt[i].c.deal_minor;
+        if (is_in_plan(&a->debt[i]) && installments_paid(&a->debt[i]) < next)
+            next = installments_paid(&a->debt[i]);
     for (size_t i = 0; i < a->debts && next < TL_DEAL_PARTS_MAX; i++) {
         struct tl_act_debt *debt = &a->debt[i];
-        int64_t lacks = (next + 1) * debt->c.deal_minor - paid_in_plan(debt);
+        int64_t lacks = down_extra(&debt->c) + (next + 1) * debt->c.deal_minor - paid_in_plan(debt);
 
         if (is_in_plan(debt))
             given += give(a, debt, lacks < amount - given ? lacks : amount - given);

@@ -99,6 +99,7 @@ static const struct {
     {"PLAN_CHANGE", "A new payment plan replaces the running one"},
     {"PLAN_MOVE", "An installment moves to a later day"},
     {"PLAN_END", "The payment plan is ended"},
+    {"PLAN_CUSTOM", "The debtor chooses a plan with a down payment, or twice a month"},
     {"INSTALMENT_KEPT", "An instalment is kept"},
     {"INSTALMENT_MISSED", "An instalment is missed"},
     {"PLAN_BROKEN", "The payment plan is broken"},

@@ -39,6 +39,8 @@ enum tl_status tl_offers_of(struct tl_workspace *ws, const struct tl_id *case_id
     if (!tl_offering_by_id(&o, ws, case_id, why))
         return tl_offering_free(&o);
     tl_offers_draw(offers, &o.law, o.c, o.today);
+    offers->custom =
+        !offers->change && tl_rules_have_type(o.a.book->names->rules, TL_ENTRY_PLAN_CUSTOM);
     if (offers->count > 0 && offers->offer[offers->count - 1u].settles &&
         is_denied(&o, tl_offer_entry(&offers->offer[offers->count - 1u], false, &body), &body,
                   denial))
@@ -52,13 +54,11 @@ static uint16_t entry_of(struct tl_offering *o, const struct tl_agreement *agree
     const struct tl_offer_request *offer = agreement->offer;
     struct tl_arranged plan;
 
-    if (offer != NULL)
-        return tl_offer_entry(&(struct tl_offer){.settles = offer->settle,
-                                                 .step = offer->step,
-                                                 .part_minor = offer->amount.minor,
-                                                 .total_minor = offer->total_minor,
-                                                 .first_on = offer->first_on.days},
-                              offer->change, body);
+    if (offer != NULL) {
+        const struct tl_offer terms = tl_offer_of_request(offer);
+
+        return tl_offer_entry(&terms, offer->change, body);
+    }
     if (agreement->promise != NULL) {
         body->promise = (struct tl_body_promise){agreement->promise->amount.minor,
                                                  agreement->promise->pay_by.days};

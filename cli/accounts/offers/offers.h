@@ -11,6 +11,8 @@
 
 void tl_offers_draw(struct tl_offers *offers, const struct tl_outlook_case *law,
                     const struct tl_case *c, int32_t today);
+/* The terms of a request whose amounts are minor units; `parts` and `last_minor` are not set. */
+struct tl_offer tl_offer_of_request(const struct tl_offer_request *request);
 /* tl_offer_entry gives the type and the body of the entry that takes an offer. */
 uint16_t tl_offer_entry(const struct tl_offer *offer, bool change, union tl_body *body);
 

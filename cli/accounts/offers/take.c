@@ -23,6 +23,8 @@ struct terms {
     const char *amount_key;
     int64_t amount_minor;
     const char *period;
+    int64_t down_minor;
+    int64_t second_day;
 };
 
 struct comparing {
@@ -44,7 +46,9 @@ static bool compare(void *host, const struct tl_db_row *row)
          tl_book_date(tl_book_word(body, t->day_key), TL_DATE_NONE) == t->day) &&
         (t->amount_key == NULL || (tl_json_number(tl_json_get(body, t->amount_key), &amount) &&
                                    amount == t->amount_minor)) &&
-        (t->period == NULL || (period != NULL && strcmp(period, t->period) == 0));
+        (t->period == NULL || (period != NULL && strcmp(period, t->period) == 0)) &&
+        tl_json_get_int(body, "down_minor") == t->down_minor &&
+        tl_json_get_int(body, "second_day") == t->second_day;
     tl_json_free(body);
     return false;
 }
@@ -111,69 +115,96 @@ static void check_request(struct tl_action_session *a, const struct tl_offer_req
                     "the policy sets a settlement's amount, and it replaces no plan");
 }
 
-static struct tl_offer offer_of(const struct tl_menu_limits *limits,
-                                const struct tl_offer_request *request, int64_t part_minor)
-{
-    const int64_t now = request->settle ? limits->settle_minor : limits->owed_minor;
-
-    return (struct tl_offer){.settles = request->settle,
-                             .step = request->step,
-                             .part_minor = part_minor,
-                             .total_minor = request->total_minor != 0 ? request->total_minor : now,
-                             .first_on = request->first_on.days};
-}
-
 static void choose(struct tl_offering *o, const struct tl_offer_request *request,
-                   struct tl_act_step step, int64_t part_minor)
+                   struct tl_act_step step)
 {
     const struct tl_menu_limits limits =
         tl_menu_limits_of(o->law.policy, o->c, o->law.facets, o->today, request->change);
-    struct tl_offer offer = offer_of(&limits, request, part_minor);
-    union tl_body body;
+    struct tl_offer offer = tl_offer_of_request(request);
+    struct tl_plan_terms plan;
+    union tl_body body = {0};
     const char *fault;
 
-    (void)tl_offer_entry(&offer, request->change, &body);
+    if (offer.total_minor == 0)
+        offer.total_minor = offer.settles ? limits.settle_minor : limits.owed_minor;
+    plan = tl_plan_terms_of(tl_offer_entry(&offer, request->change, &body), &body);
     fault = offer.settles ? tl_menu_settlement_fault(&limits, &body.promise)
-                          : tl_menu_plan_fault(&limits, &body.plan_choice);
+                          : tl_menu_plan_fault(&limits, &plan);
     if (fault != NULL) {
         tl_act_fail(&o->a, TL_ERR_REFUSED, "menu", "%s", fault);
         return;
     }
     tl_act_check_collectible(&o->a, &o->a.debt[0]);
-    offer.parts = offer.settles ? 1u : (uint32_t)tl_plan_choice_parts(&body.plan_choice);
-    offer.last_minor = offer.total_minor - (offer.parts - 1) * offer.part_minor;
+    offer.parts = offer.settles ? 1u : (uint32_t)tl_plan_terms_parts(&plan);
     list_installments(&o->a, &offer);
     step.amount_minor = offer.total_minor;
     step.due = request->first_on;
-    tl_act_name(&o->a, offer.settles ? "settle" : "plan", part_minor + offer.first_on);
+    tl_act_name(&o->a, offer.settles ? "settle" : "plan", offer.part_minor + offer.first_on);
     tl_act_add(&o->a, step, &body);
 }
 
-static struct terms terms_of(const struct tl_offer_request *request, int64_t part_minor)
+static struct terms terms_of(const struct tl_offer_request *request)
 {
     if (request->settle)
         return (struct terms){.day_key = "pay_by_on", .day = request->first_on.days};
-    return (struct terms){"first_on", request->first_on.days, "part_minor", part_minor,
-                          tl_name_of(&tl_step_names, request->step)};
+    return (struct terms){"first_on",
+                          request->first_on.days,
+                          "part_minor",
+                          request->amount.minor,
+                          tl_name_of(&tl_step_names, request->step),
+                          request->down.minor,
+                          request->second_day};
+}
+
+static bool has_down_payment(const struct tl_offer_request *request)
+{
+    return request->down.text != NULL || request->down.minor != 0;
+}
+
+static void check_extras(struct tl_action_session *a, const struct tl_offer_request *request)
+{
+    if (has_down_payment(request) != request->then_on.given)
+        tl_act_fail(a, TL_ERR_USAGE, "then_on",
+                    "a down payment and the day of the first installment go together");
+    if (!has_down_payment(request) && request->second_day == 0)
+        return;
+    if (request->settle || request->change)
+        tl_act_fail(a, TL_ERR_USAGE, "down",
+                    "only a new plan can have a down payment, or two payments a month");
+    if (!tl_rules_have_type(a->book->names->rules, TL_ENTRY_PLAN_CUSTOM))
+        tl_act_fail(a, TL_ERR_REFUSED, NULL,
+                    "a down payment, or two payments a month, need rules 17 on the ledger");
+}
+
+static struct tl_act_step step_of(const struct tl_offer_request *request)
+{
+    if (request->settle)
+        return (struct tl_act_step){.type = TL_ENTRY_SETTLEMENT_CHOSEN, .what = "settlement"};
+    if (request->change)
+        return (struct tl_act_step){.type = TL_ENTRY_PLAN_CHANGE, .what = "plan change"};
+    return (struct tl_act_step){.type = has_down_payment(request) || request->second_day != 0
+                                            ? TL_ENTRY_PLAN_CUSTOM
+                                            : TL_ENTRY_PLAN_CHOSEN,
+                                .what = "plan"};
 }
 
 enum tl_status tl_offer_take(struct tl_workspace *ws, const struct tl_offer_request *request,
                              struct tl_sink *sink, struct tl_why *why)
 {
-    struct tl_act_step step = {.type = TL_ENTRY_PLAN_CHOSEN, .what = "plan"};
+    const struct tl_act_step step = step_of(request);
+    struct tl_offer_request read = *request; /* with its amounts in minor units */
     struct tl_offering o;
-    int64_t part_minor = 0;
 
-    if (request->settle)
-        step = (struct tl_act_step){.type = TL_ENTRY_SETTLEMENT_CHOSEN, .what = "settlement"};
-    else if (request->change)
-        step = (struct tl_act_step){.type = TL_ENTRY_PLAN_CHANGE, .what = "plan change"};
-    if (tl_offering_begin(&o, ws, &request->target, why))
+    if (tl_offering_begin(&o, ws, &request->target, why)) {
         check_request(&o.a, request);
+        check_extras(&o.a, request);
+    }
     if (!request->settle)
-        part_minor = tl_act_amount(&o.a, &request->amount, true);
-    if (o.a.status == TL_OK && !is_repeat(&o, step, terms_of(request, part_minor)))
-        choose(&o, request, step, part_minor);
+        read.amount.minor = tl_act_amount(&o.a, &request->amount, true);
+    if (has_down_payment(request))
+        read.down.minor = tl_act_amount(&o.a, &request->down, true);
+    if (o.a.status == TL_OK && !is_repeat(&o, step, terms_of(&read)))
+        choose(&o, &read, step);
     return finish(&o, sink);
 }
 
@@ -262,7 +293,8 @@ enum tl_status tl_offer_promise(struct tl_workspace *ws,
                                 struct tl_sink *sink, struct tl_why *why)
 {
     const struct tl_act_step step = {.type = TL_ENTRY_PROMISE_TO_PAY, .what = "promise"};
-    struct terms terms = {"pay_by_on", request->pay_by.days, "amount_minor", 0, NULL};
+    struct terms terms = {
+        .day_key = "pay_by_on", .day = request->pay_by.days, .amount_key = "amount_minor"};
     struct tl_arranged now;
     struct tl_offering o;
     enum tl_status status;

@@ -28,4 +28,15 @@ static inline struct tl_bytes tl_trimmed(struct tl_bytes text, const char *front
     return text;
 }
 
+/* Whether a list of words with spaces between them has that one. */
+static inline bool tl_has_word(const char *list, const char *word)
+{
+    const size_t len = strlen(word);
+
+    for (const char *at = strstr(list, word); at != NULL && len > 0; at = strstr(at + 1, word))
+        if ((at == list || at[-1] == ' ') && (at[len] == ' ' || at[len] == '\0'))
+            return true;
+    return false;
+}
+
 #endif

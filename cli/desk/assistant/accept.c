@@ -55,14 +55,29 @@ static enum tl_status choose_intents(const struct tl_reply_analysis *h, const ch
     return TL_OK;
 }
 
+static void plan_promises(struct tl_json *notes)
+{
+    const struct tl_json *promises = tl_json_get(notes, TL_NOTE_PROMISES);
+    struct tl_json *did = tl_json_get(notes, "did") != NULL
+                              ? tl_json_keep(tl_json_get(notes, "did"))
+                              : tl_json_array();
+
+    for (size_t i = 0; i < tl_json_count(promises); i++)
+        tl_json_add(did, tl_json_keep(tl_json_at(promises, i)));
+    tl_json_set(notes, "did", did);
+    tl_json_set(notes, TL_NOTE_PROMISES, NULL);
+}
+
 static enum tl_status perform(struct tl_reply_analysis *h, uint32_t intents, struct tl_why *why)
 {
     struct tl_json *notes = h->reply.ask.notes;
     struct tl_json *answer = NULL;
     struct tl_why cause = {0};
-    enum tl_status status = tl_acts_plan(h, intents, why);
+    enum tl_status status = tl_acts_plan(h, intents & ~TL_INTENTS_OF(PROMISE), why);
     enum tl_status done;
 
+    if ((intents & TL_INTENTS_OF(PROMISE)) != 0)
+        plan_promises(notes);
     if (status == TL_OK)
         status = tl_analysis_keep(h, NULL, why);
     if (status != TL_OK)
@@ -139,6 +154,9 @@ static enum tl_status accept_for(struct tl_reply_analysis *h, struct tl_reply_re
     if (is_for_proposal(h, request))
         return accept_proposal(h, reader, request, why);
     status = choose_intents(h, request->intent, &intents, why);
+    if (status == TL_OK && (intents & TL_INTENTS_OF(PROMISE)) != 0 && !request->may_agree)
+        status = tl_why_field(why, TL_ERR_REFUSED, "intent",
+                              "a promise needs the permission to agree on terms");
     if (status == TL_OK && h->reply.ask.has_case)
         status = tl_analysis_debts(h, reader, why);
     if (status == TL_OK && tl_json_count(h->open) == 0 && h->origin.id[0] == '\0')

@@ -251,6 +251,8 @@ static enum tl_status handle(struct tl_business_email *b, const struct tl_reply_
            !h->in_danger && past.answers_today < ANSWERS_A_DAY;
     if (status == TL_OK)
         status = acts ? act(b, &past, why) : tl_business_contact(b, false, why);
+    if (!acts)
+        tl_business_suggest_promises(b);
     h->settled = status == TL_OK && acts && !b->stuck;
     /* The usual answers serve only general questions, and would close the rest unread. */
     h->for_person = !b->said.general && (b->said.plain || b->said.diverted ||

@@ -51,6 +51,8 @@ void tl_business_list(struct tl_business_email *b, const char *list, struct tl_j
 bool tl_business_is_refused(enum tl_status status);
 
 TL_MUST_USE enum tl_status tl_business_pay(struct tl_business_email *b, struct tl_why *why);
+/* For a reply that waits for staff. */
+void tl_business_suggest_promises(struct tl_business_email *b);
 TL_MUST_USE enum tl_status tl_business_papers(struct tl_business_email *b, struct tl_why *why);
 
 /* business_contact.c */

@@ -41,10 +41,11 @@ static bool was_planned(const struct tl_business_email *b, const char *act, size
 }
 
 /* Lends the new act. */
-static struct tl_json *plan(struct tl_business_email *b, const char *act, size_t i)
+static struct tl_json *plan_in(struct tl_business_email *b, const char *list, const char *act,
+                               size_t i)
 {
     struct tl_json *notes = b->h->reply.ask.notes;
-    struct tl_json *did = tl_json_keep(tl_json_get(notes, "did"));
+    struct tl_json *did = tl_json_keep(tl_json_get(notes, list));
     struct tl_json *one = tl_json_object();
 
     did = did != NULL ? did : tl_json_array();
@@ -54,7 +55,7 @@ static struct tl_json *plan(struct tl_business_email *b, const char *act, size_t
     tl_json_set_str(one, "state", TL_ACT_PLANNED);
     tl_json_set(one, TL_ACT_PLAIN, tl_json_bool(true));
     tl_json_add(did, one);
-    tl_json_set(notes, "did", did);
+    tl_json_set(notes, list, did);
     return one;
 }
 
@@ -128,13 +129,39 @@ static void tell_promises(struct tl_business_email *b, struct tl_invoice_set lef
     }
 }
 
+static void list_promises(struct tl_business_email *b, const char *list,
+                          const struct tl_invoice_set *set)
+{
+    for (size_t i = 0; i < tl_json_count(b->debts); i++) {
+        struct tl_json *act = set->has[i] ? plan_in(b, list, TL_DID_PROMISE, i) : NULL;
+        char day[11];
+
+        if (act == NULL)
+            continue;
+        tl_date_text(day, b->said.promised_on[i]);
+        tl_json_set_str(act, "day", day);
+        tl_json_set_int(act, "amount_minor", tl_json_get_int(debt_at(b, i), "owed_minor"));
+        tl_json_set(act, TL_ACT_BY_BUSINESS, tl_json_bool(true));
+    }
+}
+
+void tl_business_suggest_promises(struct tl_business_email *b)
+{
+    struct tl_invoice_set dated = those(b, &b->said.promised, true);
+
+    for (size_t i = 0; i < tl_json_count(b->debts); i++)
+        dated.has[i] &=
+            b->said.promised_on[i] != TL_DATE_NONE && b->said.promised_on[i] >= b->today;
+    if (tl_json_get(b->h->reply.ask.notes, TL_NOTE_PROMISES) == NULL)
+        list_promises(b, TL_NOTE_PROMISES, &dated);
+}
+
 static enum tl_status plan_promises(struct tl_business_email *b, struct tl_why *why)
 {
     const struct tl_invoice_set open = those(b, &b->said.promised, true);
     struct tl_invoice_set fresh = {{false}};
     const bool was_stuck = b->stuck;
     enum tl_status status;
-    char day[11];
 
     /* They may be about to pay twice. */
     if (tl_invoice_set_count(&open) < tl_invoice_set_count(&b->said.promised) &&
@@ -144,16 +171,8 @@ static enum tl_status plan_promises(struct tl_business_email *b, struct tl_why *
     }
     b->stuck = false;
     status = check_promises(b, &open, &fresh, why);
-    for (size_t i = 0; i < tl_json_count(b->debts) && status == TL_OK && !b->stuck; i++) {
-        struct tl_json *act = fresh.has[i] ? plan(b, TL_DID_PROMISE, i) : NULL;
-
-        if (act == NULL)
-            continue;
-        tl_date_text(day, b->said.promised_on[i]);
-        tl_json_set_str(act, "day", day);
-        tl_json_set_int(act, "amount_minor", tl_json_get_int(debt_at(b, i), "owed_minor"));
-        tl_json_set(act, TL_ACT_BY_BUSINESS, tl_json_bool(true));
-    }
+    if (status == TL_OK && !b->stuck)
+        list_promises(b, "did", &fresh);
     b->stuck |= was_stuck;
     tell_promises(b, open);
     return status;
@@ -235,7 +254,7 @@ static void await_payment(struct search *s, struct tl_casebook *book)
     }
     for (size_t i = 0; i < tl_json_count(b->debts); i++)
         if (s->open.has[i] && !was_planned(b, TL_DID_SAYS_PAID, i))
-            (void)plan(b, TL_DID_SAYS_PAID, i);
+            (void)plan_in(b, "did", TL_DID_SAYS_PAID, i);
     tl_json_set(b->view, "awaited", tl_business_numbers(b, &s->open));
 }
 

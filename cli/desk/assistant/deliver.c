@@ -21,6 +21,10 @@
 #include <string.h>
 
 #define SUBJECT_TEXT 400u
+/* We do not know an unknown number's time zone, but its writer is awake for this long. */
+#define UNKNOWN_WITHIN_S 3600
+#define UNKNOWN_A_DAY    50  /* each text costs money, and anyone can ask for one */
+#define UNJOURNALED      "-" /* in place of the id of such a text */
 
 enum course { GOES, WAITS, DROPPED };
 
@@ -439,12 +443,71 @@ static void describe(struct delivery *d)
                                              : TL_STEP_ANSWER);
 }
 
+static void check_unknown_number(struct delivery *d, int64_t made_s)
+{
+    const struct tl_cell cells[] = {tl_cell_int((tl_now_s() - 86400) * 1000),
+                                    tl_cell_text(UNJOURNALED)};
+    struct tl_gate_verdict verdict;
+
+    d->outbound.clearance = tl_guards_clear(d->p, TL_GATE_NOTIFY, NULL, &verdict);
+    if (tl_now_s() - d->reply.time_s > UNKNOWN_WITHIN_S || tl_now_s() - made_s > UNKNOWN_WITHIN_S ||
+        d->reply.done_s != 0)
+        drop(d, "it could not go out in time");
+    else if (d->outbound.clearance == NULL || d->p->closed[TL_WAY_TEXTS][0] != '\0')
+        drop(d, "messages were held");
+    else if (tl_address_stopped(d->p->records, &d->reply.address, TL_WAY_TEXTS) != TL_STOP_NONE)
+        drop(d, "the address or number has opted out, or does not exist");
+    else if (tl_db_number(d->p->records->db,
+                          "SELECT count(*) FROM ask_answer WHERE time_ms > ? AND message = ?",
+                          cells, 2, 0) >= UNKNOWN_A_DAY)
+        drop(d, "too many unknown numbers have written today");
+}
+
+/* The journal has only messages about a debt, so the answer's own row says what became of it. */
+static enum tl_status deliver_to_unknown_number(struct delivery *d, int64_t made_s,
+                                                struct tl_why *why)
+{
+    const struct tl_carrier *carrier = &d->p->request->carrier;
+    struct tl_handoff result = {.kind = TL_HANDOFF_UNCLEAR};
+    const struct tl_cell id = tl_cell_text(d->id);
+    enum tl_status status;
+
+    (void)snprintf(d->to, sizeof d->to, "%s", tl_json_get_str(d->reply.words, "address"));
+    tl_json_set_str(d->facts, "channel", tl_ways[TL_WAY_TEXTS].word);
+    tl_json_set_str(d->facts, "step", d->message.step);
+    tl_json_set_str(d->facts, "delivery", "It is unclear whether the message left.");
+    d->rank = TL_RANK_STOP; /* it has no link, and does not wait */
+    write_words(d, d->facts);
+    (void)tl_gate_prove(&d->p->gate);
+    tl_given_begin(&d->p->given);
+    if (tl_db_number(d->p->records->db, "SELECT to_send FROM ask_answer WHERE id = ?", &id, 1, 0) ==
+        0)
+        return tl_given_end(&d->p->given, why);
+    if (d->course == GOES)
+        check_unknown_number(d, made_s);
+    if (d->course == GOES)
+        tl_json_set_str(d->facts, "words", d->written.text);
+    tl_answer_row_set(d->p->records, d->id, d->facts, d->course == GOES ? UNJOURNALED : "", false);
+    status = tl_given_end(&d->p->given, why);
+    if (status != TL_OK || d->course != GOES)
+        return status;
+    carrier->hand(carrier->host, &d->outbound, &result);
+    if (result.kind == TL_HANDOFF_TAKEN)
+        tl_json_set_str(d->facts, "delivery", "It was sent.");
+    else if (result.kind != TL_HANDOFF_UNCLEAR)
+        drop(d, result.detail);
+    tl_answer_row_set(d->p->records, d->id, d->facts, UNJOURNALED, false);
+    return tl_db_status(d->p->records->db, why);
+}
+
 static enum tl_status deliver(struct delivery *d, int64_t made_s, struct tl_why *why)
 {
     struct tl_json *facts = NULL;
     enum tl_status status = TL_OK;
 
     describe(d);
+    if (tl_json_has_str(d->facts, "form", TL_ANSWER_UNKNOWN))
+        return deliver_to_unknown_number(d, made_s, why);
     check_need(d, made_s);
     d->due =
         d->course == GOES ? tl_due_add_case(&d->o->due, d->o->book, &d->message.case_id) : NULL;

@@ -10,6 +10,8 @@
 
 #include <string.h>
 
+#define UNKNOWN_NUMBER_REST_S (30 * 86400)
+
 #define DAY_S         86400
 #define WITH_PERSON_S (7 * DAY_S) /* staff may still be writing back and forth */
 #define REPEAT_S      1800        /* on the page */
@@ -205,10 +207,33 @@ static enum tl_status word_for_page(const struct tl_reply_analysis *h, struct tl
     return TL_OK;
 }
 
+/* Once in a long while, so that two programs do not keep texting.  NULL: no answer is due. */
+static struct tl_json *answer_to_unknown_number(const struct tl_reply_analysis *h)
+{
+    const uint32_t refusing =
+        TL_INTENTS_OF(STOP) | TL_INTENTS_OF(CEASE) | TL_INTENTS_OF(WRONG_PERSON);
+    const struct tl_cell cells[] = {tl_cell_text(h->reply.address.text), tl_cell_text(h->reply.id),
+                                    tl_cell_int(h->reply.time_s - UNKNOWN_NUMBER_REST_S)};
+    struct tl_json *answer;
+
+    if (h->reply.way != TL_WAY_TEXTS || h->off || (h->reply.intents.found & refusing) != 0 ||
+        tl_db_number(h->records->db,
+                     "SELECT 1 FROM inbound i JOIN ask_answer a ON a.ask = i.id WHERE i.address = "
+                     "? AND i.id <> ? AND i.time_s > ? LIMIT 1",
+                     cells, 3, 0) != 0)
+        return NULL;
+    answer = tl_json_object();
+    tl_json_set_str(answer, "form", TL_ANSWER_UNKNOWN);
+    tl_json_set_str(answer, "in", h->reply.intents.language);
+    return answer;
+}
+
 static enum tl_status answer_now(struct tl_reply_analysis *h, struct tl_why *why)
 {
     const bool listens = h->known && !h->settled && (!h->page || h->question != NULL);
-    struct tl_json *answer = listens ? tl_answer_choose(h) : NULL;
+    struct tl_json *answer = listens    ? tl_answer_choose(h)
+                             : h->known ? NULL
+                                        : answer_to_unknown_number(h);
     enum tl_status status = TL_OK;
 
     /* Without its words, the question still waits for a person, which the page says. */

@@ -52,6 +52,8 @@ enum tl_answer_rank {
     TL_RANK_SAFETY
 };
 
+#define TL_ANSWER_UNKNOWN "answer_unknown" /* the form for a number that we never wrote to */
+
 struct tl_reply_analysis {
     struct tl_workspace *ws;
     struct tl_records *records;

@@ -42,21 +42,27 @@ static struct tl_promise_to_pay_request promise_of(const struct tl_target *targe
                                               .pay_by = {.given = true, .days = terms->on}};
 }
 
+static struct tl_offer_request request_of(const struct recording *r, bool replaces)
+{
+    const struct tl_terms *terms = &r->terms;
+    const bool plan = terms->kind == TL_TERMS_PLAN;
+    const struct tl_offer offer = {.settles = !plan,
+                                   .step = terms->step,
+                                   .part_minor = terms->amount_minor,
+                                   .total_minor = plan ? terms->owed_minor : terms->amount_minor,
+                                   .first_on = terms->on,
+                                   .extras = terms->extras};
+
+    return tl_offer_request_of(r->target, &offer, replaces);
+}
+
 static enum tl_status with_terms(enum tl_status (*step)(struct tl_workspace *,
                                                         const struct tl_agreement *,
                                                         struct tl_why *),
                                  const struct recording *r, bool replaces, struct tl_why *why)
 {
-    const bool settles = r->terms.kind == TL_TERMS_SETTLEMENT;
     const struct tl_promise_to_pay_request promise = promise_of(&r->target, &r->terms);
-    const struct tl_offer_request offer = {.target = r->target,
-                                           .settle = settles,
-                                           .change = replaces && !settles,
-                                           .amount.minor = settles ? 0 : r->terms.amount_minor,
-                                           .step = r->terms.step,
-                                           .first_on = {.given = true, .days = r->terms.on},
-                                           .total_minor = settles ? r->terms.amount_minor
-                                                                  : r->terms.owed_minor};
+    const struct tl_offer_request offer = request_of(r, replaces);
 
     if (r->terms.kind == TL_TERMS_PROMISE)
         return step(r->h->ws, &(struct tl_agreement){.promise = &promise, .any_day = replaces},
@@ -81,19 +87,13 @@ static enum tl_status give_receipt(const struct recording *r, const struct tl_of
 {
     static const char *const kinds[] = {"", "plan", "promise", "settlement"};
     const bool plan = r->terms.kind == TL_TERMS_PLAN;
-    const int64_t total = plan ? r->terms.owed_minor : r->terms.amount_minor;
-    struct tl_json *facts = tl_json_object();
+    const struct tl_offer_request request = request_of(r, change);
+    struct tl_json *facts = tl_offer_receipt(&request, menu);
     char id[TL_DEED_ID_TEXT];
     enum tl_status status;
 
-    tl_json_set_int(facts, "part_minor", plan ? r->terms.amount_minor : 0);
-    tl_json_set_int(facts, "total_minor", total);
-    tl_json_set_int(facts, "forgiven_minor", r->terms.owed_minor - total);
-    tl_json_set_int(facts, "step", r->terms.step);
-    tl_json_set_int(facts, r->terms.kind == TL_TERMS_PROMISE ? "on" : "first_on", r->terms.on);
-    tl_json_set_int(facts, "grace_days", menu->terms.grace_days);
-    tl_json_set_int(facts, "spare_misses", menu->terms.misses > 0 ? menu->terms.misses - 1 : 0);
-    tl_json_set_int(facts, "moves", menu->terms.moves);
+    if (r->terms.kind == TL_TERMS_PROMISE)
+        tl_json_set_int(facts, "on", r->terms.on);
     status = tl_debtor_did(
         r->h->ws,
         &(struct tl_deed){.kind = plan && change ? "plan_change" : kinds[r->terms.kind],
@@ -101,7 +101,7 @@ static enum tl_status give_receipt(const struct recording *r, const struct tl_of
                           .case_id = r->case_id,
                           .debtor = r->h->who.debtor,
                           .message = r->h->origin.id,
-                          .amount_minor = total,
+                          .amount_minor = request.total_minor,
                           .currency = TL_DOLLARS,
                           .facts = facts},
         id, why);
@@ -209,17 +209,15 @@ static enum tl_status record_proposal(const struct recording *r, struct tl_why *
         return tl_settle(
             r->h->ws, &(struct tl_settle_request){r->target, {.minor = r->terms.amount_minor}, day},
             r->unseen, why);
-    return tl_payment_plan(
-        r->h->ws,
-        &(struct tl_payment_plan_request){
-            .target = r->target,
-            .installments =
-                tl_offer_plan(r->terms.owed_minor, r->terms.amount_minor, r->terms.step).parts,
-            .first_on = day,
-            .every = r->terms.step == TL_STEP_MONTH  ? TL_PLAN_MONTHLY
-                     : r->terms.step == TL_STEP_WEEK ? TL_PLAN_WEEKLY
-                                                     : TL_PLAN_BIWEEKLY},
-        r->unseen, why);
+    return tl_payment_plan(r->h->ws,
+                           &(struct tl_payment_plan_request){
+                               .target = r->target,
+                               .installments = tl_offer_plan(tl_terms_plan(&r->terms)).parts,
+                               .first_on = day,
+                               .every = r->terms.step == TL_STEP_MONTH  ? TL_PLAN_MONTHLY
+                                        : r->terms.step == TL_STEP_WEEK ? TL_PLAN_WEEKLY
+                                                                        : TL_PLAN_BIWEEKLY},
+                           r->unseen, why);
 }
 
 enum tl_status tl_proposal_accept(struct tl_reply_analysis *h, struct tl_why *why)

@@ -2,6 +2,7 @@
 #include "reply_analysis.h"
 
 #include "base/date_read.h"
+#include "base/money_text.h"
 #include "records/wording.h"
 #include "vault/invoice_fields.h"
 #include "workspace/inside.h"
@@ -61,6 +62,16 @@ static void set_own_terms(const struct answering *a)
 
     set_amount(a->facts, "amount_minor", wish->typed ? wish->amount_minor : 0);
     set_day(a->facts, "day", wish->on);
+    set_flag(a->facts, "down_payment", wish->down_minor != 0);
+}
+
+static void set_month_days(const struct answering *a, const struct tl_terms *terms)
+{
+    const struct tl_plan_extras x = terms->extras;
+    const int32_t day = tl_date_to_civil(x.down_minor != 0 ? x.then_on : terms->on).day;
+
+    tl_json_set_int(a->facts, "early_day", day < x.second_day ? day : x.second_day);
+    tl_json_set_int(a->facts, "late_day", day < x.second_day ? x.second_day : day);
 }
 
 static void set_terms(const struct answering *a)
@@ -71,7 +82,10 @@ static void set_terms(const struct answering *a)
     const struct tl_terms *terms = &a->talk->reply.terms;
 
     set_flag(a->facts, kinds[terms->kind], true);
-    set_flag(a->facts, periods[terms->step], terms->kind == TL_TERMS_PLAN);
+    set_flag(a->facts, terms->extras.second_day != 0 ? "semimonthly" : periods[terms->step],
+             terms->kind == TL_TERMS_PLAN);
+    if (terms->extras.second_day != 0)
+        set_month_days(a, terms);
     if (a->talk->discreet) {
         set_own_terms(a);
         return;
@@ -79,9 +93,11 @@ static void set_terms(const struct answering *a)
     set_amount(a->facts, "amount_minor", terms->amount_minor);
     set_day(a->facts, "day", terms->on);
     set_amount(a->facts, "owed_minor", terms->owed_minor);
+    set_flag(a->facts, "down_payment", terms->extras.down_minor != 0);
+    set_amount(a->facts, "down_minor", terms->extras.down_minor);
+    set_day(a->facts, "then", terms->extras.then_on);
     if (terms->kind == TL_TERMS_PLAN) {
-        const struct tl_offer plan =
-            tl_offer_plan(terms->owed_minor, terms->amount_minor, terms->step);
+        const struct tl_offer plan = tl_offer_plan(tl_terms_plan(terms));
 
         tl_json_set_int(a->facts, "parts", plan.parts);
         set_amount(a->facts, "last_minor",
@@ -96,6 +112,7 @@ static void lead_to_review(const struct answering *a)
     const struct tl_terms *terms = &a->talk->reply.terms;
     const struct tl_wish *wish = &a->talk->state.wish;
     struct tl_json *link = add_link(a, pages[terms->kind]);
+    char text[TL_MONEY_TEXT];
 
     tl_json_set_int(link, "amount_minor",
                     terms->kind == TL_TERMS_PLAN && wish->typed ? wish->amount_minor
@@ -104,6 +121,15 @@ static void lead_to_review(const struct answering *a)
     tl_json_set_str(link, "every", tl_name_of(&tl_step_names, terms->step));
     tl_json_set_int(link, "turn", a->menu.change ? 1 + a->menu.terms.moves : 0);
     set_day(link, "day", terms->on);
+    set_day(link, "then", terms->extras.then_on);
+    if (terms->extras.down_minor != 0)
+        tl_json_set_str(link, "down",
+                        tl_money_text(text, terms->extras.down_minor, TL_DOLLARS, TL_MONEY_PLAIN));
+    if (terms->extras.second_day != 0) {
+        (void)snprintf(text, sizeof text, "%u", terms->extras.second_day);
+        tl_json_set_str(link, "second", text);
+        tl_json_set_str(link, "every", "half_month");
+    }
     set_flag(link, "leads", true);
 }
 

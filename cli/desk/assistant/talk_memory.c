@@ -13,7 +13,8 @@
 
 /* clang-format off */
 #define TERMS_FIELDS(F) F(kind, enum tl_terms_kind) F(amount_minor, int64_t) F(step, enum tl_step) \
-    F(on, int32_t) F(owed_minor, int64_t)
+    F(on, int32_t) F(owed_minor, int64_t) F(extras.down_minor, int64_t) \
+    F(extras.then_on, int32_t) F(extras.second_day, uint8_t)
 #define MEMORY_FIELDS(F) F(turn, int64_t) F(agreed_s, int64_t) F(had_plan, bool) F(quiet, bool)    \
     F(discreet, bool) F(state.stage, enum tl_talk_stage) F(state.needs, enum tl_assent)            \
     F(state.was_read, bool) F(state.stalls, int32_t) F(state.with_person, bool)                    \
@@ -24,7 +25,8 @@
     F(state.wish.needs_day, bool) F(state.wish.needs_purpose, bool) F(state.wish.autopay, bool)    \
     F(reply.move, enum tl_move) F(reply.questions, unsigned) F(reply.needs_person, bool)           \
     F(reply.changed, bool) F(spanish, int32_t) F(news_turn, int64_t) F(proposed, bool) \
-    F(reply.corrects, bool)
+    F(reply.corrects, bool) F(state.wish.down_minor, int64_t) F(state.wish.then_on, int32_t) \
+    F(state.wish.month_day[0], int32_t) F(state.wish.month_day[1], int32_t)
 /* clang-format on */
 #define PUT(field, type) tl_json_set_int(object, #field, (int64_t)from->field);
 #define GET(field, type) out->field = (type)tl_json_get_int(object, #field);

@@ -21,7 +21,8 @@ static const char told[] =
     "AGREEMENT TAKEN_OVER CHARGE FEE_ASSESSED ADJUSTMENT PAYMENT PAYMENT_SHARE CANCEL_DEBT "
     "CHARGED_OFF NOTICE DEMAND_LETTER VALIDATION_NOTICE LEGAL_NOTICE CONTACT_ATTEMPT "
     "CONTACT_INBOUND PROMISE_TO_PAY PROMISE_KEPT PROMISE_BROKEN PLAN_ACCEPT PLAN_CHOSEN "
-    "PLAN_CHANGE PLAN_END PLAN_COMPLETED PLAN_BROKEN INSTALMENT_MISSED SETTLEMENT_OFFER "
+    "PLAN_CUSTOM PLAN_CHANGE PLAN_END PLAN_COMPLETED PLAN_BROKEN INSTALMENT_MISSED "
+    "SETTLEMENT_OFFER "
     "SETTLEMENT_COUNTER SETTLEMENT_ACCEPT SETTLEMENT_CHOSEN SETTLEMENT_COMPLETED SETTLEMENT_VOID "
     "HARDSHIP DISPUTE_OPENED DISPUTE_RESOLVED VERIFICATION_SENT CREDITOR_REQUEST HOLD_SET "
     "HOLD_RELEASE OPT_OUT CEASE_COMMUNICATION REFUSAL_TO_PAY WRONG_NUMBER ATTORNEY_REPRESENTED "
@@ -345,7 +346,7 @@ static void add_arrangement(const struct tl_guest_view *v, const struct tl_guest
         tl_line_add(&line, c->deal == TL_DEAL_PLAN ? "installments of " : "settlement for ");
         tl_line_money(&line, c->deal_minor);
         tl_line_add(&line, c->deal == TL_DEAL_PLAN ? " from " : " by ");
-        tl_line_day(&line, c->deal_due_on);
+        tl_line_day(&line, c->deal_down_minor != 0 ? c->deal_then_on : c->deal_due_on);
     } else if (c->promise_on != TL_DATE_NONE &&
                (v->client || c->promise_leaf > (uint64_t)account->placement)) {
         tl_line_add(&line, "promised ");

@@ -126,6 +126,9 @@ static const struct tl_sentence sentences[] = {
     {"PLAN_ACCEPT", NULL, TL_TOPIC_DEAL, "Payment plan agreed", NULL},
     {"PLAN_CHOSEN", NULL, TL_TOPIC_DEAL, "Payment plan agreed",
      "{total_minor} in installments of {part_minor}, every {step}[ from {first_on}]."},
+    {"PLAN_CUSTOM", NULL, TL_TOPIC_DEAL, "Payment plan agreed",
+     "{total_minor} from {first_on}:[ {down_minor} down, then] installments of {part_minor}, every "
+     "{step}[ from {then_on}][, and also on day {second_day} of each month]."},
     {"PLAN_CHANGE", NULL, TL_TOPIC_DEAL, "Payment plan changed",
      "{total_minor} in installments of {part_minor}, every {step}[ from {first_on}]."},
     {"PLAN_MOVE", NULL, TL_TOPIC_DEAL, "Installment {number} moved[ to {due_on}]", NULL},

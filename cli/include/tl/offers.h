@@ -23,11 +23,13 @@ struct tl_offer {
     int64_t total_minor;
     int64_t forgiven_minor;
     int32_t first_on; /* in a menu, the latest day for it */
+    struct tl_plan_extras extras;
 };
 
 struct tl_offers {
     enum tl_menu_closed closed; /* unless it is TL_MENU_OPEN, there are no offers */
     bool change;                /* a plan runs, and these would replace it */
+    bool custom;                /* a plan may have extras: it is a new one, under rules 17 */
     uint16_t currency;
     int32_t today; /* the earliest first payment */
     int32_t first_until_on;
@@ -49,14 +51,22 @@ void tl_offers_within(struct tl_offers *offers, const struct tl_menu_limits *lim
  * menu has no plan with that period. */
 TL_MUST_USE bool tl_offers_own(const struct tl_offers *offers, int64_t wish_minor,
                                enum tl_step step, struct tl_offer *offer);
+/* The plan's extras, with the usual days in place of those that no menu allows: installments from a
+ * period after the down payment, and half a month apart. */
+struct tl_plan_extras tl_plan_usual_days(struct tl_plan_terms plan);
+/* tl_offers_own for a wish with extras and a first day; it ignores the wish's total. */
+TL_MUST_USE bool tl_offers_custom(const struct tl_offers *offers, struct tl_plan_terms wish,
+                                  struct tl_offer *offer);
 /* tl_offers_closest is the listed plan that costs nearest to that in a year; NULL: none is listed.
  * It points into `offers`. */
 const struct tl_offer *tl_offers_closest(const struct tl_offers *offers, int64_t wish_minor,
                                          enum tl_step step);
 /* tl_offers_amount reads an amount as a debtor types it.  False: it is NULL, or none above zero. */
 TL_MUST_USE bool tl_offers_amount(const char *text, uint16_t currency, int64_t *minor);
-/* The plan that pays a total in such installments, without its first day.  Both are above zero. */
-struct tl_offer tl_offer_plan(int64_t total_minor, int64_t part_minor, enum tl_step step);
+/* The offer with those terms, which are as tl_plan_terms_parts needs them. */
+struct tl_offer tl_offer_plan(struct tl_plan_terms terms);
+/* "a week", "every two weeks", "a month" or "twice a month"; static. */
+const char *tl_plan_period_text(enum tl_step step, struct tl_plan_extras extras);
 /* The date and amount of one of an offer's payments, counted from 0. */
 struct tl_plan_part tl_offer_part(const struct tl_offer *offer, uint32_t index);
 
@@ -130,9 +140,18 @@ struct tl_offer_request {
     struct tl_amount amount;
     enum tl_step step;
     struct tl_day first_on;
+    struct tl_amount down; /* optional: it is paid on first_on, and `amount` from then_on */
+    struct tl_day then_on;
+    uint8_t second_day; /* optional, as in struct tl_plan_extras */
     /* The total that the debtor saw, so that a debt that changed since is refused.  Optional. */
     int64_t total_minor;
 };
+/* The request for that offer on a debt. */
+struct tl_offer_request tl_offer_request_of(struct tl_target target, const struct tl_offer *offer,
+                                            bool change);
+/* What the debtor's receipt keeps of a request in minor units, as a new object. */
+struct tl_json *tl_offer_receipt(const struct tl_offer_request *request,
+                                 const struct tl_offers *offers);
 TL_MUST_USE enum tl_status tl_offer_take(struct tl_workspace *ws,
                                          const struct tl_offer_request *request,
                                          struct tl_sink *sink, struct tl_why *why);

@@ -16,7 +16,7 @@ enum { KEY, ALONE, CASE_ID, NUMBER, RECORD, CONTACTED, LATER, ACCRUED_LATER, DUE
     "(SELECT min(l.leaf) FROM leaf l WHERE l.case_id = c.case_id AND l.date > a.date AND l.void =" \
     " 0 AND l.type IN ('DUE_DATE', 'LISTED', 'REAGE', 'CHARGE', 'SCHEDULE', 'INSTALMENT_DUE',"     \
     " 'PAYMENT', 'PAYMENT_SHARE', 'PAYMENT_REVERSAL', 'PLAN_ACCEPT', 'PLAN_CHOSEN',"               \
-    " 'JUDGMENT'))"
+    " 'PLAN_CUSTOM', 'JUDGMENT'))"
 #define FIRST_DUE "(SELECT min(h.due_day) FROM charge h WHERE h.case_id = c.case_id)"
 #define MOVES     "FROM due_date m WHERE m.case_id = c.case_id AND m.due_day IS NOT NULL"
 #define MOVED_DUE "(SELECT m.due_day " MOVES " AND m.day <= a.day ORDER BY m.leaf DESC LIMIT 1)"

@@ -62,6 +62,7 @@ static const struct {
     {"PLAN_OFFER_INTEREST", NULL, {{"review"}}},
     {"SETTLEMENT_CHOSEN", NULL, {{"review", "settlement_offer"}}},
     {"PLAN_CHOSEN", NULL, {{"review"}}},
+    {"PLAN_CUSTOM", NULL, {{"review"}}},
     {"HARDSHIP", NULL, {{"review"}}},
 };
 

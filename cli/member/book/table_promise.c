@@ -33,6 +33,8 @@ static const struct event {
     {"SETTLEMENT_CHOSEN", "settlement", ACCEPTED, NULL, NULL},
     {"PLAN_CHOSEN", "plan", MADE, "total_minor", NULL},
     {"PLAN_CHOSEN", "plan", ACCEPTED, NULL, NULL},
+    {"PLAN_CUSTOM", "plan", MADE, "total_minor", NULL},
+    {"PLAN_CUSTOM", "plan", ACCEPTED, NULL, NULL},
     {"PLAN_CHANGE", "plan", ENDED, NULL, NULL},
     {"PLAN_CHANGE", "plan", MADE, "total_minor", NULL},
     {"PLAN_CHANGE", "plan", ACCEPTED, NULL, NULL},

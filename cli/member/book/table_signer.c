@@ -39,7 +39,7 @@ struct wanted {
     " = (SELECT member FROM progress) AND NOT EXISTS (SELECT 1 FROM signer g WHERE g.leaf = t.leaf)"
 #define CHOSEN \
     "(SELECT l.type FROM leaf l WHERE l.leaf = t.leaf) IN ('PLAN_CHOSEN', 'PLAN_CHANGE'," \
-    " 'SETTLEMENT_CHOSEN')"
+    " 'PLAN_CUSTOM', 'SETTLEMENT_CHOSEN')"
 static const char missing[] =
     UNSIGNED("contact", TL_BOOK_BY_A_PERSON " AND t.author") " UNION ALL "
     UNSIGNED("promise", "(t.kind = 'promise' OR " CHOSEN ") AND t.party") " ORDER BY 1 LIMIT 512";

@@ -44,10 +44,13 @@ static bool read_period(struct tl_atom_cursor *c, struct tl_atom *out)
     static const struct {
         const char *words;
         enum tl_time_unit unit;
-    } periods[] = {{"twice a|per|every|each? month|monthly|week|weekly", TL_UNIT_OTHER},
+    } periods[] = {{"twice a|per|every|each? month|monthly", TL_UNIT_HALF_MONTH},
+                   {"semi monthly", TL_UNIT_HALF_MONTH},
+                   {"semimonthly", TL_UNIT_HALF_MONTH},
+                   {"twice a|per|every|each? week|weekly", TL_UNIT_OTHER},
                    {"<amount> times|veces|x a|per|al|por la? month|week|mes|semana", TL_UNIT_OTHER},
-                   {"semi|bi monthly", TL_UNIT_OTHER},
-                   {"semimonthly|bimonthly|quarterly|daily|yearly|diario|diarios", TL_UNIT_OTHER},
+                   {"bi monthly", TL_UNIT_OTHER},
+                   {"bimonthly|quarterly|daily|yearly|diario|diarios", TL_UNIT_OTHER},
                    {"every other month", TL_UNIT_OTHER},
                    {"per|every|each|por|cada pay|paycheck|payday|check|chequ*|day|dia period|day?",
                     TL_UNIT_OTHER},
@@ -67,6 +70,9 @@ static bool read_period(struct tl_atom_cursor *c, struct tl_atom *out)
                    {"todos los meses", TL_UNIT_MONTH}};
     struct tl_atom_cursor next = *c;
 
+    if (tl_cursor_sees(c, "<amount>") && c->all->item[c->at].cents == 200 &&
+        tl_cursor_take(c, "<amount> times|veces|x a|per|al|por month|mes"))
+        return period(out, TL_UNIT_HALF_MONTH);
     for (size_t i = 0; i < sizeof periods / sizeof periods[0]; i++)
         if (tl_cursor_take(c, periods[i].words))
             return period(out, periods[i].unit);

@@ -22,11 +22,12 @@ enum tl_atom_kind {
 };
 
 enum tl_time_unit {
-    TL_UNIT_OTHER, /* of a period: twice a month, every payday */
+    TL_UNIT_OTHER, /* of a period: twice a week, every payday */
     TL_UNIT_DAY,
     TL_UNIT_WEEK,
     TL_UNIT_FORTNIGHT,
-    TL_UNIT_MONTH
+    TL_UNIT_MONTH,
+    TL_UNIT_HALF_MONTH /* only of a period */
 };
 
 enum tl_day_form {

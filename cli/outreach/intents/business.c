@@ -570,7 +570,8 @@ static bool is_general(const struct judging *j, const char *folded)
             return false;
     return has(j, M(QUESTION) | M(WH) | M(ASKS)) && intents->understood &&
            (intents->found & ~TL_INTENTS_ASKING) == 0 &&
-           (j->out->topics & ~TL_ABOUT(QUESTION)) == 0 && !has(j, M(GRAVE) | M(DIVERTED)) &&
+           (j->out->topics & ~TL_ABOUT(QUESTION)) == 0 &&
+           !has(j, M(GRAVE) | M(DIVERTED) | M(TROUBLE)) &&
            ((intents->found & BIT(PAY)) == 0 || !tl_names_way_to_pay(folded, true));
 }
 

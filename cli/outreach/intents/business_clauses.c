@@ -560,6 +560,19 @@ static void end_sentence(struct cutting *c, bool question)
     c->sentence++;
 }
 
+/* "Ask Bill" names no invoice. */
+static void rename_bills(struct cutting *c)
+{
+    for (size_t at = 0; at < c->atoms.count; at++) {
+        struct tl_atom *atom = &c->atoms.item[at];
+
+        if (is(c, at, "bill") && memcmp(atom->text.ptr, "Bi", 2) == 0 &&
+            !is(c, at - 1u, "the|your|this|that|our|my|a") &&
+            !is(c, at + 1u, "invref|#|no|number|pay|<code>|<amount>|to"))
+            (void)snprintf(atom->word, sizeof atom->word, "william");
+    }
+}
+
 struct tl_clauses *tl_clauses_read(const struct tl_business_tables *tables, const char *text,
                                    struct tl_open_debts debts, int32_t today)
 {
@@ -570,6 +583,7 @@ struct tl_clauses *tl_clauses_read(const struct tl_business_tables *tables, cons
     size_t from = 0;
 
     c.atoms = tl_atoms_read(tl_buf_bytes(&c.text.buf), today);
+    rename_bills(&c);
     tl_window_init(&c.window, &tables->grammar);
     for (size_t at = 0; at < c.atoms.count && !c.out->cut; at++) {
         const bool breaks = c.atoms.item[at].kind == TL_ATOM_BREAK && !is_silent(&c, at);

@@ -42,13 +42,25 @@ static bool has(const struct step *s, uint64_t cues)
 bool tl_terms_equal(const struct tl_terms *a, const struct tl_terms *b)
 {
     return a->kind == b->kind && a->amount_minor == b->amount_minor && a->on == b->on &&
-           a->owed_minor == b->owed_minor && (a->kind != TL_TERMS_PLAN || a->step == b->step);
+           a->owed_minor == b->owed_minor &&
+           (a->kind != TL_TERMS_PLAN ||
+            (a->step == b->step && a->extras.down_minor == b->extras.down_minor &&
+             a->extras.then_on == b->extras.then_on &&
+             a->extras.second_day == b->extras.second_day));
+}
+
+struct tl_plan_terms tl_terms_plan(const struct tl_terms *terms)
+{
+    return (struct tl_plan_terms){terms->owed_minor, terms->amount_minor, terms->step, terms->on,
+                                  terms->extras};
 }
 
 static bool is_same_wish(const struct tl_wish *a, const struct tl_wish *b)
 {
     return a->kind == b->kind && a->amount_minor == b->amount_minor && a->all == b->all &&
            a->least == b->least && a->count == b->count && a->unit == b->unit && a->on == b->on &&
+           a->down_minor == b->down_minor && a->then_on == b->then_on &&
+           a->month_day[0] == b->month_day[0] && a->month_day[1] == b->month_day[1] &&
            a->needs_day == b->needs_day && a->needs_purpose == b->needs_purpose;
 }
 
@@ -66,14 +78,22 @@ static struct tl_wish wish_for(const struct tl_terms *terms, const struct tl_wis
     static const int32_t units[] = {[TL_STEP_WEEK] = TL_UNIT_WEEK,
                                     [TL_STEP_FORTNIGHT] = TL_UNIT_FORTNIGHT,
                                     [TL_STEP_MONTH] = TL_UNIT_MONTH};
+    const struct tl_plan_extras x = terms->extras;
+    const int32_t from_on = x.down_minor != 0 ? x.then_on : terms->on;
 
-    return (struct tl_wish){.kind = terms->kind,
-                            .amount_minor = terms->amount_minor,
-                            .typed = before->typed && before->amount_minor == terms->amount_minor,
-                            .unit = terms->kind == TL_TERMS_PLAN ? units[terms->step] : 0,
-                            .pay_unit = before->pay_unit,
-                            .on = terms->on,
-                            .autopay = before->autopay};
+    return (struct tl_wish){
+        .kind = terms->kind,
+        .amount_minor = terms->amount_minor,
+        .typed = before->typed && before->amount_minor == terms->amount_minor,
+        .unit = x.second_day != 0              ? TL_UNIT_HALF_MONTH
+                : terms->kind == TL_TERMS_PLAN ? units[terms->step]
+                                               : 0,
+        .down_minor = x.down_minor,
+        .then_on = x.then_on,
+        .month_day = {x.second_day != 0 ? tl_date_to_civil(from_on).day : 0, x.second_day},
+        .pay_unit = before->pay_unit,
+        .on = terms->on,
+        .autopay = before->autopay};
 }
 
 static const struct tl_offer *settlement_of(const struct tl_offers *menu)
@@ -99,39 +119,64 @@ static enum tl_move missing(const struct tl_wish *wish, const struct tl_offers *
     return wish->needs_purpose ? TL_MOVE_ASK_PURPOSE : TL_MOVE_NONE;
 }
 
+/* With the usual days in place of those that the writer left open. */
+static struct tl_plan_extras extras_of(const struct tl_wish *wish, enum tl_step step)
+{
+    const int32_t *days = wish->month_day;
+    const bool twice = wish->unit == TL_UNIT_HALF_MONTH;
+    struct tl_plan_extras x = {wish->down_minor, wish->then_on, twice ? UINT8_MAX : 0};
+    int32_t from;
+
+    for (int32_t on = wish->on + 1; twice && days[0] != 0 && x.then_on == 0; on++)
+        if (tl_date_to_civil(on).day == days[0] || tl_date_to_civil(on).day == days[1])
+            x.then_on = on;
+    from = tl_date_to_civil(x.down_minor != 0 ? x.then_on : wish->on).day;
+    if (twice && (from == days[0] || from == days[1]))
+        x.second_day = (uint8_t)(days[0] + days[1] - from);
+    return tl_plan_usual_days(
+        (struct tl_plan_terms){.step = step, .first_on = wish->on, .extras = x});
+}
+
 /* The writer's own terms.  Of a settlement, the amount and the day can be 0. */
 static struct tl_terms wished(const struct tl_wish *wish, const struct tl_offers *menu)
 {
-    struct tl_terms terms = {wish->kind, wish->amount_minor, step_of(wish->unit), wish->on,
-                             menu->owed_minor};
+    struct tl_terms terms = {wish->kind, wish->amount_minor, step_of(wish->unit),
+                             wish->on,   menu->owed_minor,   {0}};
     struct tl_offer least;
 
+    if (wish->kind == TL_TERMS_PLAN && wish->down_minor < menu->owed_minor)
+        terms.extras = extras_of(wish, terms.step);
     if (wish->all)
         terms.amount_minor = menu->owed_minor;
     else if (wish->count != 0)
-        terms.amount_minor = (menu->owed_minor - 1) / wish->count + 1;
+        terms.amount_minor = (menu->owed_minor - terms.extras.down_minor - 1) / wish->count + 1;
     else if (wish->least && wish->kind != TL_TERMS_SETTLEMENT &&
-             tl_offers_own(menu, 0, terms.step, &least))
+             tl_offers_custom(menu, tl_terms_plan(&terms), &least))
         terms.amount_minor = least.part_minor;
-    if (terms.amount_minor >= menu->owed_minor)
-        terms.kind = TL_TERMS_PROMISE;
+    if (terms.amount_minor < menu->owed_minor)
+        return terms;
+    terms.kind = TL_TERMS_PROMISE;
+    terms.extras = (struct tl_plan_extras){0};
     return terms;
 }
 
+/* Where the menu lacks the wished kind of plan, a plain one comes closest. */
 static bool fit_plan(struct tl_terms *terms, const struct tl_offers *menu)
 {
     const enum tl_step usual = tl_menu_step(&menu->terms);
+    const enum tl_step step = terms->extras.second_day != 0 ? TL_STEP_FORTNIGHT : terms->step;
     struct tl_offer offer;
 
     if (menu->closed != TL_MENU_OPEN)
         return false;
-    if (!tl_offers_own(menu, terms->amount_minor, terms->step, &offer) &&
-        !tl_offers_own(menu,
-                       terms->amount_minor * tl_step_periods(terms->step) / tl_step_periods(usual),
+    if (!tl_offers_custom(menu, tl_terms_plan(terms), &offer) &&
+        !tl_offers_own(menu, terms->amount_minor, step, &offer) &&
+        !tl_offers_own(menu, terms->amount_minor * tl_step_periods(step) / tl_step_periods(usual),
                        usual, &offer))
         return false;
     terms->amount_minor = offer.part_minor;
     terms->step = offer.step;
+    terms->extras = offer.extras;
     return true;
 }
 
@@ -149,12 +194,14 @@ static struct tl_terms nearest(struct tl_terms terms, const struct tl_talk_debt 
         terms.amount_minor =
             terms.amount_minor < menu->owed_minor ? terms.amount_minor : menu->owed_minor;
         until_on = debt->promise_until_on;
-    } else if (terms.kind != TL_TERMS_PLAN || !fit_plan(&terms, menu)) {
+    } else if (terms.kind != TL_TERMS_PLAN) {
         return (struct tl_terms){.kind = TL_TERMS_NONE};
     }
     terms.on = terms.on == 0 || terms.on > until_on ? until_on : terms.on;
     terms.on = terms.on < menu->today ? menu->today : terms.on;
-    return terms;
+    return terms.kind != TL_TERMS_PLAN || fit_plan(&terms, menu)
+               ? terms
+               : (struct tl_terms){.kind = TL_TERMS_NONE};
 }
 
 /* A settlement for less than the writer offered, or by the last day, meets the wish too. */
@@ -192,7 +239,7 @@ static void propose(struct step *s)
     if (s->reply.terms.amount_minor > 0 &&
         s->reply.terms.amount_minor <= s->reply.terms.owed_minor &&
         s->reply.terms.on >= s->turn->today && s->talk->agreed.kind == TL_TERMS_NONE &&
-        !s->debt->menu->change)
+        !s->debt->menu->change && !tl_plan_is_custom(s->reply.terms.extras))
         move(s, TL_MOVE_PROPOSE, TL_TALK_OPEN);
 }
 

@@ -20,7 +20,9 @@ struct tl_terms {
     enum tl_step step;    /* of a plan */
     int32_t on;           /* the first payment */
     int64_t owed_minor;   /* the balance that they are for */
+    struct tl_plan_extras extras;
 };
+struct tl_plan_terms tl_terms_plan(const struct tl_terms *terms);
 bool tl_terms_equal(const struct tl_terms *a, const struct tl_terms *b);
 
 /* What the writer has asked for so far.  A number is 0 until it is known. */
@@ -35,6 +37,9 @@ struct tl_wish {
     int32_t pay_unit; /* and how often the writer is paid */
     int32_t on;
     int32_t from_on, until_on; /* the week or month that the day is in */
+    int64_t down_minor;        /* it is paid on that day, */
+    int32_t then_on;           /* and installments from this one */
+    int32_t month_day[2];      /* of payments twice a month */
     bool needs_day;            /* a day was meant, but not which */
     bool needs_purpose;        /* the payment may be meant to settle */
     bool autopay;

@@ -8,6 +8,7 @@
 #include "tl/reg_f.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #define VALUES_MAX   6u
 #define UNCLEAR      (-1)
@@ -16,6 +17,8 @@
 
 struct values {
     int64_t item[VALUES_MAX];
+    size_t atom[VALUES_MAX]; /* where each stands */
+    size_t reading;          /* and the next will */
     size_t count;
     bool stale; /* a correction follows, so the next one replaces these */
 };
@@ -31,6 +34,7 @@ struct gathering {
     const struct tl_atom *window;
     enum tl_time_unit span_unit;
     bool typed;
+    bool down;      /* the message offers a down payment */
     bool by_payday; /* "from each check" */
     struct tl_wish_news news;
 };
@@ -44,10 +48,12 @@ static void add(struct values *list, int64_t value)
 {
     list->count = list->stale ? 0 : list->count;
     list->stale = false;
-    if (list->count == VALUES_MAX)
+    if (list->count == VALUES_MAX) {
         list->item[0] = UNCLEAR;
-    else
-        list->item[list->count++] = value;
+        return;
+    }
+    list->atom[list->count] = list->reading;
+    list->item[list->count++] = value;
 }
 
 /* The one value, however often it was given, leaving out `but`; 0 if there is none. */
@@ -381,6 +387,7 @@ static void gather(struct gathering *g)
     for (size_t at = 0; at < u->atoms.count; at++) {
         const struct tl_atom *atom = &u->atoms.item[at];
 
+        g->amounts.reading = g->days.reading = at;
         if (u->cue[at] == TL_CUE_FIX || u->cue[at] == TL_CUE_NO)
             g->amounts.stale = g->days.stale = g->units.stale = g->counts.stale = true;
         if (u->role[at] == TL_USE_OFFERED && means_today(u, at))
@@ -407,6 +414,113 @@ static void fall_back(struct gathering *g)
 }
 
 /* ---- several payments ---- */
+
+static bool says_at(const struct gathering *g, size_t at, const char *pattern)
+{
+    return tl_atoms_take(&g->u->atoms, &at, pattern);
+}
+
+static bool is_named_down(const struct gathering *g, size_t at)
+{
+    return says_at(g, at + 1u, "as? a? de? down|downpayment|upfront|enganche|entrada|inicial") ||
+           says_at(g, at + 1u, "up front") || says_at(g, at - 2u, "down payment") ||
+           says_at(g, at - 3u, "down payment of|to|is") ||
+           says_at(g, at - 2u, "downpayment|enganche|inicial of|de");
+}
+
+/* The place of the amount that is paid once, ahead of smaller installments; UNCLEAR if none is. */
+static int down_place(const struct gathering *g)
+{
+    const struct values *sums = &g->amounts;
+    const int place = sums->count == 2 && sums->item[1] > sums->item[0];
+    const bool rest =
+        sums->count == 2 ? sums->item[!place] > 0 && says_at(g, sums->atom[!place] + 1u, "<period>")
+                         : has(g, TL_CUE(REST)) && g->counts.count > 0;
+    const bool dated = place == 0 && g->days.count > 0 && has(g, TL_CUE(THEN) | TL_CUE(AND));
+
+    if (sums->count == 0 || sums->count > 2 || sums->item[place] <= 0 ||
+        sums->item[place] >= g->in->owed_minor || says_at(g, sums->atom[place] + 1u, "<period>"))
+        return UNCLEAR;
+    if (sums->count == 2 && (!rest || sums->item[0] == sums->item[1]))
+        return UNCLEAR;
+    return is_named_down(g, sums->atom[place]) || (rest && dated) ? place : UNCLEAR;
+}
+
+/* "200 on Friday, then 50 a month from the 1st" leaves the 50 and Friday to be read as usual. */
+static void take_down_payment(struct gathering *g)
+{
+    const int place = down_place(g);
+    const struct values sums = g->amounts;
+    const struct values days = g->days;
+
+    for (size_t at = 0; at < g->u->atoms.count; at++)
+        if (says_at(g, at, "no|without|sin|nothing the|a|el? down|downpayment|enganche") ||
+            (sums.count > 0 && days.count > 0 && g->units.count > 0))
+            g->wish->down_minor = g->wish->then_on = 0;
+    if (place == UNCLEAR)
+        return;
+    g->down = g->news.values = true;
+    g->wish->down_minor = sums.item[place];
+    g->amounts.count = g->days.count = 0;
+    if (sums.count == 2)
+        add(&g->amounts, sums.item[!place]);
+    for (size_t i = 0; i < days.count; i++) {
+        const bool later = sums.count == 2 ? (days.atom[i] > sums.atom[1]) == (place == 0) : i > 0;
+
+        if (later && days.item[i] != UNCLEAR && g->wish->then_on == 0)
+            g->wish->then_on = (int32_t)days.item[i];
+        else if (!later || days.item[i] == UNCLEAR)
+            add(&g->days, days.item[i]);
+    }
+    if (g->days.count == 0 && days.count > 0)
+        add(&g->days, g->in->today);
+}
+
+/* "The 1st and the 15th" are one period.  Of the days gathered, only the first payment's stays. */
+static void take_month_days(struct gathering *g, size_t at, size_t other)
+{
+    const struct tl_atom *one = &g->u->atoms.item[at];
+    const struct tl_atom *two = &g->u->atoms.item[other];
+    const int32_t days[] = {tl_date_to_civil(one->on).day, tl_date_to_civil(two->on).day};
+    const int32_t next_on = one->on < two->on ? one->on : two->on;
+    const struct values all = g->days;
+
+    if (!tl_plan_days_alternate(days[0], days[1]) || g->u->role[at] > TL_USE_FALLBACK)
+        return;
+    (void)memcpy(g->wish->month_day, days, sizeof days);
+    if (g->u->role[at] == TL_USE_FALLBACK) {
+        g->wish->pay_unit = TL_UNIT_HALF_MONTH;
+        return;
+    }
+    if (g->amounts.count > 0 &&
+        (g->amounts.item[0] * 2 >= g->in->owed_minor ||
+         (only(&g->units, 0) == TL_UNIT_MONTH && says_at(g, g->amounts.atom[0] + 1u, "<period>"))))
+        return;
+    g->days.count = g->units.count = 0;
+    for (size_t i = 0; i < all.count; i++)
+        if (all.atom[i] != at && all.atom[i] != other) {
+            g->days.reading = all.atom[i];
+            add(&g->days, all.item[i]);
+        }
+    if (g->days.count == 0 && g->wish->down_minor == 0)
+        add(&g->days, next_on);
+    add(&g->units, TL_UNIT_HALF_MONTH);
+}
+
+static void find_month_days(struct gathering *g)
+{
+    const struct tl_atoms *atoms = &g->u->atoms;
+
+    for (size_t at = 0; at < atoms->count; at++) {
+        size_t end = at;
+
+        if (tl_atoms_take(atoms, &end, "<day> and|y on? the|el? <day>") &&
+            atoms->item[at].form == TL_DAY_OF_MONTH &&
+            atoms->item[end - 1u].form == TL_DAY_OF_MONTH && atoms->item[at].on != TL_DATE_NONE &&
+            atoms->item[end - 1u].on != TL_DATE_NONE)
+            take_month_days(g, at, end - 1u);
+    }
+}
 
 static bool is_spaced(const struct values *days, enum tl_time_unit unit)
 {
@@ -510,7 +624,7 @@ static enum tl_terms_kind kind_of(const struct gathering *g, int64_t amount)
 
     if (has(g, TL_CUE(LESS)) || g->discount)
         return TL_TERMS_SETTLEMENT;
-    if (recurs)
+    if (recurs || g->down)
         return TL_TERMS_PLAN;
     if (has(g, TL_CUE(SETTLE) | TL_CUE(TAKE) | TL_CUE(ALL) | TL_CUE(PAY_OFF)) && partial)
         return kind_of_payoff(g);
@@ -530,10 +644,10 @@ static void set_kind(const struct gathering *g, enum tl_terms_kind kind)
     const bool keeps = wish->kind == TL_TERMS_NONE || wish->needs_purpose ||
                        (wish->kind == TL_TERMS_PROMISE && !has(g, TL_CUE(PLAN) | TL_CUE(LESS)));
 
-    if (kind != wish->kind && (!keeps || wish->all))
+    if (kind != wish->kind && (!keeps || wish->all || g->down))
         forget_amount(wish);
     if (kind != wish->kind && kind != TL_TERMS_PLAN)
-        wish->unit = 0;
+        wish->down_minor = wish->unit = wish->then_on = 0;
     if (has(g, TL_CUE(PART) | TL_CUE(SETTLE) | TL_CUE(LESS)) || kind == TL_TERMS_PLAN)
         wish->needs_purpose = false;
     wish->kind = kind;
@@ -561,7 +675,7 @@ static void set_amount(struct gathering *g, int64_t amount)
     }
     if (amount > 0 && count > 0 &&
         (g->span_unit == TL_UNIT_OTHER || (int32_t)g->span_unit == wish->unit))
-        g->news.loose = (g->in->owed_minor - 1) / amount + 1 != count;
+        g->news.loose = (g->in->owed_minor - wish->down_minor - 1) / amount + 1 != count;
 }
 
 static void set_unit(const struct gathering *g)
@@ -652,8 +766,11 @@ struct tl_wish_news tl_wish_update(struct tl_wish *wish, const struct tl_utteran
     int64_t day;
 
     gather(&g);
+    find_month_days(&g);
+    take_down_payment(&g);
     fall_back(&g);
-    join_payments(&g);
+    if (!g.down)
+        join_payments(&g);
     amount = only(&g.amounts, setting->owed_minor);
     day = day_meant(&g);
     set_kind(&g, kind_of(&g, amount));
@@ -662,11 +779,12 @@ struct tl_wish_news tl_wish_update(struct tl_wish *wish, const struct tl_utteran
     set_day(&g, day);
     assume_promise(&g, amount);
     wish->autopay |= has(&g, TL_CUE(AUTOPAY));
-    g.news.tangled |= wish->kind == TL_TERMS_SETTLEMENT && g.units.count + g.counts.count > 0;
+    g.news.tangled |=
+        wish->kind == TL_TERMS_SETTLEMENT && (g.down || g.units.count + g.counts.count > 0);
     g.news.values |= amount != 0 ||
                      g.days.count + g.paydays.count + g.units.count + g.counts.count > 0 ||
                      g.window != NULL;
-    g.news.offers = amount > 0 || day > 0 || g.units.count > 0;
+    g.news.offers = g.down || amount > 0 || day > 0 || g.units.count > 0;
     g.news.names_terms = (amount > 0 || has(&g, TL_CUE(ALL))) && day > 0;
     g.news.opens = wish->kind != TL_TERMS_NONE || (amount != 0 && has(&g, offering));
     return g.news;

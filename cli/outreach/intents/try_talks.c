@@ -6,6 +6,7 @@
 #include "base/mem.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 const struct tl_menu tl_trial_menu = {.installments = {3, 6, 12, 24},
                                       .installment_count = 4,
@@ -40,6 +41,7 @@ void tl_trial_offers(struct tl_offers *out, int64_t owed_minor, int32_t today,
             .settle_minor = agreed != TL_TERMS_PLAN && settle_minor < owed_minor ? settle_minor : 0,
             .settle_until_on = until_on});
     out->change = agreed == TL_TERMS_PLAN;
+    out->custom = !out->change;
 }
 
 static struct tl_talk *talk_named(struct tl_trial_talks *talks, const char *name)
@@ -60,7 +62,7 @@ static struct tl_json *terms_text(const char *before, const struct tl_terms *ter
     static const char *const kinds[] = {"", "plan", "promise", "settlement"};
     const bool plan = terms->kind == TL_TERMS_PLAN;
     char day[11];
-    char text[100];
+    char text[160];
 
     tl_date_text(day, terms->on);
     (void)snprintf(text, sizeof text, "%s%s%s %" PRId64 ".%02" PRId64 "%s%s%s%s", before,
@@ -68,6 +70,14 @@ static struct tl_json *terms_text(const char *before, const struct tl_terms *ter
                    terms->amount_minor % 100, plan ? " " : "",
                    plan ? tl_name_of(&tl_step_names, terms->step) : "", dated ? " " : "",
                    dated ? day : "");
+    tl_date_text(day, terms->extras.then_on);
+    if (terms->extras.down_minor != 0)
+        (void)snprintf(text + strlen(text), sizeof text - strlen(text),
+                       " down %" PRId64 ".%02" PRId64 " then %s", terms->extras.down_minor / 100,
+                       terms->extras.down_minor % 100, day);
+    if (terms->extras.second_day != 0)
+        (void)snprintf(text + strlen(text), sizeof text - strlen(text), " and day %u",
+                       terms->extras.second_day);
     return terms->kind != TL_TERMS_NONE ? tl_json_str(text) : NULL;
 }
 

@@ -1,5 +1,6 @@
 /* The tables propose an answer.  The classifier can refuse it, and can add protected intents. */
 #include "verdict.h"
+#include "base/ascii.h"
 
 #include <string.h>
 
@@ -83,6 +84,18 @@ static uint32_t for_a_person(const struct tl_reading *reading, const struct tl_s
     return found;
 }
 
+/* A few words can leave their subject out. */
+static bool may_be_about_writer(const struct tl_lexemes *lexemes)
+{
+    bool found = lexemes->count <= HUNCH_MAX / 2;
+
+    for (size_t i = 0; i < lexemes->count; i++)
+        found |= tl_has_word(
+            "i im ive ill id me my myself yo mi mis estoy quiero quisiera voy puedo tengo ya",
+            lexemes->item[i].word);
+    return found;
+}
+
 /* Staff drop everything for a safety concern, so the weight of words alone must be high. */
 static bool suggests_harm(const struct tl_reading *reading, const struct tl_scores *scores)
 {
@@ -92,7 +105,7 @@ static bool suggests_harm(const struct tl_reading *reading, const struct tl_scor
         (reading->vetoed & BIT(SELF_HARM)) != 0)
         return false;
     if ((reading->hinted & BIT(SELF_HARM)) != 0)
-        return score > SCORE_SAFETY;
+        return score > (may_be_about_writer(&reading->lexemes) ? SCORE_SAFETY : SCORE_STRONG);
     return reading->lexemes.count <= HUNCH_MAX && score > SCORE_STRONG;
 }
 

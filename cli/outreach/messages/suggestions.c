@@ -1,9 +1,11 @@
 /* Reads and writes the assistant's suggestions, and puts them into words for staff. */
 #include "suggestions.h"
 
+#include "base/mem.h"
 #include "base/money_text.h"
 #include "intents/ruling.h"
 #include "intents/talk.h"
+#include "wording/draft.h"
 
 #include <inttypes.h>
 
@@ -27,8 +29,10 @@ uint32_t tl_suggested_intents(const struct tl_json *notes)
         tl_noted_intents(notes, TL_NOTE_ACCEPTED) | tl_noted_intents(notes, TL_NOTE_CONFIRMED);
     const uint32_t contact =
         tl_json_get(notes, TL_NOTE_CONTACT) != NULL ? TL_INTENTS_OF(UPDATE_CONTACT) : 0;
+    const uint32_t promise =
+        tl_json_get(notes, TL_NOTE_PROMISES) != NULL ? TL_INTENTS_OF(PROMISE) : 0;
 
-    return (tl_noted_intents(notes, TL_NOTE_SUGGESTED) | contact) & ~settled &
+    return (tl_noted_intents(notes, TL_NOTE_SUGGESTED) | contact | promise) & ~settled &
            ~((settled & disputing) != 0 ? disputing : 0);
 }
 
@@ -67,6 +71,22 @@ static struct tl_json *contact_act_of(const struct tl_json *asked)
     return tl_json_str(text);
 }
 
+static struct tl_json *promises_act_of(const struct tl_json *acts)
+{
+    struct tl_draft text = {0};
+    struct tl_json *act;
+
+    for (size_t i = 0; i < tl_json_count(acts); i++) {
+        tl_draft_add(&text, i == 0 ? "Record a promise to pay " : ", and ");
+        tl_draft_add(&text, tl_json_get_str(tl_json_at(acts, i), "number"));
+        tl_draft_add(&text, " by ");
+        tl_draft_add(&text, tl_json_get_str(tl_json_at(acts, i), "day"));
+    }
+    act = tl_json_str(text.text);
+    tl_mem_free(text.text);
+    return act;
+}
+
 uint32_t tl_proposal_intent(const struct tl_json *notes)
 {
     const int64_t kind = tl_json_get_int(tl_json_get(notes, TL_NOTE_PROPOSAL), "kind");
@@ -97,10 +117,7 @@ static struct tl_json *proposal_of(const struct tl_json *notes)
     if (intent == TL_INTENTS_OF(PLAN))
         (void)snprintf(text, sizeof text, "Accept %" PRId64 " payments of up to $%s %s from %s",
                        (tl_json_get_int(terms, "owed_minor") - 1) / amount + 1, money,
-                       step == TL_STEP_MONTH  ? "a month"
-                       : step == TL_STEP_WEEK ? "a week"
-                                              : "every two weeks",
-                       day);
+                       tl_plan_period_text((enum tl_step)step, (struct tl_plan_extras){0}), day);
     else
         (void)snprintf(text, sizeof text, "Accept a %s of $%s by %s",
                        intent == TL_INTENTS_OF(SETTLE) ? "settlement" : "promise", money, day);
@@ -125,6 +142,8 @@ struct tl_json *tl_suggestions(const struct tl_json *notes)
         tl_json_set_str(one, "act", act_of(intent));
         if (intent == TL_INTENT_UPDATE_CONTACT)
             tl_json_set(one, "act", contact_act_of(tl_json_get(notes, TL_NOTE_CONTACT)));
+        if (intent == TL_INTENT_PROMISE)
+            tl_json_set(one, "act", promises_act_of(tl_json_get(notes, TL_NOTE_PROMISES)));
         tl_json_set(one, "declined", tl_json_bool((declined & TL_INTENT_BIT(intent)) != 0));
         if (intent == TL_INTENT_DISPUTE || intent == TL_INTENT_PROOF)
             tl_json_set(one, "invoices", tl_json_keep(tl_json_get(notes, TL_NOTE_INVOICES)));

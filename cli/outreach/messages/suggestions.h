@@ -27,6 +27,8 @@ void tl_note_intents(struct tl_json *notes, const char *key, uint32_t intents);
 #define TL_NOTE_TOLD    "told"    /* a list of sentences for staff */
 #define TL_NOTE_CONTACT "contact" /* {address, replaces}, which staff may accept */
 
+#define TL_NOTE_PROMISES "promises" /* acts as in reply_acts.h, which staff may accept */
+
 /* Terms outside the menu: `case`, and the members of struct tl_terms (intents/talk.h). */
 #define TL_NOTE_PROPOSAL "proposal"
 #define TL_NOTE_GRANTED  "granted" /* a flag: staff have accepted them */

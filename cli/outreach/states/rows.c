@@ -4,6 +4,7 @@
 #include "base/today.h"
 #include "result/emit.h"
 
+#include "base/ascii.h"
 #include "tl/entry.h"
 
 #include <string.h>

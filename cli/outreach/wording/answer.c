@@ -19,9 +19,10 @@
 
 #include <string.h>
 
-enum form { ANSWER, SAFETY, STOP, WAITS, NEW_LINK, TALK, FORMS };
-static const char *const form_names[FORMS] = {"answer",       "answer_safety", "answer_stop",
-                                              "answer_waits", "answer_link",   "answer_talk"};
+enum form { ANSWER, SAFETY, STOP, WAITS, NEW_LINK, TALK, UNKNOWN, FORMS };
+static const char *const form_names[FORMS] = {"answer",        "answer_safety", "answer_stop",
+                                              "answer_waits",  "answer_link",   "answer_talk",
+                                              "answer_unknown"};
 static const char *const channels[] = {"email", "text", "page"};
 #define CHANNELS (sizeof channels / sizeof channels[0])
 /* Flags that the view takes from the facts as they are. */
@@ -169,12 +170,12 @@ static void set_parts(const struct filling *f)
 /* ---- a conversation ---- */
 
 static const char *const talk_parts[] = {
-    "consumer",    "third_party", "ask_account", "ask_amount", "ask_period", "ask_day",
-    "ask_purpose", "ask_change",  "offer",       "read_back",  "agree",      "sign_in",
-    "propose",     "drop",        "withdraw",    "stands",     "changed",    "replaces",
-    "ended",       "plan",        "promise",     "settles",    "weekly",     "biweekly",
-    "monthly",     "autopay",     "hardship",    "pay",        "balance",    "purpose",
-    "history",     "cost",        "writing",     "miss"};
+    "consumer",    "third_party", "ask_account", "ask_amount", "ask_period",  "ask_day",
+    "ask_purpose", "ask_change",  "offer",       "read_back",  "agree",       "sign_in",
+    "propose",     "drop",        "withdraw",    "stands",     "changed",     "replaces",
+    "ended",       "plan",        "promise",     "settles",    "weekly",      "biweekly",
+    "monthly",     "autopay",     "hardship",    "pay",        "balance",     "purpose",
+    "history",     "cost",        "writing",     "miss",       "semimonthly", "down_payment"};
 #define TALK_PARTS (sizeof talk_parts / sizeof talk_parts[0])
 
 static struct tl_json *talk_debt_view(const struct filling *f, const struct tl_json *debt)
@@ -218,6 +219,10 @@ static void set_talk(const struct filling *f)
     tl_json_set(f->view, "least", money_of(facts, "least_minor", facts));
     tl_json_set(f->view, "parts", tl_json_keep(tl_json_get(facts, "parts")));
     tl_json_set(f->view, "day", day_of(f, facts, "day"));
+    tl_json_set(f->view, "down", money_of(facts, "down_minor", facts));
+    tl_json_set(f->view, "then", day_of(f, facts, "then"));
+    tl_json_set(f->view, "early_day", tl_json_keep(tl_json_get(facts, "early_day")));
+    tl_json_set(f->view, "late_day", tl_json_keep(tl_json_get(facts, "late_day")));
     tl_json_set(f->view, "until", day_of(f, facts, "until"));
     tl_json_set(f->view, "answer_by", day_of(f, facts, "answer_by"));
     tl_json_set(f->view, "pay_url", tl_typed_line(tl_fact_text(facts, "pay_url")));
@@ -243,7 +248,7 @@ static void set_statements(const struct filling *f)
 
 static bool is_bare(enum form form)
 {
-    return form == SAFETY || form == STOP;
+    return form == SAFETY || form == STOP || form == UNKNOWN;
 }
 
 static void fill(struct filling *f)
@@ -269,6 +274,7 @@ static const char *lacking(const struct filling *f, const char *line)
     static const char *const needed[] = {
         "automated",      "collector_statement", "opt_out", "link", "answer_by",
         "promise_amount", "promise_day",         "amount",  "day"};
+    char day[16];
 
     for (size_t i = 0; i < sizeof needed / sizeof needed[0]; i++) {
         const char *value = tl_fact_text(f->view, needed[i]);
@@ -276,7 +282,13 @@ static const char *lacking(const struct filling *f, const char *line)
         if (value != NULL && strstr(line, value) == NULL)
             return needed[i];
     }
-    return NULL;
+    /* A template from before these plans would read other terms back than are recorded. */
+    if (tl_json_get_bool(f->view, "down_payment") && tl_fact_text(f->view, "down") != NULL &&
+        strstr(line, tl_fact_text(f->view, "down")) == NULL)
+        return "down";
+    (void)snprintf(day, sizeof day, " %d", (int)tl_json_get_int(f->view, "late_day"));
+    return tl_json_get_bool(f->view, "semimonthly") && strstr(line, day) == NULL ? "late_day"
+                                                                                 : NULL;
 }
 
 /* The sender's name may have any word in it. */
@@ -404,6 +416,7 @@ static struct tl_json *sample(enum form form, size_t language, const char *chann
         " \"part_minor\": 42817, \"last_minor\": 42816, \"total_minor\": 128450, \"first_on\":"
         " \"2026-03-16\"}], \"description\": \"Shelving\", \"due_on\": \"2026-01-30\","
         " \"payments\": [{\"day\": \"2026-02-02\", \"amount_minor\": 2500}]}], \"parts\": 33,"
+        " \"down_minor\": 9000, \"then\": \"2026-04-06\", \"early_day\": 1, \"late_day\": 15,"
         " \"last_minor\": 450, \"owed_minor\": 128450, \"least_minor\": 2500, \"until\": "
         "\"2026-04-01\"}";
     char cause[80];

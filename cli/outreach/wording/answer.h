@@ -2,7 +2,8 @@
  *
  * The facts are an object.  A key without a value is absent.
  *
- *   form       answer, answer_safety, answer_stop, answer_waits, answer_link or answer_talk
+ *   form       answer, answer_safety, answer_stop, answer_waits, answer_link, answer_talk or
+ *              answer_unknown
  *   channel    email, text or page
  *   in         the language: en or es; default: the sender's
  *   consumer, collector, third_party    as in tl/messages.h

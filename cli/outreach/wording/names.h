@@ -12,7 +12,7 @@
 #define TL_NAMES_PAYMENT         0x8000u
 #define TL_NAMES_SENDER          0x008u
 #define TL_NAMES_EVERY_ANSWER    0x010u
-#define TL_NAMES_LINKED_ANSWER   0x020u /* all but answer_safety and answer_stop */
+#define TL_NAMES_LINKED_ANSWER   0x020u /* all but answer_safety, _stop and _unknown */
 #define TL_NAMES_ANSWER          0x040u /* the template `answer` alone */
 #define TL_NAMES_ANSWER_DEBT     0x080u
 #define TL_NAMES_OFFER           0x100u

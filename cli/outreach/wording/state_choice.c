@@ -3,20 +3,11 @@
 #include "base/mem.h"
 #include "draft.h"
 
+#include "base/ascii.h"
 #include "tl/entry.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-bool tl_has_word(const char *list, const char *word)
-{
-    const size_t len = strlen(word);
-
-    for (const char *at = strstr(list, word); at != NULL && len > 0; at = strstr(at + 1, word))
-        if ((at == list || at[-1] == ' ') && (at[len] == ' ' || at[len] == '\0'))
-            return true;
-    return false;
-}
 
 static bool says_yes(const struct tl_json *row, const char *key)
 {

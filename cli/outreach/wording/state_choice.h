@@ -48,7 +48,5 @@ bool tl_state_has_rows(const struct tl_json *states, const char *area, const cha
 struct tl_json *tl_state_words_plain(const struct tl_json *words, bool spanish);
 
 bool tl_license_in_force(const struct tl_json *license, int32_t day);
-/* Whether `list`, which has blanks between its words, has that one. */
-bool tl_has_word(const char *list, const char *word);
 
 #endif

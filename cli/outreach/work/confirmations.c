@@ -179,7 +179,7 @@ static struct subject arrangement_of(const struct finding *f)
 {
     const struct event e =
         last_of(f, EVENTS("type IN ('PLAN_ACCEPT', 'PLAN_CHOSEN', 'PLAN_CHANGE', 'PLAN_MOVE',"
-                          " 'SETTLEMENT_ACCEPT', 'SETTLEMENT_CHOSEN')"));
+                          " 'PLAN_CUSTOM', 'SETTLEMENT_ACCEPT', 'SETTLEMENT_CHOSEN')"));
 
     return (struct subject){e.changes ? TL_WRITING_CHANGE : TL_WRITING_PLAN, e, e.on, 0, 0};
 }

@@ -74,7 +74,9 @@ static void take_amounts(struct tl_bank_debt *debt, const struct tl_case *c, int
     if (c->due_on != TL_DATE_NONE && c->due_on <= closed_on && tl_case_past_due(c) > 0)
         debt->past_due_minor = tl_case_past_due(c);
     debt->in_plan = c->deal == TL_DEAL_PLAN;
-    if (c->deal != TL_DEAL_NONE)
+    if (debt->in_plan && c->paid_minor - c->deal_base_minor < c->deal_down_minor)
+        debt->part_minor = c->deal_down_minor - (c->paid_minor - c->deal_base_minor);
+    else if (c->deal != TL_DEAL_NONE)
         debt->part_minor = c->deal_minor;
     else if (c->promise_on != TL_DATE_NONE)
         debt->part_minor = c->promise_minor;

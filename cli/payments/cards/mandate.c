@@ -65,8 +65,8 @@ static bool take_authority(void *host, const struct tl_db_row *row)
 
 #define LAST_DEAL(more)                                                                            \
     "SELECT coalesce(max(leaf), 0) FROM leaf WHERE case_id = ? AND void = 0 AND type IN (" more    \
-    "'PLAN_ACCEPT', 'PLAN_CHOSEN', 'PLAN_END', 'SETTLEMENT_ACCEPT', 'SETTLEMENT_CHOSEN')"          \
-    " AND body NOT LIKE '%promise_withdrawn%'"
+    "'PLAN_ACCEPT', 'PLAN_CHOSEN', 'PLAN_CUSTOM', 'PLAN_END', 'SETTLEMENT_ACCEPT',"                \
+    " 'SETTLEMENT_CHOSEN') AND body NOT LIKE '%promise_withdrawn%'"
 
 static void read_debt(struct tl_action_session *a, const struct tl_case *c,
                       struct tl_autopay_debt *debt)

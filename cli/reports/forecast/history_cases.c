@@ -186,7 +186,8 @@ static void read_customers(struct tl_member_history *history)
     "SELECT l.case_id, l.recorded, NULL, CASE WHEN " CONDITION " THEN 1 ELSE 0 END FROM (SELECT"   \
     " DISTINCT case_id FROM promise WHERE kind = 'plan') p CROSS JOIN leaf l WHERE l.case_id ="    \
     " p.case_id AND l.void = 0 AND l.type IN ('PLAN_ACCEPT', 'PLAN_CHOSEN', 'PLAN_BROKEN',"        \
-    " 'PLAN_COMPLETED', 'PLAN_END') AND l.body NOT LIKE '%promise_withdrawn%' AND l.body NOT LIKE" \
+    " 'PLAN_CUSTOM', 'PLAN_COMPLETED', 'PLAN_END') AND l.body NOT LIKE '%promise_withdrawn%' AND " \
+    "l.body NOT LIKE"                                                                              \
     " '%settlement_withdrawn%' ORDER BY l.leaf"
 /* A consumer's disputes are the exercise of a right, and never count. */
 #define BUSINESS_DISPUTES                                                                          \
@@ -201,7 +202,8 @@ static const struct source {
     {TL_LEARN_PROMISE, TL_LEARN_PROMISE,
      ("SELECT p.case_id, l.recorded, p.pay_by_on, 0 FROM promise p CROSS JOIN leaf l WHERE l.leaf ="
       " p.leaf AND p.kind = 'promise' AND p.pay_by_on IS NOT NULL ORDER BY p.leaf")},
-    {TL_LEARN_PLAN_ENDED, TL_LEARN_PLAN, (PLAN_LEAVES("l.type IN ('PLAN_ACCEPT', 'PLAN_CHOSEN')"))},
+    {TL_LEARN_PLAN_ENDED, TL_LEARN_PLAN,
+     (PLAN_LEAVES("l.type IN ('PLAN_ACCEPT', 'PLAN_CHOSEN', 'PLAN_CUSTOM')"))},
     {TL_LEARN_DISPUTE, TL_LEARN_DISPUTE_ENDED,
      ("SELECT d.case_id, l.recorded, NULL, 0, l.leaf" BUSINESS_DISPUTES "d.leaf UNION ALL SELECT"
       " d.case_id, l.recorded, NULL, 1, l.leaf" BUSINESS_DISPUTES "(SELECT min(a.leaf) FROM leaf a"

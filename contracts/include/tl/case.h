@@ -480,7 +480,11 @@ extern const struct tl_names tl_open_regime_names;
     FIELD(T, U32, counsel, TL_PARTY_LAST, NULL, 17, 0)                                             \
     FIELD(T, U16, legal_commission_bp, 10000, NULL, 17, 0)                                         \
     FIELD(T, U16, attorney_fee_bp, 10000, NULL, 17, 0)                                             \
-    FIELD(T, I64, legal_costs_minor, 0, NULL, 17, 0) /* by COST_ADVANCED, repaid or not */
+    FIELD(T, I64, legal_costs_minor, 0, NULL, 17, 0) /* by COST_ADVANCED, repaid or not */         \
+    /* Of a plan from PLAN_CUSTOM: read them with tl/menu.h */                                     \
+    FIELD(T, I64, deal_down_minor, 0, NULL, 17, 0)                                                 \
+    FIELD(T, I32, deal_then_on, 0, NULL, 17, 0)                                                    \
+    FIELD(T, U8, deal_second_day, 31, NULL, 17, 0)
 
 /* How a case stood at the end of a business day; 32 bytes of it are noted with the last leaf that
  * changed it (notes.h). */

@@ -14,6 +14,24 @@
 /* Of a chosen plan; the rest of TL_DEAL_PARTS_MAX is room for missed installments. */
 #define TL_MENU_PARTS_MAX 108u
 
+#define TL_MENU_THEN_DAYS 45 /* the most from a down payment to the first installment */
+
+/* What a custom plan has besides equal installments at one period.  Zeros: nothing. */
+struct tl_plan_extras {
+    int64_t down_minor; /* is the first payment, */
+    int32_t then_on;    /* and the installments begin on this day */
+    uint8_t second_day; /* of each month, on which a monthly installment is due as well */
+};
+
+/* A plan that a debtor chooses. */
+struct tl_plan_terms {
+    int64_t total_minor;
+    int64_t part_minor; /* each installment; the last is what is left */
+    enum tl_step step;
+    int32_t first_on;
+    struct tl_plan_extras extras;
+};
+
 /* Why there is nothing to choose. */
 enum tl_menu_closed {
     TL_MENU_OPEN,
@@ -54,10 +72,11 @@ enum tl_menu_closed tl_menu_barrier(const struct tl_policy *policy, const struct
 /* tl_menu_step is the period of the plans that the menu lists: the longest that it allows. */
 enum tl_step tl_menu_step(const struct tl_menu *menu);
 /* tl_menu_least is the smallest installment at that period; 0: there is no such plan. */
-int64_t tl_menu_least(const struct tl_menu_limits *limits, enum tl_step step);
+int64_t tl_menu_least(const struct tl_menu_limits *limits, enum tl_step step,
+                      struct tl_plan_extras extras);
 /* Why a choice is outside the menu, as static text; NULL: it is inside. */
 const char *tl_menu_plan_fault(const struct tl_menu_limits *limits,
-                               const struct tl_body_plan_choice *plan);
+                               const struct tl_plan_terms *plan);
 const char *tl_menu_settlement_fault(const struct tl_menu_limits *limits,
                                      const struct tl_body_promise *settlement);
 
@@ -85,7 +104,17 @@ int32_t tl_plan_moved_on(const struct tl_case *c, uint32_t index, int32_t due_on
 bool tl_plan_deferred(const struct tl_case *c, uint32_t index);
 /* How many periods a year has. */
 uint32_t tl_step_periods(enum tl_step step);
-/* How many installments make up the total; both are above zero. */
-int64_t tl_plan_choice_parts(const struct tl_body_plan_choice *plan);
+/* The terms of a PLAN_CHOSEN, PLAN_CHANGE or PLAN_CUSTOM. */
+struct tl_plan_terms tl_plan_terms_of(uint16_t type, const union tl_body *body);
+bool tl_plan_is_custom(struct tl_plan_extras extras);
+/* How many payments make up the total.  The installment is above zero, and the down payment below
+ * the total. */
+int64_t tl_plan_terms_parts(const struct tl_plan_terms *plan);
+/* The day of a payment, counted from 0; TL_DATE_MAX past the calendar's end. */
+int32_t tl_plan_terms_day(const struct tl_plan_terms *plan, uint32_t index);
+/* What so many payments add up to, at most the total if that is not 0. */
+int64_t tl_plan_terms_sum(const struct tl_plan_terms *plan, int64_t payments);
+/* Whether two days of the month are about half a month apart. */
+bool tl_plan_days_alternate(int32_t day, int32_t other);
 
 #endif

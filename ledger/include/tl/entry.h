@@ -337,6 +337,13 @@ TL_DECLARE_RECORD(tl_entry, TL_ENTRY_FIELDS)
     FIELD(T, I64, part_minor, 0, NULL)                                                             \
     FIELD(T, ENUM, step, TL_STEP_MONTH, &tl_step_names)                                            \
     FIELD(T, I32, first_on, 0, NULL)
+/* The same with a down payment on first_on, after which the installments begin on then_on, or with
+ * monthly installments that are also due on second_day of the month.  0: it has none. */
+#define TL_BODY_PLAN_CUSTOM_FIELDS(FIELD, T)                                                       \
+    TL_BODY_PLAN_CHOICE_FIELDS(FIELD, T)                                                           \
+    FIELD(T, I64, down_minor, 0, NULL)                                                             \
+    FIELD(T, I32, then_on, 0, NULL)                                                                \
+    FIELD(T, U8, second_day, 31, NULL)
 /* An installment of the running plan, counted from 1, is due on a later day. */
 #define TL_BODY_PLAN_MOVE_FIELDS(FIELD, T)                                                         \
     FIELD(T, U16, number, TL_DEAL_PARTS_MAX, NULL)                                                 \
@@ -485,6 +492,7 @@ TL_DECLARE_RECORD(tl_body_settlement_parts, TL_BODY_SETTLEMENT_PARTS_FIELDS)
 TL_DECLARE_RECORD(tl_body_plan, TL_BODY_PLAN_FIELDS)
 TL_DECLARE_RECORD(tl_body_plan_interest, TL_BODY_PLAN_INTEREST_FIELDS)
 TL_DECLARE_RECORD(tl_body_plan_choice, TL_BODY_PLAN_CHOICE_FIELDS)
+TL_DECLARE_RECORD(tl_body_plan_custom, TL_BODY_PLAN_CUSTOM_FIELDS)
 TL_DECLARE_RECORD(tl_body_plan_move, TL_BODY_PLAN_MOVE_FIELDS)
 TL_DECLARE_RECORD(tl_body_promise, TL_BODY_PROMISE_FIELDS)
 TL_DECLARE_RECORD(tl_body_contact, TL_BODY_CONTACT_FIELDS)
@@ -768,6 +776,7 @@ enum tl_type {
     TL_ENTRY_PLAN_CHANGE = 7045,
     TL_ENTRY_PLAN_MOVE = 7046,
     TL_ENTRY_PLAN_END = 7047,
+    TL_ENTRY_PLAN_CUSTOM = 7048,
     TL_ENTRY_PROMISE_TO_PAY = 7060,
     TL_ENTRY_HARDSHIP = 7070,
     TL_ENTRY_FORBEARANCE_ENDED = 7071,
@@ -977,6 +986,7 @@ union tl_body {
     struct tl_body_plan plan;
     struct tl_body_plan_interest plan_interest;
     struct tl_body_plan_choice plan_choice;
+    struct tl_body_plan_custom plan_custom;
     struct tl_body_plan_move plan_move;
     struct tl_body_promise promise;
     struct tl_body_contact contact;

@@ -10,6 +10,7 @@
 #define CODE_LETTERS       "BCDFGHJKLMNPQRSTVWXZbcdfghjklmnpqrstvwxz23456789"
 #define CODE_LEN           16u
 #define FIRST_PAYMENT_DAYS 7
+#define CUSTOM_CHOICE_FROM 5u
 
 /* ---- figures ---- */
 
@@ -282,6 +283,22 @@ static const char *first_payment_day(const struct page *menu)
     return strcmp(day, last) < 0 ? day : last;
 }
 
+/* Twice a month, after a quarter down; NULL if the menu lacks that. */
+static const struct page *custom_review(const struct page *menu, int64_t owed_minor)
+{
+    const char *day = first_payment_day(menu);
+    const struct page *own =
+        page_submit(menu, "Review this plan", TYPED("plan", "own", "date", day));
+    const struct page *review;
+
+    if (!page_ok(own) || strstr(page_html(own), "half_month") == NULL)
+        return NULL;
+    review = page_submit(own, "Review this plan",
+                         TYPED("every", "half_month", "amount", dollars(owed_minor / 10), "down",
+                               dollars(owed_minor / 4), "date", day));
+    return page_ok(review) && strstr(page_html(review), "Agree to this") != NULL ? review : NULL;
+}
+
 enum portal_result portal_agree_plan(struct portal_visit *visit, const char *number,
                                      unsigned choice, struct portal_terms *terms)
 {
@@ -296,8 +313,12 @@ enum portal_result portal_agree_plan(struct portal_visit *visit, const char *num
     offer = offer_on(menu, choice);
     if (offer == NULL)
         return not_offered(visit, menu);
-    review = page_submit(menu, "Review this plan",
-                         TYPED("plan", offer, "date", first_payment_day(menu)));
+    review = choice >= CUSTOM_CHOICE_FROM && choice % 2 == 1
+                 ? custom_review(menu, portal_debt(visit, number)->owed_minor)
+                 : NULL;
+    if (review == NULL)
+        review = page_submit(menu, "Review this plan",
+                             TYPED("plan", offer, "date", first_payment_day(menu)));
     read_terms(review, terms);
     sent = page_submit(review, "Agree to this", NULL);
     return ended(visit, or_stay(sent, review),

@@ -39,6 +39,18 @@ const struct tl_cmd tl_cmd_plan_show = {
     {"first", "DATE", "when the first payment is due"},                                            \
         {"every", "PERIOD", "month (default), week or two-weeks"}, TL_ENTRY_DAY_OPTIONS
 
+static void read_extras(struct tl_target_reader *r, struct tl_offer_request *request)
+{
+    int64_t second_day = 0;
+
+    request->down.text = tl_arg_value(r, "down");
+    request->then_on = tl_arg_day(r, tl_arg_value(r, "then"));
+    if (r->status == TL_OK && tl_arg_value(r, "second-day") != NULL)
+        r->status =
+            tl_opt_between(&r->call->args, "second-day", (struct tl_bounds){1, 31}, 0, &second_day);
+    request->second_day = (uint8_t)second_day;
+}
+
 static enum tl_status take(struct tl_call *call, bool change, struct tl_why *why)
 {
     static const enum tl_step steps[] = {[TL_PLAN_MONTHLY] = TL_STEP_MONTH,
@@ -56,11 +68,16 @@ static enum tl_status take(struct tl_call *call, bool change, struct tl_why *why
     request.first_on = tl_arg_day(&r, tl_arg_value(&r, "first"));
     if (!request.settle)
         request.step = steps[tl_arg_choice(&r, tl_arg_value(&r, "every"), &tl_plan_every_words)];
+    if (!request.settle && !change)
+        read_extras(&r, &request);
     return tl_arg_done(&r) ? tl_offer_take(call->ws, &request, call->sink, why) : r.status;
 }
 
 static const struct tl_opt choose_options[] = {
     {"settle", NULL, "take the menu's settlement, to be paid by the --first date"},
+    {"down", "AMOUNT", "a down payment, due on the --first date"},
+    {"then", "DATE", "with --down: when the first installment is due"},
+    {"second-day", "DAY", "a second day of each month on which an installment is due"},
     PLAN_OPTIONS,
     TL_OPT_END};
 

@@ -99,7 +99,9 @@ static struct tl_json *path_of(const struct next *next, const struct tl_json *li
     (void)snprintf(turn, sizeof turn, "%d", (int)tl_json_get_int(link, "turn"));
     if (strcmp(next->to, "own_plan") == 0)
         return TL_LINK(path, "turn", turn, "amount", amount, "every",
-                       tl_json_get_str(link, "every"), "date", day);
+                       tl_json_get_str(link, "every"), "date", day, "down",
+                       tl_json_get_chars(link, "down"), "then", tl_json_get_chars(link, "then"),
+                       "second", tl_json_get_chars(link, "second"));
     return TL_LINK(path, "amount", minor > 0 ? amount : NULL, "date", day, "review",
                    minor > 0 && day != NULL ? "yes" : NULL);
 }

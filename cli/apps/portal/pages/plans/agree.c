@@ -25,7 +25,18 @@ struct tl_json *tl_plan_page_offer(struct tl_page *page, const struct tl_offer *
     const char *every = tl_name_of(&tl_step_names, offer->step);
     struct tl_json *words = tl_json_object();
 
-    tl_json_set(words, offer->settles ? "settles" : every, tl_json_bool(true));
+    tl_json_set(words,
+                offer->settles                  ? "settles"
+                : offer->extras.second_day != 0 ? "half_month"
+                                                : every,
+                tl_json_bool(true));
+    tl_json_set_int(words, "second_day", offer->extras.second_day);
+    if (offer->extras.down_minor != 0) {
+        tl_json_set_int(words, "down_minor", offer->extras.down_minor);
+        tl_json_set(words, "down", tl_say_money(offer->extras.down_minor, currency));
+        tl_json_set(words, "then", tl_portal_day(page, offer->extras.then_on));
+        tl_json_set(words, "then_iso", tl_plan_page_iso(offer->extras.then_on));
+    }
     tl_json_set_str(words, "every", every);
     tl_json_set_int(words, "count", offer->parts);
     tl_json_set_int(words, "part_minor", offer->part_minor);
@@ -73,24 +84,11 @@ static struct tl_offer_request request_of(struct tl_page *page)
         .change = tl_page_number(page, "turn", 0) > 0,
         .amount = {.minor = settle ? 0 : tl_page_number(page, "part", 0)},
         .step = (enum tl_step)step,
-        .first_on = tl_plan_page_date(page),
+        .first_on = tl_plan_page_date(page, "date"),
+        .down.minor = tl_page_number(page, "down", 0),
+        .then_on = tl_plan_page_date(page, "then"),
+        .second_day = (uint8_t)tl_page_number(page, "second", 0),
         .total_minor = tl_page_number(page, "total", -1)};
-}
-
-static struct tl_json *facts_of(const struct tl_offer_request *request,
-                                const struct tl_offers *offers)
-{
-    struct tl_json *facts = tl_json_object();
-
-    tl_json_set_int(facts, "part_minor", request->amount.minor);
-    tl_json_set_int(facts, "total_minor", request->total_minor);
-    tl_json_set_int(facts, "forgiven_minor", offers->owed_minor - request->total_minor);
-    tl_json_set_int(facts, "step", request->step);
-    tl_json_set_int(facts, "first_on", request->first_on.days);
-    tl_json_set_int(facts, "grace_days", offers->terms.grace_days);
-    tl_json_set_int(facts, "spare_misses", offers->terms.misses - 1);
-    tl_json_set_int(facts, "moves", offers->terms.moves);
-    return facts;
 }
 
 void tl_plan_page_agree(struct tl_page *page)
@@ -102,7 +100,7 @@ void tl_plan_page_agree(struct tl_page *page)
     if (!tl_plan_page_offers(page, &offers) ||
         !tl_plan_page_record(page, &(struct tl_agreement){.offer = &request}, offers.currency))
         return;
-    facts = facts_of(&request, &offers);
+    facts = tl_offer_receipt(&request, &offers);
     tl_portal_done(page, (struct tl_deed){.kind = request.settle   ? "settlement"
                                                   : request.change ? "plan_change"
                                                                    : "plan",
@@ -116,12 +114,16 @@ static struct tl_offer offer_of(const struct tl_json *deed)
 {
     const int64_t part = tl_plan_page_fact(deed, "part_minor");
     const int64_t total = tl_plan_page_fact(deed, "total_minor");
-    struct tl_offer offer = tl_offer_plan(total, part != 0 ? part : total,
-                                          (enum tl_step)tl_plan_page_fact(deed, "step"));
+    struct tl_offer offer = tl_offer_plan((struct tl_plan_terms){
+        total,
+        part != 0 ? part : total,
+        (enum tl_step)tl_plan_page_fact(deed, "step"),
+        (int32_t)tl_plan_page_fact(deed, "first_on"),
+        {tl_plan_page_fact(deed, "down_minor"), (int32_t)tl_plan_page_fact(deed, "then_on"),
+         (uint8_t)tl_plan_page_fact(deed, "second_day")}});
 
     offer.settles = part == 0;
     offer.forgiven_minor = tl_plan_page_fact(deed, "forgiven_minor");
-    offer.first_on = (int32_t)tl_plan_page_fact(deed, "first_on");
     return offer;
 }
 

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#define HALF_MONTH "half_month"
+
 static bool is(const char *value, const char *word)
 {
     return value != NULL && strcmp(value, word) == 0;
@@ -15,7 +17,7 @@ static bool read_step(struct tl_page *page, enum tl_step *step)
         tl_name_find(&tl_step_names, tl_bytes_str(tl_page_exact(page, "every")), &found);
 
     *step = known ? (enum tl_step)found : TL_STEP_MONTH;
-    return known;
+    return known || is(tl_page_value(page, "every"), HALF_MONTH);
 }
 
 /* It differs after each agreement, so that Back does not offer the same change again. */
@@ -61,6 +63,17 @@ static struct tl_json *period_words(struct tl_page *page, const struct tl_offers
             continue;
         words = tl_plan_page_offer(page, &least, offers->currency, false);
         tl_json_set(words, "checked", tl_json_bool(is(tl_page_value(page, "every"), name)));
+        tl_json_add(periods, words);
+    }
+    if (tl_offers_custom(offers,
+                         (struct tl_plan_terms){.step = TL_STEP_MONTH,
+                                                .first_on = offers->today,
+                                                .extras.second_day = 1},
+                         &least)) {
+        struct tl_json *words = tl_plan_page_offer(page, &least, offers->currency, false);
+
+        tl_json_set_str(words, "every", HALF_MONTH);
+        tl_json_set(words, "checked", tl_json_bool(is(tl_page_value(page, "every"), HALF_MONTH)));
         tl_json_add(periods, words);
     }
     return periods;
@@ -134,24 +147,47 @@ void tl_plan_page_menu(struct tl_page *page)
 static void show_own(struct tl_page *page, const struct tl_offers *offers)
 {
     set_common(page, offers);
+    tl_json_set(page->data, "custom", tl_json_bool(offers->custom));
     tl_json_set(page->data, "periods", period_words(page, offers));
     tl_page_show(page, "plans/own", TL_IN(page, "Your own plan", "Su propio plan"));
 }
 
+/* The assistant's link also has the days that the debtor named. */
+static bool read_extras(struct tl_page *page, uint16_t currency, struct tl_plan_extras *extras)
+{
+    const char *down = tl_page_value(page, "down");
+    const int64_t second = tl_page_number(page, "second", 0);
+
+    if (is(tl_page_value(page, "every"), HALF_MONTH))
+        extras->second_day = second >= 1 && second <= 31 ? (uint8_t)second : UINT8_MAX;
+    extras->then_on = tl_plan_page_date(page, "then").days;
+    return down == NULL || tl_offers_amount(down, currency, &extras->down_minor);
+}
+
 static bool read_own(struct tl_page *page, const struct tl_offers *offers, struct tl_offer *offer)
 {
-    enum tl_step step;
-    int64_t wish;
+    struct tl_plan_terms wish = {0};
 
-    if (!tl_plan_page_amount(page, offers->currency, &wish))
+    if (!tl_plan_page_amount(page, offers->currency, &wish.part_minor))
         return false;
-    if (!read_step(page, &step) || !tl_offers_own(offers, wish, step, offer)) {
+    if (!read_step(page, &wish.step) || !tl_offers_own(offers, wish.part_minor, wish.step, offer)) {
         tl_page_error(page, "every", "%s",
                       TL_IN(page, "Choose how often you pay.", "Elija con qué frecuencia paga."));
         return false;
     }
-    if (offer->part_minor != wish)
-        tl_json_set(page->data, "wish", tl_say_money(wish, offers->currency));
+    if (!tl_plan_page_date_in(page, (struct tl_days){offers->today, offer->first_on},
+                              &wish.first_on))
+        return false;
+    if (!read_extras(page, offers->currency, &wish.extras) ||
+        !tl_offers_custom(offers, wish, offer)) {
+        tl_page_error(
+            page, "down", "%s",
+            TL_IN(page, "A down payment is at least one installment, and less than your balance.",
+                  "Un pago inicial es de al menos una cuota, y menor que su saldo."));
+        return false;
+    }
+    if (offer->part_minor != wish.part_minor)
+        tl_json_set(page->data, "wish", tl_say_money(wish.part_minor, offers->currency));
     return true;
 }
 
@@ -179,13 +215,8 @@ static bool read_first(struct tl_page *page, const struct tl_offers *offers, str
 static void show_review(struct tl_page *page, const struct tl_offers *offers,
                         const struct tl_offer *offer)
 {
-    const struct tl_offer_request request = {.target.name = tl_page_value(page, "debt"),
-                                             .settle = offer->settles,
-                                             .change = offers->change && !offer->settles,
-                                             .amount.minor = offer->part_minor,
-                                             .step = offer->step,
-                                             .first_on = {.given = true, .days = offer->first_on},
-                                             .total_minor = offer->total_minor};
+    const struct tl_offer_request request = tl_offer_request_of(
+        (struct tl_target){.name = tl_page_value(page, "debt")}, offer, offers->change);
     struct tl_arranged before;
 
     if (!tl_plan_page_arranged(page, &before) ||
@@ -196,7 +227,7 @@ static void show_review(struct tl_page *page, const struct tl_offers *offers,
     tl_json_set(page->data, "debits", tl_json_bool(before.autopay_minor > 0));
     tl_json_set(page->data, "by_card", tl_json_bool(before.autopay_by_card));
     tl_json_set(page->data, "lapsed", tl_json_bool(before.autopay_lapsed));
-    if (before.autopay_minor > 0 && before.autopay_minor < offer->part_minor)
+    if (before.autopay_minor > 0 && before.autopay_minor < tl_offer_part(offer, 0).amount_minor)
         tl_json_set(page->data, "debit_cap", tl_say_money(before.autopay_minor, offers->currency));
     tl_page_show(page, "plans/review",
                  offer->settles ? TL_IN(page, "Review your settlement", "Revise su acuerdo")
@@ -225,7 +256,7 @@ void tl_plan_page_own(struct tl_page *page)
 
     if (!read_turn(page, &offers))
         return;
-    if (read_own(page, &offers, &offer) && read_first(page, &offers, &offer))
+    if (read_own(page, &offers, &offer))
         show_review(page, &offers, &offer);
     else
         show_own(page, &offers);

@@ -32,7 +32,7 @@ struct tl_days {
 /* Gives the template "days" for parts/date. */
 void tl_plan_page_days(struct tl_page *page, struct tl_days days);
 /* The value "date"; not given if it is no date. */
-struct tl_day tl_plan_page_date(struct tl_page *page);
+struct tl_day tl_plan_page_date(struct tl_page *page, const char *field);
 /* The same, but false sets an error if it is not one of those days. */
 bool tl_plan_page_date_in(struct tl_page *page, struct tl_days days, int32_t *day);
 /* The value "amount"; false sets an error. */

@@ -127,7 +127,7 @@ static void show_move(struct tl_page *page)
     tl_json_set(page->data, "terms", tl_plan_page_terms(0, 0, plan->moves_left - 1u));
     if (tl_page_value(page, "review") != NULL && tl_plan_page_date_in(page, days, &day)) {
         const struct tl_plan_move_request request = {{.name = tl_page_value(page, "debt")},
-                                                     tl_plan_page_date(page)};
+                                                     tl_plan_page_date(page, "date")};
 
         if (!tl_plan_page_try(page, &(struct tl_agreement){.move = &request}))
             return;
@@ -139,7 +139,7 @@ static void show_move(struct tl_page *page)
 static void move(struct tl_page *page)
 {
     const struct tl_plan_move_request request = {tl_plan_page_target(page),
-                                                 tl_plan_page_date(page)};
+                                                 tl_plan_page_date(page, "date")};
     struct tl_whole_plan whole;
     const struct tl_arranged *plan = &whole.arranged;
 
@@ -203,7 +203,7 @@ static void promise(struct tl_page *page)
     const struct tl_promise_to_pay_request request = {
         .target = tl_plan_page_target(page),
         .amount = {.minor = tl_page_number(page, "minor", 0)},
-        .pay_by = tl_plan_page_date(page)};
+        .pay_by = tl_plan_page_date(page, "date")};
     struct tl_arranged plan;
 
     if (!tl_plan_page_arranged(page, &plan))

@@ -120,11 +120,12 @@ static struct tl_json *wish_words(const struct tl_agreement *agreement, uint16_t
     if (offer == NULL || offer->settle)
         return tl_say("Asked on the portal to %s %s by %s.", offer == NULL ? "pay" : "settle for",
                       money, day);
-    return tl_say("Asked on the portal for a plan of %s every %s, from %s.", money,
-                  offer->step == TL_STEP_WEEK    ? "week"
-                  : offer->step == TL_STEP_MONTH ? "month"
-                                                 : "two weeks",
-                  day);
+    return tl_say("Asked on the portal for a plan of %s %s, from %s%s.", money,
+                  offer->second_day != 0         ? "twice a month"
+                  : offer->step == TL_STEP_WEEK  ? "every week"
+                  : offer->step == TL_STEP_MONTH ? "every month"
+                                                 : "every two weeks",
+                  day, offer->down.minor != 0 ? ", with a down payment" : "");
 }
 
 static void leave_to_staff(struct tl_page *page, const struct tl_agreement *agreement,
@@ -190,9 +191,9 @@ void tl_plan_page_days(struct tl_page *page, struct tl_days days)
     tl_json_set(page->data, "days", words);
 }
 
-struct tl_day tl_plan_page_date(struct tl_page *page)
+struct tl_day tl_plan_page_date(struct tl_page *page, const char *field)
 {
-    const char *text = tl_page_value(page, "date");
+    const char *text = tl_page_value(page, field);
     struct tl_day day = {.given = false};
 
     day.given = text != NULL && tl_date_parse(tl_bytes_str(text), &day.days);
@@ -201,7 +202,7 @@ struct tl_day tl_plan_page_date(struct tl_page *page)
 
 bool tl_plan_page_date_in(struct tl_page *page, struct tl_days days, int32_t *day)
 {
-    const struct tl_day date = tl_plan_page_date(page);
+    const struct tl_day date = tl_plan_page_date(page, "date");
     struct tl_json *from;
     struct tl_json *until;
 

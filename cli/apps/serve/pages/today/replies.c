@@ -180,22 +180,31 @@ static void show_outcome(struct tl_page *page, enum tl_status status, const stru
     tl_json_free(reply);
 }
 
-void tl_desk_reply_accept(struct tl_page *page)
+enum tl_status tl_desk_suggestion_accept(struct tl_page *page, struct tl_why *why)
 {
     const struct tl_acceptance request = {.id = tl_page_exact(page, "id"),
                                           .intent = tl_page_exact(page, "intent"),
                                           .invoices = tl_page_values(page, "invoice"),
                                           .may_agree = (page->can & TL_CAN_COLLECT) != 0};
     struct tl_sink *unseen = tl_sink_tree();
-    struct tl_why why = {0};
-    /* With no box checked, the library would take the likely invoices. */
-    const enum tl_status status =
-        tl_page_exact(page, "chooses")[0] != '\0' && tl_json_count(request.invoices) == 0
-            ? tl_why_set(&why, TL_ERR_USAGE, "choose the invoices that are disputed")
-            : tl_assistant_accept(page->ws, &request, unseen, &why);
+    enum tl_status status;
 
+    /* With no box checked, the library would take the likely invoices. */
+    if (tl_page_exact(page, "chooses")[0] != '\0' && tl_json_count(request.invoices) == 0)
+        status = tl_why_set(why, TL_ERR_USAGE, "choose the invoices that are disputed");
+    else if ((page->can & TL_CAN_PROTECT) == 0)
+        status = tl_why_set(why, TL_ERR_DENIED, "your role may not accept suggestions");
+    else
+        status = tl_assistant_accept(page->ws, &request, unseen, why);
     tl_sink_free(unseen);
-    show_outcome(page, status, &why,
+    return status;
+}
+
+void tl_desk_reply_accept(struct tl_page *page)
+{
+    struct tl_why why = {0};
+
+    show_outcome(page, tl_desk_suggestion_accept(page, &why), &why,
                  "you accepted the suggestion; see below what the assistant did");
 }
 

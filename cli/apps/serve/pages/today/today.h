@@ -115,6 +115,7 @@ void tl_desk_replies(struct tl_page *page);
 void tl_desk_reply(struct tl_page *page);
 void tl_desk_reply_done(struct tl_page *page);
 void tl_desk_reply_answer(struct tl_page *page);
+TL_MUST_USE enum tl_status tl_desk_suggestion_accept(struct tl_page *page, struct tl_why *why);
 void tl_desk_reply_accept(struct tl_page *page);
 void tl_desk_reply_undo(struct tl_page *page);
 void tl_desk_reply_stop(struct tl_page *page);

@@ -84,7 +84,15 @@ void tl_desk_write_send(struct tl_page *page)
 
 void tl_desk_reply_answer(struct tl_page *page)
 {
-    if (write_email(page, (struct tl_own_message){.reply = tl_page_exact(page, "id")}))
+    struct tl_why why = {0};
+    /* One click can do what the assistant suggests, and send the answer that tells of it. */
+    const enum tl_status status =
+        tl_page_value(page, "intent") != NULL ? tl_desk_suggestion_accept(page, &why) : TL_OK;
+
+    if (status != TL_OK)
+        tl_page_error_of(page, status, &why);
+    if (status == TL_OK &&
+        write_email(page, (struct tl_own_message){.reply = tl_page_exact(page, "id")}))
         tl_page_go(page, "/replies");
     else
         tl_desk_reply(page);
